@@ -16,7 +16,7 @@ export default defineConfig({
   resolve: {
     alias: {
       'composite-finality/a2a': source('model/delegation/extension.ts'),
-      'composite-finality/fake-timers': source('conformance/party/fake-timers/index.ts'),
+      'composite-finality/fake-timers': source('extras/own-models/party/conformance/fake-timers/index.ts'),
       'composite-finality/fast-check': source('runs/fast-check/index.ts'),
       'composite-finality': source('index.ts'),
     },

@@ -16,8 +16,8 @@ import { fischer } from '../examples/systems/fischer.ts';
 import { BOUNDLESS, LARGE_LEVEL } from '../sims/model-checker/explored.ts';
 import { Rows } from '../sims/model-checker/rows.ts';
 import { explore } from '../sims/model-checker/search.ts';
-import { verified } from '../test/sims/generic-engine/fixture.ts';
-import { paxosTwin, type Twin, twoPhaseTwin } from '../test/sims/generic-engine/models/index.ts';
+import { verified } from '../test/extras/own-models/engine/fixture.ts';
+import { paxosTwin, type Twin, twoPhaseTwin } from '../test/extras/own-models/engine/models/index.ts';
 import { m1 } from '../test/sims/model-checker/models/m1.ts';
 import { type SpinCount, spinOn } from '../test/sims/model-checker/models/spin.ts';
 

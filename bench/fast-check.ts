@@ -3,9 +3,9 @@
  * Usage: npm run bench -- fast-check sink|hooks [STEP], which takes every STEP-th program.
  */
 import fc from 'fast-check';
+import { runSuite } from '../conformance/harness/runner/suite.ts';
+import type { CreateHooks } from '../conformance/kit/hooks/instance.ts';
 import { SINK_MUTANTS } from '../conformance/sink/builtin.ts';
-import { runSuite } from '../harness/runner/suite.ts';
-import type { CreateHooks } from '../kit/hooks/instance.ts';
 import { hooksSchedules, runSchedule, sinkSchedules } from '../runs/fast-check/index.ts';
 import { ConformanceRun } from '../runs/library/conformance.ts';
 import { MUTANTS, VARIANTS } from '../test/conformance/hooks/mutants.ts';

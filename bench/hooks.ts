@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { folder } from '../test/bin/folder.ts';
 import { COMMAND } from '../test/command.ts';
 
-const LEDGER = fileURLToPath(new URL('../test/harness/power/programs/ledger.py', import.meta.url));
+const LEDGER = fileURLToPath(new URL('../test/conformance/harness/power/programs/ledger.py', import.meta.url));
 const { path, finality, remove } = folder();
 for (const words of ['hooks go', 'hooks python', 'python']) finality(['init', ...words.split(' ')]);
 execSync('go build -o hooks hooks.go', { cwd: path });

@@ -10,9 +10,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { HooksOptions } from '../harness/hooks-options.ts';
+import type { HooksOptions } from '../conformance/harness/hooks-options.ts';
 import { type MongodbServer, startMongodb } from '../test/conformance/hooks/one-verdict/mongodb-server.ts';
-import { Postgres, serverFolder } from '../test/runs/queue/postgres.ts';
+import { Postgres, serverFolder } from '../test/runs/extras/campaigns/postgres.ts';
 import { buildOfCommit } from './support/builds.ts';
 
 interface Seconds {

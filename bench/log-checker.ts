@@ -2,8 +2,8 @@
  * `npm run bench -- log-checker`: how many operations of a history the judge of decision logs takes in a second, with many short
  * registers and with one long one. Prints JSON.
  */
-import type { Operation } from '../conformance/log/history.ts';
-import { judgeHistory } from '../conformance/log/judge-history.ts';
+import type { Operation } from '../extras/production/conformance/log/history.ts';
+import { judgeHistory } from '../extras/production/conformance/log/judge-history.ts';
 
 const OPERATIONS = 100_000;
 const ROUNDS = 9;

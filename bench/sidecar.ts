@@ -10,12 +10,12 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import pg from 'pg';
-import type { IssuedChild } from '../harness/played/issuer.ts';
-import { shellWord } from '../io/launch/shell.ts';
-import { procFile } from '../io/launch/tree.ts';
-import { Servers } from '../test/conformance/log/servers.ts';
-import { ped } from '../test/kit/parties.ts';
-import { SIDECAR, Site, sidecarOf } from '../test/kit/sidecars.ts';
+import type { IssuedChild } from '../conformance/harness/played/issuer.ts';
+import { shellWord } from '../conformance/io/launch/shell.ts';
+import { procFile } from '../conformance/io/launch/tree.ts';
+import { ped } from '../test/conformance/kit/parties.ts';
+import { Servers } from '../test/extras/production/conformance/log/servers.ts';
+import { SIDECAR, Site, sidecarOf } from '../test/extras/production/sidecar/sidecars.ts';
 import { buildOfCommit } from './support/builds.ts';
 
 const { values, positionals } = parseArgs({

@@ -1,6 +1,6 @@
 /** What the drafts say, for reports that quote them. */
 
-import { ruleNamed } from '../harness/contract/rules.ts';
+import { ruleNamed } from '../conformance/harness/contract/rules.ts';
 import { ambiguity, CLAUSES, isClauseId, mutationRow } from '../model/registry/index.ts';
 import { isPropertyId, property } from '../properties/registry.ts';
 import { ROLE_RULES } from './role-rules.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type * as Esbuild from 'esbuild';
-import { builtFile, IS_SOURCE, packaged } from '../io/package-files.ts';
+import { builtFile, IS_SOURCE, packaged } from '../conformance/io/package-files.ts';
 import type { PageAssets } from '../reports/index.ts';
 
 export function pageAssets(): PageAssets {

@@ -2,15 +2,16 @@
  * The roles that have a contract. A test runner needs the cases of one at once, so `import()` is no way to load it. Instead, the build
  * of the library treats these imports as `import defer` will: a role's modules run when it is first asked for.
  */
-import * as agent from '../conformance/agent/role.ts';
-import * as coordinator from '../conformance/coordinator/role.ts';
-import * as delegator from '../conformance/delegator/role.ts';
+
+import type { Role } from '../conformance/harness/role.ts';
 import * as hooks from '../conformance/hooks/role.ts';
-import * as log from '../conformance/log/role.ts';
-import * as saga from '../conformance/saga/role.ts';
 import * as sink from '../conformance/sink/role.ts';
-import * as system from '../conformance/system/role.ts';
-import type { Role } from '../harness/role.ts';
+import * as agent from '../extras/a2a/agent/role.ts';
+import * as delegator from '../extras/a2a/delegator/role.ts';
+import * as coordinator from '../extras/production/conformance/coordinator/role.ts';
+import * as log from '../extras/production/conformance/log/role.ts';
+import * as system from '../extras/production/conformance/system/role.ts';
+import * as saga from '../extras/sagas/conformance/role.ts';
 
 export type RoleName = 'sink' | 'log' | 'saga' | 'delegator' | 'agent' | 'coordinator' | 'system' | 'hooks';
 

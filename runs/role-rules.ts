@@ -3,16 +3,16 @@
  * whose cases would make `lint` or `sim` take half as long again to start.
  */
 
-import { COORDINATOR_RULES } from '../conformance/coordinator/contract.ts';
-import { DELEGATOR_RULES } from '../conformance/delegator/contract/rules.ts';
 import { HOOK_RULES } from '../conformance/hooks/trial/judge.ts';
-import { LOG_RULES } from '../conformance/log/contract/rules.ts';
-import { SAGA_RULES } from '../conformance/saga/contract/rules.ts';
 import { SINK_RULES } from '../conformance/sink/contract/rules.ts';
-import { SYSTEM_RULES } from '../conformance/system/rules.ts';
-import { EFFECTS_RULES } from '../effects/check/rules/index.ts';
-import { AGENT_RULES } from '../harness/contract/compensation-rules.ts';
-import { PARTY_RULES } from '../sims/party/difference.ts';
+import { AGENT_RULES } from '../extras/a2a/compensation-rules.ts';
+import { DELEGATOR_RULES } from '../extras/a2a/delegator/contract/rules.ts';
+import { EFFECTS_RULES } from '../extras/effects/check/rules/index.ts';
+import { PARTY_RULES } from '../extras/own-models/party/difference.ts';
+import { COORDINATOR_RULES } from '../extras/production/conformance/coordinator/contract.ts';
+import { LOG_RULES } from '../extras/production/conformance/log/contract/rules.ts';
+import { SYSTEM_RULES } from '../extras/production/conformance/system/rules.ts';
+import { SAGA_RULES } from '../extras/sagas/conformance/contract/rules.ts';
 
 /** By id. Of several with one id, the last words count. */
 export const ROLE_RULES: ReadonlyMap<string, string> = new Map(

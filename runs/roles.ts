@@ -1,14 +1,14 @@
 /** Every role that can be tested. A new one is a folder in `conformance/`, and a line in `role-named.ts` and in `role-rules.ts`. */
 
-import { PARTY } from '../conformance/party/role.ts';
-import { EFFECTS } from '../effects/role.ts';
-import type { Role } from '../harness/role.ts';
+import type { Role } from '../conformance/harness/role.ts';
+import { EFFECTS } from '../extras/effects/role.ts';
+import { PARTY } from '../extras/own-models/party/conformance/role.ts';
 import { ROLE_LOADERS } from './role-named.ts';
 
-/** A role of the user's own system: its cases come from that model. */
-export * from '../conformance/party/role.ts';
 /** A program without a contract: it is searched, and has no cases. */
-export * from '../effects/role.ts';
+export * from '../extras/effects/role.ts';
+/** A role of the user's own system: its cases come from that model. */
+export * from '../extras/own-models/party/conformance/role.ts';
 
 export const ROLES: readonly Role[] = Object.values(ROLE_LOADERS).map((load) => load());
 

@@ -2,9 +2,9 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killStrays } from '../io/launch/process.ts';
-import { removeUnlessMounted } from '../io/mounts.ts';
-import { realProcess } from '../io/real-process.ts';
+import { killStrays } from '../conformance/io/launch/process.ts';
+import { removeUnlessMounted } from '../conformance/io/mounts.ts';
+import { realProcess } from '../conformance/io/real-process.ts';
 import { systemReason } from './files.ts';
 import { badInput } from './input-error.ts';
 import { notice } from './notices.ts';

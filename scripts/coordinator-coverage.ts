@@ -1,6 +1,6 @@
 /**
  * For each clause of the groups COO, CMP, JOIN, COD and SEC: how `finality test coordinator` notices its breach, or why it
- * cannot. test/conformance/coordinator/suite.slow.test.ts plays every breach.
+ * cannot. test/extras/production/conformance/coordinator/suite.slow.test.ts plays every breach.
  */
 
 /** A mutant that breaks the clause, the case that fails, and the clause that is reported if that is another one. */

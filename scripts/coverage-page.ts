@@ -1,9 +1,9 @@
 /** `docs/generated/coverage.md`: for each clause of the registry, what checks it and in which engine, or why nothing does. */
 
 import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/registry/index.ts';
-import { type Coverage, coverageOf, documentOf } from '../properties/clause-coverage.ts';
-import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../properties/clause-witnesses.ts';
 import type { DocumentPrefix } from '../properties/clauses-without-check.ts';
+import { type Coverage, coverageOf, documentOf } from '../runs/review/clause-coverage.ts';
+import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../runs/review/clause-witnesses.ts';
 import { ROLES } from '../runs/roles.ts';
 import { coordinatorSection } from './coordinator-coverage.ts';
 

@@ -1,5 +1,5 @@
 /** `docs/generated/kill-table.md`: which cases catch each faulty sink. */
-import type { Role } from '../harness/role.ts';
+import type { Role } from '../conformance/harness/role.ts';
 
 /** Per faulty sink: the cases that failed on it. */
 export type Kills = ReadonlyMap<string, readonly string[]>;

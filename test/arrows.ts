@@ -1,80 +1,134 @@
-/** The direction of imports, which the tidy test enforces. */
+/** The floors of the repository and the direction of imports, which the tidy test enforces. */
 
-const CORE = ['model', 'properties', 'sims'];
-const BELOW_HARNESS = [...CORE, 'io', 'kit'];
-const BELOW_RUNS = [...BELOW_HARNESS, 'harness', 'effects', 'conformance', 'reports'];
+const ENGINES = ['model', 'properties', 'sims'];
+const FIRST_FLOOR = [...ENGINES, 'reports'];
 
-/** The folders of the product's source. */
-export const SOURCE_FOLDERS: readonly string[] = [...BELOW_RUNS, 'runs', 'bin'];
+/** What runs in production imports these, and nothing of the harness. */
+const BELOW_PRODUCTION = ['model', 'conformance/io', 'conformance/kit'];
+/** What the suite of a role may import. */
+const BELOW_SUITES = [...ENGINES, 'conformance/io', 'conformance/kit', 'conformance/harness'];
+const CORE = [...FIRST_FLOOR, ...BELOW_SUITES, 'conformance/sink', 'conformance/hooks'];
 
-/** Which rooms a room may import values from, besides itself. */
+/** An extra imports no other extra, except that `incidents/` reads the traces of sagas and of own models. */
+const ARROWS_OF_EXTRAS: Readonly<Record<string, readonly string[]>> = {
+  'extras/a2a': BELOW_SUITES,
+  'extras/effects': BELOW_SUITES,
+  'extras/incidents': [...FIRST_FLOOR, 'extras/sagas', 'extras/own-models'],
+  'extras/own-models': BELOW_SUITES,
+  'extras/production': BELOW_PRODUCTION,
+  'extras/production/conformance': [...BELOW_SUITES, 'extras/production'],
+  'extras/sagas': BELOW_SUITES,
+  'extras/spin': ENGINES,
+};
+
+const BELOW_RUNS = [...CORE, ...Object.keys(ARROWS_OF_EXTRAS)];
+const PRODUCT = [...BELOW_RUNS, 'runs', 'bin', 'index.ts'];
+
+/** The top folders of the product's source. */
+export const SOURCE_FOLDERS: readonly string[] = [...FIRST_FLOOR, 'conformance', 'extras', 'runs', 'bin'];
+
+/** Code that the rules do not read: users copy it, or a tool reads it. */
+export const OUTSIDE_THE_RULES: RegExp = /^(examples\/|starters\/|vitest\.config\.ts$)/;
+
+/** The layers, each with the layers that it may import besides itself. A file belongs to its innermost layer. */
 export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   model: [],
   properties: ['model'],
   sims: ['model', 'properties'],
+  /** It sees only the types of results, for which the tidy test has a rule of its own. */
   reports: [],
-  io: ['model'],
-  kit: ['model', 'io'],
-  harness: BELOW_HARNESS,
-  effects: [...BELOW_HARNESS, 'harness'],
-  conformance: [...BELOW_HARNESS, 'harness', 'effects'],
-  runs: [...BELOW_RUNS, 'index'],
-  index: [...BELOW_RUNS, 'runs'],
-  bin: [...SOURCE_FOLDERS, 'index'],
-  scripts: [...SOURCE_FOLDERS, 'index'],
-  test: [...SOURCE_FOLDERS, 'index', 'scripts', 'examples'],
+  'conformance/io': ['model'],
+  'conformance/kit': ['model', 'conformance/io'],
+  'conformance/harness': [...ENGINES, 'conformance/io', 'conformance/kit'],
+  'conformance/sink': BELOW_SUITES,
+  'conformance/hooks': [...BELOW_SUITES, 'conformance/sink'],
+  ...ARROWS_OF_EXTRAS,
+  runs: [...BELOW_RUNS, 'index.ts'],
+  'index.ts': [...BELOW_RUNS, 'runs'],
+  bin: PRODUCT,
+  scripts: PRODUCT,
+  test: [...PRODUCT, 'scripts', 'examples'],
   /** Generators and benchmarks run the programs and fixtures of the tests. No test imports them. */
-  'scripts/generate': [...SOURCE_FOLDERS, 'index', 'scripts', 'examples', 'test'],
-  bench: [...SOURCE_FOLDERS, 'index', 'scripts', 'examples', 'test'],
+  'scripts/generate': [...PRODUCT, 'scripts', 'examples', 'test'],
+  bench: [...PRODUCT, 'scripts', 'examples', 'test'],
 };
+
+/** The innermost of these folders or files that has the path. */
+export function innermostOf(folders: readonly string[], path: string): string | undefined {
+  const around = folders.filter((folder) => path === folder || path.startsWith(`${folder}/`));
+  return around.sort((a, b) => b.length - a.length)[0];
+}
+
+/** The layer of a file. Outside all layers, that is its top folder. */
+export const layerOf = (path: string): string => innermostOf(Object.keys(ARROWS), path) ?? path.replace(/\/.*/, '');
+
+/** The folders that may use XState: those in which machines are written. */
+export const MACHINE_FOLDERS: readonly string[] = [
+  'model',
+  'extras/sagas/model',
+  'extras/own-models/system',
+  'extras/own-models/protocol/model',
+];
+
+/** The code that starts processes, opens files or uses the network. All other code of the product is pure. */
+const EDGES = [
+  'conformance',
+  'extras/a2a',
+  'extras/effects',
+  'extras/production',
+  'extras/sagas/conformance',
+  'extras/own-models/party/conformance',
+  'runs',
+  'bin',
+  'index.ts',
+  'test',
+  'scripts',
+  'bench',
+];
+/** These lie above the extras only because they know every kind of model. */
+const PURE_IN_RUNS = [
+  'runs/authoring.ts',
+  'runs/authors',
+  'runs/kinds',
+  'runs/workers',
+  'runs/extras/own-models/generic-searches.ts',
+  'runs/extras/own-models/open-comparison.ts',
+  'runs/extras/own-models/compared-systems.ts',
+  'runs/extras/own-models/protocol-pieces.ts',
+];
+
+export const isPure = (path: string): boolean =>
+  innermostOf(EDGES, path) === undefined || innermostOf(PURE_IN_RUNS, path) !== undefined;
+
+const RUNNING = ['sims/system.ts', 'sims/run'];
+const SEARCHING = [...RUNNING, 'sims/model-checker'];
+const GENERIC_ENGINE = 'extras/own-models/engine';
 
 /**
- * The same inside `sims`: what a part of it may import, besides itself. A system is its own folder and its line in `systems/index.ts`, so no
- * system imports another one, and what runs, records and searches knows none of them.
+ * The engines and the systems that they run, each with those that it may import besides itself. A system is its own folder and its line in
+ * `runs/kinds/index.ts`, so no engine knows a system.
  */
-export const ARROWS_IN_SIMS: Readonly<Record<string, readonly string[]>> = {
-  'system.ts': ['run'],
-  run: ['system.ts'],
-  'model-checker': ['system.ts', 'run'],
-  prover: ['system.ts', 'run', 'model-checker'],
-  'generic-engine': ['system.ts', 'run', 'model-checker'],
-  composite: ['run'],
-  simulator: ['system.ts', 'run'],
-  'systems/composite': ['system.ts', 'run', 'composite', 'simulator', 'model-checker', 'generic-engine', 'prover'],
-  'systems/delegation': ['system.ts', 'run', 'simulator', 'model-checker', 'prover'],
-  'systems/protocol': ['system.ts', 'run', 'model-checker', 'generic-engine', 'prover'],
-  timed: ['system.ts', 'run', 'model-checker'],
-  'systems/saga': ['system.ts', 'run', 'model-checker', 'timed'],
-  'systems/index.ts': [
-    'system.ts',
-    'run',
-    'generic-engine',
-    'systems/composite',
-    'systems/delegation',
-    'systems/protocol',
-    'systems/saga',
-  ],
-  party: ['run', 'model-checker', 'generic-engine'],
-  'trace-checker': [],
-  recovery: ['trace-checker'],
-  authors: [
-    'prover',
-    'system.ts',
-    'run',
-    'model-checker',
-    'generic-engine',
-    'composite',
-    'systems/composite',
-    'systems/delegation',
-    'systems/protocol',
-    'systems/saga',
-    'workers',
-  ],
-  workers: ['system.ts', 'run', 'authors', 'composite', 'systems/index.ts', 'systems/composite'],
+export const ARROWS_OF_ENGINES: Readonly<Record<string, readonly string[]>> = {
+  /** A new folder of `sims/` imports no other part until it has a line here. */
+  sims: [],
+  'sims/system.ts': ['sims/run'],
+  'sims/run': ['sims/system.ts'],
+  'sims/model-checker': RUNNING,
+  'sims/prover': SEARCHING,
+  'sims/composite': ['sims/run'],
+  'sims/simulator': RUNNING,
+  'sims/systems/composite': [...SEARCHING, 'sims/composite', 'sims/simulator', 'sims/prover'],
+  'sims/systems/delegation': [...SEARCHING, 'sims/simulator', 'sims/prover'],
+  [GENERIC_ENGINE]: SEARCHING,
+  'extras/own-models/drafts-with-roles': [...SEARCHING, 'sims/composite', 'sims/systems/composite', GENERIC_ENGINE],
+  'extras/own-models/protocol': [...SEARCHING, 'sims/prover', GENERIC_ENGINE],
+  'extras/own-models/party': [...SEARCHING, GENERIC_ENGINE],
+  'extras/sagas/simulator': SEARCHING,
+  'extras/sagas/system': [...SEARCHING, 'extras/sagas/simulator'],
+  'extras/incidents/trace-checker': [],
+  'extras/incidents/recovery': ['extras/incidents/trace-checker'],
 };
 
-/** The part of `sims` that a file belongs to. */
-export function partOfSims(path: string): string {
-  const [, first = '', second = ''] = path.split('/');
-  return first === 'systems' ? `${first}/${second}` : first;
-}
+/** The engine or system that a file belongs to, if any. */
+export const engineOf = (path: string): string | undefined =>
+  isPure(path) ? innermostOf(Object.keys(ARROWS_OF_ENGINES), path) : undefined;

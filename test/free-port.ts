@@ -1,2 +1,2 @@
 /** Also for tests. */
-export { freePort } from '../io/free-port.ts';
+export { freePort } from '../conformance/io/free-port.ts';

@@ -17,18 +17,22 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   [VENDOR, '', 'needs the packed package; test/vendor-guide.full.test.ts runs all of it with that'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [CI, '', 'needs the packed package; test/ci-guide.full.test.ts runs it with that'],
-  [CI, 'export DATABASE_URL', 'needs PostgreSQL; test/runs/queue has it'],
+  [CI, 'export DATABASE_URL', 'needs PostgreSQL; test/runs/extras/campaigns has it'],
   [
     'docs/guides/engines.md',
     '',
-    'needs the servers of the engines; test/conformance/saga/engines.full.test.ts starts them',
+    'needs the servers of the engines; test/extras/sagas/conformance/engines.full.test.ts starts them',
   ],
   [
     'docs/reference/sidecar.md',
     '',
-    'needs hooks and a decision log, and runs until it is stopped; test/kit/sidecar.slow.test.ts has both',
+    'needs hooks and a decision log, and runs until it is stopped; test/extras/production/sidecar/sidecar.slow.test.ts has both',
   ],
-  ['docs/reference/test-system.md', '', "needs a system of the reader's own; test/conformance/system runs ours"],
+  [
+    'docs/reference/test-system.md',
+    '',
+    "needs a system of the reader's own; test/extras/production/conformance/system runs ours",
+  ],
   ['docs/guides/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   ['docs/guides/a2a.md', 'finality doctor', 'needs an agent; the page also runs the same commands with one of ours'],
   [

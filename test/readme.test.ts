@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { MAIN_USES, OTHER_USES, PURPOSE } from '../bin/options/command-list.ts';
-import { TraceCheck } from '../sims/trace-checker/trace-check.ts';
+import { TraceCheck } from '../extras/incidents/trace-checker/trace-check.ts';
 import { TUTORIALS } from './tutorials.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));

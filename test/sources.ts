@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ARROWS } from './arrows.ts';
+import { OUTSIDE_THE_RULES } from './arrows.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -22,7 +22,7 @@ export function sources(): readonly Source[] {
   const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
   return listed
     .split('\n')
-    .filter((path) => Object.hasOwn(ARROWS, room(path)))
+    .filter((path) => !OUTSIDE_THE_RULES.test(path))
     .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && existsSync(join(ROOT, path)))
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 }
@@ -56,12 +56,6 @@ export function code(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\/|\/\/[^\n]*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"/g, (part) =>
     part.startsWith('/') ? part.replace(/[^\n]/g, ' ') : `${part[0]}${part[0]}`,
   );
-}
-
-/** The layer of a file: its top folder, except that the generators are a layer of their own. */
-export function room(path: string): string {
-  if (path.startsWith('scripts/generate/')) return 'scripts/generate';
-  return path === 'index.ts' ? 'index' : (path.split('/')[0] ?? '');
 }
 
 type ImportGraph = ReadonlyMap<string, readonly string[]>;
@@ -105,11 +99,10 @@ export function cycleThrough(source: Source, all: readonly Source[]): readonly s
 const BINDS = 'conformance/hooks/file/file.ts';
 
 /**
- * An effects file may describe the hooks of a sink, so they use its reader and its mock, and hooks have a sink's requirements.
- * The list of rules reads each role's, and fast-check draws the schedules of sinks and hooks.
+ * Hooks have a sink's requirements. The list of rules reads each role's, and fast-check draws the schedules of sinks and hooks.
  */
 export const isLent = (to: string, { path }: Source): boolean =>
   (to === BINDS && path.startsWith('runs/')) ||
   path === 'runs/role-rules.ts' ||
   (/^conformance\/(sink|hooks)\//.test(to) && path.startsWith('runs/fast-check/')) ||
-  ((to.startsWith('effects/') || to === 'conformance/sink/requirements.ts') && path.startsWith('conformance/hooks/'));
+  (to === 'conformance/sink/requirements.ts' && path.startsWith('conformance/hooks/'));

@@ -4,16 +4,27 @@
  */
 import { describe, expect, test } from 'vitest';
 import { isClauseId } from '../model/registry/index.ts';
-import { ARROWS, ARROWS_IN_SIMS, partOfSims } from './arrows.ts';
-import { code, cycleThrough, imports, isLent, room, type Source, sources, target } from './sources.ts';
+import { ARROWS, ARROWS_OF_ENGINES, engineOf, innermostOf, isPure, layerOf, MACHINE_FOLDERS } from './arrows.ts';
+import { code, cycleThrough, imports, isLent, type Source, sources, target } from './sources.ts';
 
 /** Implementations under test have clocks of their own, and one file tells their time. */
-const WALL_CLOCK = 'io/clock.ts';
+const WALL_CLOCK = 'conformance/io/clock.ts';
 /** It watches whether a user's machine reads the clock or chance, and uses no reading itself. */
 const AMBIENT_WATCH = 'model/machine/ambient.ts';
 
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
-const ROLE = /^(conformance\/[^/]+|effects)\//;
+const ROLE_FOLDERS = [
+  'conformance/hooks',
+  'conformance/sink',
+  'extras/a2a/agent',
+  'extras/a2a/delegator',
+  'extras/effects',
+  'extras/own-models/party/conformance',
+  'extras/production/conformance/coordinator',
+  'extras/production/conformance/log',
+  'extras/production/conformance/system',
+  'extras/sagas/conformance',
+];
 const LISTS_OF_ROLES = ['runs/roles.ts', 'runs/role-named.ts'];
 
 /** What `reports/` may import: what results look like, but not what makes a verdict. */
@@ -21,9 +32,9 @@ const DESCRIBES_RESULTS = /^properties\/results\/(?!verdict\.).+\.ts$/;
 /** What it may name as types only: properties, and the words of the model. */
 const SEEN_BY_REPORTS = /^(properties\/(results\/.+|property|lint\/finding)|model\/.+)\.ts$/;
 
+/** The exceptions in pure folders. */
 const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[] = [
-  { where: /^(io|kit|harness|effects|conformance|runs|bin|test|scripts|bench)\//, what: /./ },
-  { where: /^sims\/(.+\/)?worker[^/]*\.(ts|mjs)$/, what: /./ },
+  { where: /^runs\/workers\/worker[^/]*\.(ts|mjs)$/, what: /./ },
   {
     where: /^(model\/(composite\/digest|json\/signature)|reports\/run\/seal|properties\/vectors\/composite)\.ts$/,
     what: /^node:crypto$/,
@@ -69,18 +80,30 @@ const file = (path: string, text: string): Source => ({ path, text });
 
 const RULES: readonly Rule[] = [
   {
+    name: 'every source lies in a known layer',
+    because: 'a folder without a line in `arrows.ts` has no place on a floor',
+    offences: ({ path }) => (Object.hasOwn(ARROWS, layerOf(path)) ? [] : ['is in no layer']),
+    offenders: [
+      file('tools/a.ts', ''),
+      file('a.ts', ''),
+      file('extras/new/a.ts', ''),
+      file('conformance/new/a.ts', ''),
+    ],
+    fine: [file('index.ts', ''), file('extras/sagas/a.ts', '')],
+  },
+  {
     name: 'imports go downwards only',
-    because: 'model is what the drafts say, properties what must hold, sims what runs, reports what people read',
+    because: 'the core works without the extras, and each extra without the others',
     offences: (source) =>
       imports(source).flatMap((each) => {
         const to = target(source, each);
-        const here = room(source.path);
-        if (to === undefined || room(to) === here) return [];
+        const here = layerOf(source.path);
+        if (to === undefined || layerOf(to) === here) return [];
         if (here === 'reports') {
           const isSeen = DESCRIBES_RESULTS.test(to) || (each.typeOnly && SEEN_BY_REPORTS.test(to));
           return isSeen ? [] : [`imports ${to}`];
         }
-        return (ARROWS[here] ?? []).includes(room(to)) ? [] : [`imports ${to}`];
+        return (ARROWS[here] ?? []).includes(layerOf(to)) ? [] : [`imports ${to}`];
       }),
     offenders: [
       file('model/a.ts', `import { T1 } from '../properties/composite/t1.ts';`),
@@ -92,9 +115,19 @@ const RULES: readonly Rule[] = [
       file('reports/a.ts', `import { registrySteps } from '../properties/registry-steps.ts';`),
       file('reports/a.ts', `import { propertyVerdict } from '../properties/results/verdict.ts';`),
       file('reports/a.ts', `import type { Run } from '../sims/run/run.ts';`),
-      file('kit/a.ts', `import type { Spec } from '../effects/file/spec.ts';`),
-      file('harness/a.ts', `import { EFFECTS } from '../effects/role.ts';`),
-      file('effects/a.ts', `import { SINK } from '../conformance/sink/role.ts';`),
+      file('sims/a.ts', `import { now } from '../conformance/io/clock.ts';`),
+      file('sims/a.ts', `import { SAGA } from '../extras/sagas/system/system.ts';`),
+      file('conformance/io/a.ts', `import type { Trial } from '../harness/trial.ts';`),
+      file('conformance/kit/a.ts', `import type { Spec } from '../harness/effects-file/spec.ts';`),
+      file('conformance/harness/a.ts', `import { SINK } from '../sink/role.ts';`),
+      file('conformance/hooks/a.ts', `import type { Driver } from '../../extras/effects/drivers/driver.ts';`),
+      file('extras/effects/a.ts', `import { SINK } from '../../conformance/sink/role.ts';`),
+      file('extras/effects/a.ts', `import { SAGA } from '../sagas/system/system.ts';`),
+      file('extras/sagas/a.ts', `import { check } from '../incidents/trace-checker/check.ts';`),
+      file('extras/incidents/a.ts', `import { promela } from '../spin/promela.ts';`),
+      file('extras/production/log/a.ts', `import type { Trial } from '../../../conformance/harness/trial.ts';`),
+      file('extras/production/log/a.ts', `import { LOG } from '../conformance/log/role.ts';`),
+      file('extras/a2a/a.ts', `import { VERSION } from '../../runs/version.ts';`),
       file('bin/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
       file('index.ts', `export * from './test/sims/fixture.ts';`),
       file('scripts/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
@@ -106,18 +139,20 @@ const RULES: readonly Rule[] = [
       file('reports/a.ts', `import type { MainResult } from '../properties/results/result.ts';`),
       file('reports/a.ts', `import { type MainResult, type Other } from '../properties/results/result.ts';`),
       file('sims/a.ts', `import { T1 } from '../properties/composite/t1.ts';`),
+      file('extras/incidents/a.ts', `import { SAGA } from '../sagas/system/system.ts';`),
     ],
   },
   {
-    name: 'a part of sims knows only what it stands on',
+    name: 'an engine or a system knows only what it stands on',
     because: 'a new system or engine must not touch the others',
     offences: (source) => {
-      const here = partOfSims(source.path);
-      if (room(source.path) !== 'sims') return [];
+      const here = engineOf(source.path);
+      if (here === undefined) return [];
       return imports(source).flatMap((each) => {
         const to = target(source, each);
-        if (to === undefined || room(to) !== 'sims' || partOfSims(to) === here) return [];
-        return (ARROWS_IN_SIMS[here] ?? []).includes(partOfSims(to)) ? [] : [`imports ${to}`];
+        const there = to === undefined ? undefined : engineOf(to);
+        if (there === undefined || there === here) return [];
+        return (ARROWS_OF_ENGINES[here] ?? []).includes(there) ? [] : [`imports ${to}`];
       });
     },
     offenders: [
@@ -125,8 +160,27 @@ const RULES: readonly Rule[] = [
       file('sims/model-checker/a.ts', `import type { Act } from '../composite/act.ts';`),
       file('sims/simulator/a.ts', `import type { Act } from '../composite/act.ts';`),
       file('sims/new/a.ts', `import { runTape } from '../run/run.ts';`),
+      file('extras/own-models/engine/a.ts', `import { PROTOCOL } from '../protocol/system.ts';`),
+      file('extras/sagas/simulator/a.ts', `import { SAGA } from '../system/system.ts';`),
     ],
-    fine: [file('sims/systems/protocol/a.ts', `import { runTape } from '../../run/run.ts';`)],
+    fine: [file('sims/systems/delegation/a.ts', `import { runTape } from '../../run/run.ts';`)],
+  },
+  {
+    name: 'pure code imports only pure code',
+    because: 'a machine or an engine stays pure in whichever folder it lies',
+    offences: (source) =>
+      isPure(source.path)
+        ? imports(source)
+            .flatMap((each) => target(source, each) ?? [])
+            .filter((to) => !isPure(to))
+            .map((to) => `imports ${to}`)
+        : [],
+    offenders: [
+      file('extras/sagas/simulator/a.ts', `import { now } from '../../../conformance/io/clock.ts';`),
+      file('extras/own-models/party/a.ts', `import { PARTY } from './conformance/role.ts';`),
+      file('runs/authors/a.ts', `import { runFrom } from '../store/run-file.ts';`),
+    ],
+    fine: [file('extras/sagas/conformance/a.ts', `import { now } from '../../../conformance/io/clock.ts';`)],
   },
   {
     name: 'a role under test is known by its definition only',
@@ -136,24 +190,24 @@ const RULES: readonly Rule[] = [
         ? []
         : imports(source).flatMap((each) => {
             const to = target(source, each);
-            const role = ROLE.exec(to ?? '')?.[1];
-            if (to === undefined || role === undefined || ROLE.exec(source.path)?.[1] === role) return [];
+            const role = innermostOf(ROLE_FOLDERS, to ?? '');
+            if (to === undefined || role === undefined || innermostOf(ROLE_FOLDERS, source.path) === role) return [];
             const isListed = LISTS_OF_ROLES.includes(source.path) && to.endsWith('/role.ts');
             return isListed || isLent(to, source) ? [] : [`imports ${to}`];
           }),
     offenders: [
-      file('harness/runner/suite.ts', `import { CASES } from '../../conformance/sink/cases/index.ts';`),
-      file('harness/process/wire/peer.ts', `import type { Rule } from '../../../conformance/sink/contract/rules.ts';`),
+      file('conformance/harness/runner/suite.ts', `import { CASES } from '../../sink/cases/index.ts';`),
+      file('conformance/harness/process/peer.ts', `import type { Rule } from '../../sink/contract/rules.ts';`),
       file('runs/roles.ts', `import { CASES } from '../conformance/sink/cases/index.ts';`),
-      file('conformance/log/role.ts', `import { Trial } from '../sink/trial.ts';`),
-      file('conformance/saga/a.ts', `import { routeOf } from '../../effects/file/spec.ts';`),
+      file('extras/a2a/agent/role.ts', `import { Trial } from '../delegator/trial.ts';`),
+      file('runs/a.ts', `import { search } from '../extras/effects/search/search.ts';`),
       file('bin/commands/list.ts', `import { CASES } from '../../conformance/sink/cases/index.ts';`),
       file('bin/commands/test.ts', `import { SINK } from '../../conformance/sink/role.ts';`),
       file('scripts/a.ts', `const cases = await import('../conformance/sink/cases/index.ts');`),
     ],
     fine: [
       file('runs/roles.ts', `import { SINK } from '../conformance/sink/role.ts';`),
-      file('conformance/sink/trial.ts', `import { Service } from '../../harness/played/service.ts';`),
+      file('conformance/sink/trial.ts', `import { Service } from '../harness/played/service.ts';`),
       file('bin/commands/list.ts', `import { ROLES } from '../../runs/roles.ts';`),
     ],
   },
@@ -161,10 +215,15 @@ const RULES: readonly Rule[] = [
     name: 'what runs in production has no proxy',
     because: 'the proxy injects faults, and its port lets any local user into a store',
     offences: (source) =>
-      /^(kit|io|runs\/sidecar)\//.test(source.path)
-        ? imports(source).flatMap((each) => (target(source, each) === 'io/tcp-proxy.ts' ? ['imports the proxy'] : []))
+      /^(conformance\/(kit|io)\/|extras\/production\/(?!conformance\/)|runs\/extras\/sidecar\/)/.test(source.path)
+        ? imports(source).flatMap((each) =>
+            target(source, each) === 'conformance/io/tcp-proxy.ts' ? ['imports the proxy'] : [],
+          )
         : [],
-    offenders: [file('kit/log/a.ts', `import { TcpProxy } from '../../io/tcp-proxy.ts';`)],
+    offenders: [
+      file('conformance/kit/a.ts', `import { TcpProxy } from '../io/tcp-proxy.ts';`),
+      file('extras/production/log/a.ts', `import { TcpProxy } from '../../../conformance/io/tcp-proxy.ts';`),
+    ],
   },
   {
     name: 'no two files import each other, however far around',
@@ -181,14 +240,15 @@ const RULES: readonly Rule[] = [
     offences: (source) =>
       imports(source)
         .filter(({ from }) => from === 'xstate' || from.startsWith('xstate/') || from.startsWith('@xstate/'))
-        .filter(
-          ({ typeOnly }) => !/^(model|test)\//.test(source.path) && !(typeOnly && XSTATE_TYPES.includes(source.path)),
-        )
+        .filter(() => innermostOf([...MACHINE_FOLDERS, 'test'], source.path) === undefined)
+        .filter(({ typeOnly }) => !(typeOnly && XSTATE_TYPES.includes(source.path)))
         .map(({ from }) => `imports ${from}`),
     offenders: [
       file('sims/a.ts', `import type { EventObject } from 'xstate';`),
       file('sims/composite/compiled-draft.ts', `import { transition } from 'xstate';`),
       file('properties/a.ts', `import { setup } from 'xstate';`),
+      file('extras/own-models/engine/a.ts', `import { transition } from 'xstate';`),
+      file('extras/sagas/simulator/a.ts', `import { transition } from 'xstate';`),
     ],
     fine: [file('sims/composite/compiled-draft.ts', `import type { EventObject } from 'xstate';`)],
   },
@@ -220,7 +280,7 @@ const RULES: readonly Rule[] = [
     because: 'the rest runs the same everywhere and reads no clock, file or network',
     offences: (source) =>
       imports(source)
-        .filter(({ from }) => from.startsWith('node:'))
+        .filter(({ from }) => from.startsWith('node:') && isPure(source.path))
         .filter(({ from }) => !NODE_MODULES.some(({ where, what }) => where.test(source.path) && what.test(from)))
         .map(({ from }) => `imports ${from}`),
     offenders: [
@@ -228,22 +288,28 @@ const RULES: readonly Rule[] = [
       file('model/composite/child.ts', `import { createHash } from 'node:crypto';`),
       file('sims/simulator/simulator.ts', `import { performance } from 'node:perf_hooks';`),
       file('reports/a.ts', `import 'node:fs';`),
+      file('extras/sagas/model/a.ts', `import 'node:fs';`),
+      file('extras/own-models/engine/a.ts', `import 'node:fs';`),
+      file('extras/incidents/a.ts', `import 'node:fs';`),
+      file('runs/authors/a.ts', `import 'node:fs';`),
     ],
     fine: [
       file('model/composite/digest.ts', `import { createHash } from 'node:crypto';`),
-      file('sims/workers/worker-pool.ts', `import { Worker } from 'node:worker_threads';`),
+      file('runs/workers/worker-pool.ts', `import { Worker } from 'node:worker_threads';`),
     ],
   },
   {
     name: 'no clock, no entropy, no locale, no inexact arithmetic',
     because: 'the same draft, scenario and tape give the same bytes on every machine and Node version',
     offences: ({ path, text }) =>
-      /^(runs|bin|test|scripts|bench)\//.test(path) || path === WALL_CLOCK || path === AMBIENT_WATCH
+      (/^(runs|bin|test|scripts|bench)\//.test(path) && !isPure(path)) || path === WALL_CLOCK || path === AMBIENT_WATCH
         ? []
         : bannedCallsIn(code(text)),
     offenders: [
       file('sims/a.ts', 'const x = Math.random();'),
       file('sims/a.ts', 'const x = Date.now();'),
+      file('extras/sagas/simulator/a.ts', 'const x = Date.now();'),
+      file('runs/authors/a.ts', 'const x = Date.now();'),
       file('model/a.ts', 'const x = new Date();'),
       file('sims/a.ts', 'const x = performance.now();'),
       file('reports/a.ts', 'const x = new Intl.NumberFormat();'),
@@ -288,8 +354,9 @@ describe.each(RULES)('$name', ({ offences, offenders, fine, because }) => {
 describe('what the rules look at', () => {
   test('is the whole repository', () => {
     expect(all.length).toBeGreaterThan(100);
-    const rooms = new Set(all.map(({ path }) => room(path)));
-    expect(['model', 'properties', 'sims', 'reports', 'bin', 'test'].filter((each) => !rooms.has(each))).toEqual([]);
+    const named = [...Object.keys(ARROWS), ...Object.keys(ARROWS_OF_ENGINES), ...MACHINE_FOLDERS, ...ROLE_FOLDERS];
+    const hasSource = (folder: string) => all.some(({ path }) => innermostOf([folder], path) !== undefined);
+    expect(named.filter((folder) => !hasSource(folder))).toEqual([]);
   });
 
   test('finds each import of a file, over lines, with and without names', () => {

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { packInto } from './packed.ts';
 import { blocksOf, missingFrom, runBlocks } from './page-commands.ts';
-import { Postgres, serverFolder } from './runs/queue/postgres.ts';
+import { Postgres, serverFolder } from './runs/extras/campaigns/postgres.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-guide-'));

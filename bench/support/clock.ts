@@ -2,11 +2,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { specOf } from '../../effects/reader/defaults.ts';
-import { EffectsPlayer } from '../../effects/search/player.ts';
-import { testEffects } from '../../runs/library/effects.ts';
+import { specOf } from '../../conformance/harness/effects-file/reader/defaults.ts';
+import { EffectsPlayer } from '../../extras/effects/search/player.ts';
+import { testEffects } from '../../runs/extras/effects.ts';
 import type { EffectsFile } from '../../runs/roles.ts';
-import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../test/effects/clock/files.ts';
+import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../test/extras/effects/clock/files.ts';
 import { rounded } from './applications.ts';
 
 const PLAYS = 7;

@@ -1,9 +1,9 @@
 /** How much memory `check` and `saga` keep for each closed saga: the growth of the heap while a journal is read. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Journal } from '../../sims/recovery/journal.ts';
-import { LATEST } from '../../sims/trace-checker/latest-lines.ts';
-import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
+import { Journal } from '../../extras/incidents/recovery/journal.ts';
+import { LATEST } from '../../extras/incidents/trace-checker/latest-lines.ts';
+import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 
 /** What is kept of the latest lines swings with this period, so both measurements are at its multiples. */
 const FIRST = 2 * LATEST;

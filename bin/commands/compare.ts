@@ -16,6 +16,16 @@ import {
   DISHONEST_COORDINATOR,
   departuresText,
 } from '../../reports/text/claims.ts';
+import type { Rereading } from '../../runs/authors/claims/repairs.ts';
+import type { ComparisonOptions } from '../../runs/authors/compared-scenes.ts';
+import {
+  compareInStages,
+  compositeStages,
+  type DraftChange,
+  familyStages,
+  type Stages,
+} from '../../runs/authors/comparison.ts';
+import { judgedIn } from '../../runs/authors/scenes.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOf } from '../../runs/fingerprints/test-form.ts';
 import { acceptedFrom } from '../../runs/inputs/accepted.ts';
@@ -30,28 +40,18 @@ import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { withoutNotices } from '../../runs/notices.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import type { Rereading } from '../../sims/authors/claims/repairs.ts';
-import type { ComparisonOptions } from '../../sims/authors/compared-scenes.ts';
-import {
-  compareInStages,
-  compositeStages,
-  type DraftChange,
-  familyStages,
-  type Stages,
-} from '../../sims/authors/comparison.ts';
-import { judgedIn } from '../../sims/authors/scenes.ts';
+import type { JobRunner } from '../../runs/workers/jobs.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import type { JobRunner } from '../../sims/workers/jobs.ts';
 import { type Reporting, setOption, typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint, print } from '../output/terminal.ts';
 import { betterComparison } from './better-comparison.ts';
-import { comparedSystems, compareSystems } from './compare-systems.ts';
 import { comparedFamilies } from './compared-families.ts';
+import { comparedSystems, compareSystems } from './extras/own-models/compare-systems.ts';
 
 interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
   readonly children?: string;

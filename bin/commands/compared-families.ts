@@ -1,21 +1,11 @@
 /** What `finality compare` searches if its drafts are of the delegation gate, or of sagas. */
 
+import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
-import { familyOf } from '../../model/family/families.ts';
 import type { Family } from '../../model/family/family.ts';
-import { SAGA_FAMILY } from '../../model/saga/draft.ts';
 import { SAGA_THEOREMS, TASK_THEOREMS } from '../../properties/theorems.ts';
-import { usageError } from '../../runs/input-error.ts';
-import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
-import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
-import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
-import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
-import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
-import { sagaBoundsOf, sagaFrom } from '../../runs/inputs/saga.ts';
-import { refuseIdle } from '../../runs/library/given.ts';
-import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
-import type { DraftChange, FamilyComparison } from '../../sims/authors/comparison.ts';
+import type { NamedSetting } from '../../runs/authors/compared-scenes.ts';
+import type { DraftChange, FamilyComparison } from '../../runs/authors/comparison.ts';
 import {
   closureAfterFaults,
   EVERY_KIND_OF_STEP,
@@ -23,7 +13,17 @@ import {
   settingsOfTask,
   settingsOfWorkflow,
   usualSagaSettings,
-} from '../../sims/authors/family-settings.ts';
+} from '../../runs/authors/family-settings.ts';
+import { sagaBoundsOf, sagaFrom } from '../../runs/extras/sagas/saga.ts';
+import { usageError } from '../../runs/input-error.ts';
+import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
+import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
+import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
+import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
+import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
+import { familyOf } from '../../runs/kinds/families.ts';
+import { refuseIdle } from '../../runs/library/given.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 
 /** A file is run only if neither a name nor the document tells the family. */

@@ -4,23 +4,23 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
+import { machineDefinition, machineDot, machineMermaid } from '../../extras/own-models/system/drawing.ts';
 import { startOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
 import { RULE_NAMES, switchFor } from '../../model/composite/rules.ts';
 import { REFERENCE_SWITCHES, SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
-import { familyOf } from '../../model/family/families.ts';
 import { type ClosedMachine, isClosed, type RoleSource } from '../../model/machine/closed-machine.ts';
 import { type OutlineChange, withoutRows } from '../../model/machine/outline-changes.ts';
 import { statechart, statechartDot, withoutIdleTimers } from '../../model/machine/statechart.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { prunedChart } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
-import { machineDefinition, machineDot, machineMermaid } from '../../model/system/drawing.ts';
 import { changedTransitionsMarkdown } from '../../reports/formats/changed-transitions.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
+import { mutantOf, systemDefinitionIn } from '../../runs/extras/own-models/own-system.ts';
 import { isDocumentName, writeWhole } from '../../runs/files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
@@ -28,8 +28,9 @@ import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
-import { mutantOf, systemDefinitionIn } from '../../runs/inputs/own-system.ts';
+import { familyOf } from '../../runs/kinds/families.ts';
 import { note, print } from '../output/terminal.ts';
+import { shownSystem } from './extras/own-models/shown-system.ts';
 import {
   type Additions,
   additionLines,
@@ -40,7 +41,6 @@ import {
   sourcesOf,
 } from './shown-additions.ts';
 import { shownFamily } from './shown-family.ts';
-import { shownSystem } from './shown-system.ts';
 
 export function draftCommand(): Command {
   return new Command('draft')

@@ -1,6 +1,9 @@
 /** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
-import type { Role } from '../../harness/role.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { NO_DEADLOCK } from '../../extras/own-models/engine/deadlock-verdict.ts';
+import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
+import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
 import { idOfAlias } from '../../model/mutation-aliases.ts';
@@ -15,18 +18,15 @@ import {
   MUTATION_ROWS,
   mutationRow,
 } from '../../model/registry/index.ts';
-import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
 import { ASSUMPTIONS } from '../../properties/assumptions.ts';
-import { coverageOf } from '../../properties/clause-coverage.ts';
-import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '../../properties/clause-witnesses.ts';
 import { LINT_RULES } from '../../properties/lint/index.ts';
-import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import type { AssumptionId } from '../../properties/property.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { coverageOf } from '../../runs/review/clause-coverage.ts';
+import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '../../runs/review/clause-witnesses.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
-import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
 import { print } from '../output/terminal.ts';
 
 interface Explanation {

@@ -2,13 +2,13 @@
 import { Command } from 'commander';
 import type { ReviewIssue } from '../../properties/results/findings.ts';
 import { findingsText } from '../../reports/index.ts';
+import { findings } from '../../runs/authors/findings.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { evidenceOf } from '../../runs/review/evidence.ts';
 import { ISSUES } from '../../runs/review/issues.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import { findings } from '../../sims/authors/findings.ts';
 import { type Reporting, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';

@@ -2,15 +2,15 @@
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
+import type { SystemOptions } from '../../runs/extras/own-models/tested-role.ts';
 import { badInput, usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
-import type { SystemOptions } from '../../runs/inputs/tested-role.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
 import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
+import { initParty } from './extras/own-models/init-party.ts';
 import { initModule } from './init-module.ts';
-import { initParty } from './init-party.ts';
 
 /** For a role without a starter there is an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);

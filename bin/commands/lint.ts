@@ -1,9 +1,9 @@
 /** `finality lint FILE`: what a document may not claim, before anything runs. */
 import { Command } from 'commander';
+import { lintWorkflow } from '../../extras/sagas/lint/index.ts';
 import { lint } from '../../properties/lint/index.ts';
-import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
+import { isWorkflow, workflowDocumentFrom } from '../../runs/extras/sagas/workflow-file.ts';
 import { documentFrom, draftFrom } from '../../runs/inputs/documents.ts';
-import { isWorkflow, workflowDocumentFrom } from '../../runs/inputs/workflow-file.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { withReporting } from '../options/shared-options.ts';
 import { concludeLint, type LintOptions } from '../output/conclude-lint.ts';

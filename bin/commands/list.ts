@@ -1,6 +1,9 @@
 /** `finality list WHAT`: the project's tables, as they are in the code. */
 
 import { Command } from 'commander';
+import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
+import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
+import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { CLAIM_NAMES, CLAIMS } from '../../model/composite/claims.ts';
 import { REFERENCE } from '../../model/composite/draft.ts';
@@ -12,12 +15,9 @@ import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import { aliasOf } from '../../model/mutation-aliases.ts';
 import { CLAUSES, EXPECTED_VERDICTS } from '../../model/registry/index.ts';
 import type { Rule } from '../../model/rule.ts';
-import { SAGA_FAMILY } from '../../model/saga/draft.ts';
-import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
 import { claimOf } from '../../properties/claims.ts';
 import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts';
 import { LINT_RULES } from '../../properties/lint/index.ts';
-import { WORKFLOW_RULES } from '../../properties/lint/workflow/index.ts';
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';

@@ -2,6 +2,15 @@
 
 import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
+import { MATRIX_IDS, mutationMatrix } from '../../runs/authors/matrix.ts';
+import { matrixOf } from '../../runs/authors/matrix-rows.ts';
+import {
+  type Charts,
+  compositeCharts,
+  gateCharts,
+  OMISSION_PROPERTIES,
+  omissionRows,
+} from '../../runs/authors/omissions.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
@@ -11,15 +20,6 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import { workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import { MATRIX_IDS, mutationMatrix } from '../../sims/authors/matrix.ts';
-import { matrixOf } from '../../sims/authors/matrix-rows.ts';
-import {
-  type Charts,
-  compositeCharts,
-  gateCharts,
-  OMISSION_PROPERTIES,
-  omissionRows,
-} from '../../sims/authors/omissions.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
@@ -29,7 +29,7 @@ import { typed, withReporting, withWorkers } from '../options/shared-options.ts'
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
-import { mutateOwn } from './mutate-own.ts';
+import { mutateOwn } from './extras/own-models/mutate-own.ts';
 import { examplesFor, type SimulationOptions, simulateMutations } from './mutation-table.ts';
 
 interface MutateOptions extends SimulationOptions {

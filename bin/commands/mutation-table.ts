@@ -2,15 +2,15 @@
 
 import type { MutationTableResult } from '../../properties/results/result.ts';
 import { mutationTableText } from '../../reports/index.ts';
+import { type Examples, judgeMutation, TABLE_IDS } from '../../runs/authors/table.ts';
+import { sagaExample } from '../../runs/extras/sagas/saga.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
-import { sagaExample } from '../../runs/inputs/saga.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
-import { type Examples, judgeMutation, TABLE_IDS } from '../../sims/authors/table.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
 import { inLanes } from '../../sims/run/lanes.ts';

@@ -5,9 +5,9 @@ import { type Family, ownMachinesOf } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { ambiguity } from '../../model/registry/index.ts';
+import { sagaExample } from '../../runs/extras/sagas/saga.ts';
 import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { sagaExample } from '../../runs/inputs/saga.ts';
 
 /** The machines are those for a task with one effect, or for the example of an order. */
 export function shownFamily(family: Family, name: string) {

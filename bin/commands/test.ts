@@ -1,10 +1,10 @@
 /** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
 import { Command, Help, Option } from 'commander';
-import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
+import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
 import { oneLine } from '../../reports/index.ts';
+import { DEFAULT_MAX_STATES } from '../../runs/extras/own-models/tested-role.ts';
 import { FAILURES } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
-import { DEFAULT_MAX_STATES } from '../../runs/inputs/tested-role.ts';
 import { type CaseLog, logText } from '../../runs/library/conformance.ts';
 import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
 import { refuseIdle } from '../../runs/library/given.ts';

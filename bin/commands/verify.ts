@@ -1,6 +1,7 @@
 /** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
 
 import { Command, Option } from 'commander';
+import { SAGA_MISHAPS } from '../../extras/sagas/system/bounds.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import {
   VERIFY_DEFAULTS as DEFAULTS,
@@ -9,7 +10,6 @@ import {
   type VerifyOptions,
   verify,
 } from '../../runs/library/verify.ts';
-import { SAGA_MISHAPS } from '../../sims/systems/saga/bounds.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
 import { type Reporting, setOption, typed, withReporting } from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';

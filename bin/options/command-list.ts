@@ -65,12 +65,12 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   sidecar: {
     task: TEST,
     description: 'run your hooks as a whole sink, in production or under test',
-    load: async () => (await import('../commands/sidecar.ts')).sidecarCommand(),
+    load: async () => (await import('../commands/extras/sidecar.ts')).sidecarCommand(),
   },
   learn: {
     task: TEST,
     description: 'draft an effects file from a run, Compose, HAR or OpenAPI',
-    load: async () => (await import('../commands/learn.ts')).learnCommand(),
+    load: async () => (await import('../commands/extras/learn.ts')).learnCommand(),
   },
   schema: {
     task: TEST,
@@ -125,7 +125,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   export: {
     task: DRAFT,
     description: 'write a draft for Spin, or a counterexample as ITF',
-    load: async () => (await import('../commands/export.ts')).exportCommand(),
+    load: async () => (await import('../commands/extras/export.ts')).exportCommand(),
   },
   gate: {
     task: GATE,
@@ -145,7 +145,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   campaign: {
     task: GATE,
     description: 'share one long simulation between several machines',
-    load: async () => (await import('../commands/campaign.ts')).campaignCommand(),
+    load: async () => (await import('../commands/extras/campaign.ts')).campaignCommand(),
   },
   replay: {
     task: FAILURE,
@@ -160,12 +160,12 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   check: {
     task: FAILURE,
     description: 'say which rules a recorded trace breaks',
-    load: async () => (await import('../commands/check.ts')).checkCommand(),
+    load: async () => (await import('../commands/extras/check.ts')).checkCommand(),
   },
   saga: {
     task: FAILURE,
     description: 'read saga journals: what is stuck, and what to do next',
-    load: async () => (await import('../commands/saga.ts')).sagaCommand(),
+    load: async () => (await import('../commands/extras/saga.ts')).sagaCommand(),
   },
   explain: {
     task: FAILURE,

@@ -1,5 +1,5 @@
 /** The role that `finality test`, `doctor` and `init` are about: their first word, or `sink` if that names no role. */
-import type { Role } from '../../harness/role.ts';
+import type { Role } from '../../conformance/harness/role.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_ROLE, roleNamed } from '../../runs/roles.ts';

@@ -1,9 +1,9 @@
 /** What a run cannot have shown, from the rows of the table that found no pause point. A short report shows only the first lines. */
 
 import * as z from 'zod';
-import { WITHOUT_POWER_LOSS } from '../../harness/power/coverage.ts';
-import { addressText } from '../../io/address.ts';
-import type { Contact } from '../../io/socket-watch.ts';
+import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
+import { addressText } from '../io/address.ts';
+import type { Contact } from '../io/socket-watch.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
 import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';

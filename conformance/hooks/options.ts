@@ -1,11 +1,11 @@
 /** Checks the options of hooks, and gives them to the target. */
 
-import { MAX_REPLICAS } from '../../effects/file/system-schema.ts';
-import { isLiveHost } from '../../effects/provider/presets/index.ts';
-import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
-import type { TargetExtras } from '../../harness/role.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { misspeltName, nearestText } from '../../model/nearest-name.ts';
+import { MAX_REPLICAS } from '../harness/effects-file/system-schema.ts';
+import type { HooksOptions, Ledger } from '../harness/hooks-options.ts';
+import { isLiveHost } from '../harness/mocks/presets/index.ts';
+import type { TargetExtras } from '../harness/role.ts';
 import { OF_OPTION } from './fixture/backends.ts';
 import { runningService, type ServiceSource, serviceForEachCase, sharedService } from './provider/vendor-service.ts';
 import { sourceOfOption, sourceOfService } from './stores/sources.ts';

@@ -1,13 +1,13 @@
 /** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
 
-import type { Target } from '../../harness/process/targets/target.ts';
-import { defineRole } from '../../harness/role.ts';
-import { withSharedState } from '../../harness/runner/named-target.ts';
-import { ANY_TARGET } from '../../harness/runner/role-options.ts';
-import type { Check } from '../../harness/trial.ts';
-import type { CreateHooks } from '../../kit/hooks/instance.ts';
-import { canReserve, isFile, sourceOf, urlOf } from '../../kit/hooks/open.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
+import type { Target } from '../harness/process/targets/target.ts';
+import { defineRole } from '../harness/role.ts';
+import { withSharedState } from '../harness/runner/named-target.ts';
+import { ANY_TARGET } from '../harness/runner/role-options.ts';
+import type { Check } from '../harness/trial.ts';
+import type { CreateHooks } from '../kit/hooks/instance.ts';
+import { canReserve, isFile, sourceOf, urlOf } from '../kit/hooks/open.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
 import { HOOKS_CASES, unmet } from './cases/cases.ts';
 import { explainViolation } from './causes/control-run.ts';

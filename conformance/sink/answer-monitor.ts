@@ -3,10 +3,10 @@
  * against the log, the provider and the sink's own promises as they are then. The rules are in `answer-rules.ts`.
  */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { SinkMethod, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { Observation } from '../../model/observation.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
+import type { IssuedChild } from '../harness/played/issuer.ts';
+import type { SinkMethod, SinkParams, SinkResult } from '../kit/contract/sink-methods.ts';
 import { type Finding, findingsIn, type Names, type Said, tellsOfAnEffect, withoutEffect } from './answer-rules.ts';
 import { PossibleStates } from './schedules/possible-states.ts';
 

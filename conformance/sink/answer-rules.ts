@@ -3,9 +3,9 @@
  * applies them to every answer at the moment in which its line arrives.
  */
 
-import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { ChildState } from '../../model/names.ts';
 import { type Reason, reason } from '../../properties/results/reasons/index.ts';
+import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import type { Rule } from './contract/rules.ts';
 
 /** A rule that an answer breaks, and what was seen. */

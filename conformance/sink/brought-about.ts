@@ -1,8 +1,8 @@
 /**
  * What the harness has brought about at a sink: what is staged, what was revoked, and whether the consume store is up.
  */
-import type { Act } from '../../harness/played/acts.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { Act } from '../harness/played/acts.ts';
+import type { IssuedChild } from '../harness/played/issuer.ts';
 import { type Knowledge, keyOf } from './truth.ts';
 
 export class BroughtAbout {

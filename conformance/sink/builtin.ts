@@ -1,9 +1,9 @@
 /** Built-in sinks by name: `reference` and `mail`, each with mutants behind a plus. */
 
-import { mutantRows, mutator, withMutants } from '../../harness/mutant.ts';
-import type { CreateTarget } from '../../harness/process/targets/in-process.ts';
-import { providerHooks, ReferenceSink } from '../../kit/sink/reference-sink.ts';
 import { type Parsed, refused } from '../../model/input.ts';
+import { mutantRows, mutator, withMutants } from '../harness/mutant.ts';
+import type { CreateTarget } from '../harness/process/targets/in-process.ts';
+import { providerHooks, ReferenceSink } from '../kit/sink/reference-sink.ts';
 import { ACTS } from './mutants/acts.ts';
 import { ANSWERS } from './mutants/answers.ts';
 import { COMPENSATION } from './mutants/compensation.ts';

@@ -1,6 +1,6 @@
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import { type NoteStep, noteIntroduction } from '../../harness/runner/doctor.ts';
-import { KNOWN_CAPABILITIES } from '../../kit/contract/sink-methods.ts';
+import type { IssuedChild } from '../harness/played/issuer.ts';
+import { type NoteStep, noteIntroduction } from '../harness/runner/doctor.ts';
+import { KNOWN_CAPABILITIES } from '../kit/contract/sink-methods.ts';
 import { codeOf, Scene, verdictOf } from './cases/case.ts';
 import { CLAIM_CASES } from './cases/claims.ts';
 import { lackOf } from './cases/steps/needs.ts';

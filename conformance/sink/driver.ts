@@ -1,19 +1,20 @@
 /** Calls a sink as its coordinator would, kills it, and injects faults. It records all of that in the trace, and judges nothing. */
 
-import type { Act } from '../../harness/played/acts.ts';
-import { expireReservations } from '../../harness/played/expiry.ts';
-import { type IssuedChild, type IssuedComposite, Issuer, type Wanted } from '../../harness/played/issuer.ts';
-import { agreedAlgorithm } from '../../harness/played/keys.ts';
-import type { Presented } from '../../harness/played/presented.ts';
-import { type Behaviour, Rule } from '../../harness/played/script.ts';
-import { Service } from '../../harness/played/service.ts';
-import { postWebhook } from '../../harness/played/webhook.ts';
-import type { Incarnations, Surroundings } from '../../harness/process/incarnations.ts';
-import { TrialTime } from '../../harness/process/time.ts';
-import type { Recorder } from '../../harness/runner/recorder.ts';
-import type { TrialOptions } from '../../harness/trial.ts';
-import { paceOf } from '../../io/clock.ts';
-import { CouldNotRun, NotReached } from '../../io/could-not-run.ts';
+import type { Decision } from '../../model/names.ts';
+import type { Act } from '../harness/played/acts.ts';
+import { expireReservations } from '../harness/played/expiry.ts';
+import { type IssuedChild, type IssuedComposite, Issuer, type Wanted } from '../harness/played/issuer.ts';
+import { agreedAlgorithm } from '../harness/played/keys.ts';
+import type { Presented } from '../harness/played/presented.ts';
+import { type Behaviour, Rule } from '../harness/played/script.ts';
+import { Service } from '../harness/played/service.ts';
+import { postWebhook } from '../harness/played/webhook.ts';
+import type { Incarnations, Surroundings } from '../harness/process/incarnations.ts';
+import { TrialTime } from '../harness/process/time.ts';
+import type { Recorder } from '../harness/runner/recorder.ts';
+import type { TrialOptions } from '../harness/trial.ts';
+import { paceOf } from '../io/clock.ts';
+import { CouldNotRun, NotReached } from '../io/could-not-run.ts';
 import {
   type Capabilities,
   SINK_RIGHTS,
@@ -22,8 +23,7 @@ import {
   type SinkMethods,
   type SinkParams,
   type SinkResult,
-} from '../../kit/contract/sink-methods.ts';
-import type { Decision } from '../../model/names.ts';
+} from '../kit/contract/sink-methods.ts';
 import type { AnswerMonitor } from './answer-monitor.ts';
 import { BroughtAbout } from './brought-about.ts';
 import { Exchanges } from './diagnosis/exchanges.ts';

@@ -1,13 +1,13 @@
 /** A sink under test. */
 
 import * as z from 'zod';
-import { firstTurnOf } from '../../harness/played/acts.ts';
-import { defineRole } from '../../harness/role.ts';
-import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../harness/runner/role-options.ts';
-import { NotJudged } from '../../io/could-not-run.ts';
-import { unknownCapabilities } from '../../kit/contract/contract.ts';
-import { PROBE_METHODS } from '../../kit/contract/probe-methods.ts';
-import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from '../../kit/contract/sink-methods.ts';
+import { firstTurnOf } from '../harness/played/acts.ts';
+import { defineRole } from '../harness/role.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../harness/runner/role-options.ts';
+import { NotJudged } from '../io/could-not-run.ts';
+import { unknownCapabilities } from '../kit/contract/contract.ts';
+import { PROBE_METHODS } from '../kit/contract/probe-methods.ts';
+import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from '../kit/contract/sink-methods.ts';
 import { builtinSink, SINK_MUTANTS } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { pathCoverage } from './cases/paths.ts';

@@ -1,7 +1,7 @@
 /** Which observations of a sink's trace a report shows as steps. */
 
-import type { Telling } from '../../harness/runner/schedule-lines.ts';
 import type { Observation } from '../../model/observation.ts';
+import type { Telling } from '../harness/runner/schedule-lines.ts';
 
 const SHOWN: readonly Observation['type'][] = [
   'prepared',

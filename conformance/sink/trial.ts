@@ -1,9 +1,9 @@
 /** One case against a sink in one data folder. The driver calls the sink and records, and the trial makes checks of what is judged wrong. */
 
-import { AdapterTrial } from '../../harness/adapter-trial.ts';
-import type { Incarnations } from '../../harness/process/incarnations.ts';
-import type { Check, Identity, TrialOptions } from '../../harness/trial.ts';
-import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../../kit/contract/sink-methods.ts';
+import { AdapterTrial } from '../harness/adapter-trial.ts';
+import type { Incarnations } from '../harness/process/incarnations.ts';
+import type { Check, Identity, TrialOptions } from '../harness/trial.ts';
+import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
 import { AnswerMonitor } from './answer-monitor.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { SinkDriver } from './driver.ts';

@@ -3,12 +3,12 @@
  * a prepare.
  */
 
-import type { Act } from '../../harness/played/acts.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import { KEYS } from '../../harness/played/keys.ts';
 import { verifyHandle } from '../../model/composite/handle.ts';
 import type { JsonValue } from '../../model/json/canonical-json.ts';
 import type { Verification } from '../../model/names.ts';
+import type { Act } from '../harness/played/acts.ts';
+import type { IssuedChild } from '../harness/played/issuer.ts';
+import { KEYS } from '../harness/played/keys.ts';
 
 export interface Knowledge {
   readonly sinkId: string;

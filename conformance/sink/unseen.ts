@@ -1,8 +1,8 @@
 /** What the suite cannot see of a sink, and what the harness put in the place of something real. */
 
-import { WITHOUT_POWER_LOSS } from '../../harness/power/coverage.ts';
-import type { SummaryQuestion } from '../../harness/role.ts';
-import type { Capabilities } from '../../kit/contract/sink-methods.ts';
+import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
+import type { SummaryQuestion } from '../harness/role.ts';
+import type { Capabilities } from '../kit/contract/sink-methods.ts';
 
 export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,

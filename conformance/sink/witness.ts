@@ -1,11 +1,11 @@
 /** Writes the trace of a sink's trial: the requests and responses, the sink's calls of log and provider, and its crashes. */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { LogAnswer, Witness } from '../../harness/played/service.ts';
-import type { Recorder } from '../../harness/runner/recorder.ts';
-import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { Decision } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
+import type { IssuedChild } from '../harness/played/issuer.ts';
+import type { LogAnswer, Witness } from '../harness/played/service.ts';
+import type { Recorder } from '../harness/runner/recorder.ts';
+import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import { Children } from './children.ts';
 import { Promises } from './promises.ts';
 

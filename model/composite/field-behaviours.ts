@@ -1,6 +1,6 @@
 /**
  * Wrong behaviours seen in the field that no mutation of the registry expresses. They have the form of mutations, so
- * that `reference+AC-02` names one. `test/sims/authors/field-cases.ts` says where each was seen and what it must break.
+ * that `reference+AC-02` names one. `test/runs/authors/field-cases.ts` says where each was seen and what it must break.
  */
 import type { Mutation } from './mutation.ts';
 

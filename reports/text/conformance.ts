@@ -5,9 +5,9 @@ import { checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
 import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
-import { lengthText } from '../recovery/moment.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
+import { lengthText } from './moment.ts';
 import { partyCaveats, partyFacts } from './party.ts';
 
 const REPLAYED = { held: 'FIXED', violated: 'STILL FAILS', inconclusive: 'DIVERGED' } as const;

@@ -1,13 +1,13 @@
 /** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
 
 import fc from 'fast-check';
+import type { HooksOptions } from '../../conformance/harness/hooks-options.ts';
+import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { SCHEDULED_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../../conformance/hooks/interruptions/table.ts';
 import { WAIT } from '../../conformance/hooks/schedules/drawn-faults.ts';
 import { WIRE_FAULTS } from '../../conformance/hooks/schedules/kit-run.ts';
 import { kindOfUrl } from '../../conformance/hooks/stores/sql/sources.ts';
-import type { HooksOptions } from '../../harness/hooks-options.ts';
-import type { Injection } from '../../harness/search/faults.ts';
-import type { HookName } from '../../kit/sink/hooks.ts';
+import type { HookName } from '../../conformance/kit/sink/hooks.ts';
 import { concatenated, inPercent, type Lists, plainRecord } from './lists.ts';
 
 export interface HooksSchedule {

@@ -4,12 +4,14 @@
  */
 
 import './version.ts';
+import type { OpenScenario } from '../../extras/own-models/engine/scenario.ts';
+import { OPEN } from '../../extras/own-models/engine/system.ts';
+import type { TimedScenario } from '../../extras/sagas/simulator/scenario.ts';
+import { SAGA } from '../../extras/sagas/system/system.ts';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { SagaPropertyName } from '../../model/saga/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
 import type { Scenario } from '../../sims/composite/scenario.ts';
-import type { OpenScenario } from '../../sims/generic-engine/scenario.ts';
-import { OPEN } from '../../sims/generic-engine/system.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import type { CompositePlanEntry } from '../../sims/systems/composite/plan-entries.ts';
@@ -17,8 +19,6 @@ import { COMPOSITE } from '../../sims/systems/composite/system.ts';
 import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.ts';
 import type { DelegationScenario } from '../../sims/systems/delegation/scenario.ts';
 import { DELEGATION } from '../../sims/systems/delegation/system.ts';
-import { SAGA } from '../../sims/systems/saga/system.ts';
-import type { TimedScenario } from '../../sims/timed/scenario.ts';
 import { usageError } from '../input-error.ts';
 import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
 import type { PlanRun } from '../library/fault-plan.ts';

@@ -1,12 +1,12 @@
 /** Runs one drawn schedule against a real sink or hooks, with the trial and the rules of `finality test`. */
 import fc from 'fast-check';
+import { HOOKS_OPTIONS } from '../../conformance/harness/hooks-options.ts';
+import type { Play } from '../../conformance/harness/runner/generated-case.ts';
+import { runSuite } from '../../conformance/harness/runner/suite.ts';
+import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { BROKEN_BEFORE } from '../../conformance/hooks/money/comparison.ts';
-import { HOOKS_OPTIONS } from '../../harness/hooks-options.ts';
-import type { Play } from '../../harness/runner/generated-case.ts';
-import { runSuite } from '../../harness/runner/suite.ts';
-import type { Injection } from '../../harness/search/faults.ts';
-import type { CreateHooks } from '../../kit/hooks/instance.ts';
-import type { AnyAct } from '../../kit/sink/hooks.ts';
+import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
+import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { failureMessage } from '../../reports/text/test-failure.ts';
 import { InputError, usageError } from '../input-error.ts';

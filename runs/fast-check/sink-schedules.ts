@@ -3,6 +3,7 @@
  * as COMMIT before every child has promised. So every list of steps is a valid schedule, however fast-check has shrunk it.
  */
 import fc from 'fast-check';
+import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { WRONG } from '../../conformance/sink/cases/wrong-handles.ts';
 import { SIBLINGS, TWINS } from '../../conformance/sink/search/confusable-names.ts';
 import { SINK_FAULTS } from '../../conformance/sink/search/faults.ts';
@@ -15,7 +16,6 @@ import {
   type Scenario,
   type ScenarioStep,
 } from '../../conformance/sink/search/scenario.ts';
-import type { Injection } from '../../harness/search/faults.ts';
 import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';
 
 export interface SinkSchedule {

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert';
 import util from 'node:util';
-import { attempt } from '../../io/launch/tree.ts';
+import { attempt } from '../../conformance/io/launch/tree.ts';
 import { xstate } from '../../model/composite/draft-imports.ts';
 import { internalsOf } from './internals.ts';
 

@@ -1,7 +1,7 @@
 /** What only the inspector shows of a value. Within one thread it answers at once. */
 import type * as Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
-import { realProcess } from '../../io/real-process.ts';
+import { realProcess } from '../../conformance/io/real-process.ts';
 
 const HANDOVER = 'composite-finality closure';
 const THERE = `process["${HANDOVER}"]`;

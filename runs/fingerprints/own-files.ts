@@ -1,6 +1,6 @@
 /** Policies, baselines, records and reports are no part of the code that a run has tested, wherever they lie. */
 import { fstatSync, type Stats } from 'node:fs';
-import { attempt } from '../../io/launch/tree.ts';
+import { attempt } from '../../conformance/io/launch/tree.ts';
 import { utf8Of } from '../../model/files/encoding.ts';
 import { LIMITS } from '../../model/input.ts';
 import { readBytes } from '../files.ts';

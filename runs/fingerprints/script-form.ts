@@ -1,6 +1,6 @@
 /** The scripts that drive a program or read its books are a part of the test, unless the program is started from the same file. */
 import { dirname, resolve } from 'node:path';
-import { leavesOf } from '../../io/values.ts';
+import { leavesOf } from '../../conformance/io/values.ts';
 import { ITS_SCRIPT, type TestForm } from '../../properties/results/test-form.ts';
 import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';

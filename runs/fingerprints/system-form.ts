@@ -1,20 +1,20 @@
 /** The normal form of the test in a system, a protocol or a draft: all but the design, which is what is tested. */
 
+import { OpenSystem } from '../../extras/own-models/engine/system.ts';
+import type { ClosedProtocol } from '../../extras/own-models/protocol/model/closed-protocol.ts';
+import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
+import { idsOf } from '../../extras/own-models/system/roles.ts';
+import type { SagaPlan } from '../../extras/sagas/model/plan.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { isObjectPrototype } from '../../model/json/plain-object.ts';
 import { isOfXState } from '../../model/machine/written-parts.ts';
-import type { ClosedProtocol } from '../../model/protocol/closed-protocol.ts';
-import type { SagaPlan } from '../../model/saga/plan.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { usualCapacity } from '../../model/system/model.ts';
 import { parametersOf } from '../../model/system/parameters.ts';
-import { idsOf } from '../../model/system/roles.ts';
 import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
-import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import type { ReadPlan } from '../../sims/run/plan.ts';
-import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 import { isDocumentName } from '../files.ts';
 import { asked, digestOfAll, filesOfOptions } from './asked-files.ts';
 import { meaningOf } from './closure.ts';

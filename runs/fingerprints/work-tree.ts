@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, lstatSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { attempt } from '../../io/launch/tree.ts';
+import { attempt } from '../../conformance/io/launch/tree.ts';
 import { type Code, MAX_CHANGES, OUTPUT, REMOVED } from '../../reports/run/identity.ts';
 import { isOurs, isOwnOutput } from './own-files.ts';
 import { git, repositoryRoot } from './repository.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
-import { readSchedule, type SavedSchedule, type Searchable } from '../../harness/search/saved.ts';
+import { readSchedule, type SavedSchedule, type Searchable } from '../../conformance/harness/search/saved.ts';
 import { type CompositeDocument, readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../../model/composite/draft.ts';
 import { editedTables } from '../../model/composite/machines.ts';
@@ -14,10 +14,10 @@ import { faultsFrom, readScenario, type Scenario } from '../../sims/composite/sc
 import type { CorpusSchedule } from '../../sims/run/corpus.ts';
 import { type Part, partFrom } from '../../sims/run/parts.ts';
 import type { System } from '../../sims/system.ts';
-import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
+import { readAnyFailure, systemNamed } from '../kinds/index.ts';
 import { notice } from '../notices.ts';
 import { FAILURE_FILE, fileFrom } from './document-file.ts';
 import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';

@@ -1,6 +1,6 @@
-import { packaged } from '../../io/package-files.ts';
+import { packaged } from '../../conformance/io/package-files.ts';
+import type { WorkflowExample } from '../../extras/sagas/model/mutations.ts';
 import type { Example } from '../../model/delegation/mutations.ts';
-import type { WorkflowExample } from '../../model/saga/mutations.ts';
 
 export { packaged };
 

@@ -1,9 +1,10 @@
 /** Which kind of model a command's FILE and `--draft` ask for. */
-import { familyOf } from '../../model/family/families.ts';
+
+import { isWorkflow } from '../extras/sagas/workflow-file.ts';
 import { isDocumentName } from '../files.ts';
+import { familyOf } from '../kinds/families.ts';
 import { kindOf } from './document-file.ts';
 import { isDraftFile } from './drafts/draft-file.ts';
-import { isWorkflow } from './workflow-file.ts';
 
 /** An *own model* is a system or a protocol that the user has written in code. The others are documents. */
 export type InputKind = 'own model' | 'saga' | 'delegated task' | 'composite';

@@ -1,24 +1,24 @@
 /** Reads a failure file that `finality explore` wrote, with the draft that it is to be judged under. */
 
+import { systemOfSaved } from '../../extras/own-models/drafts-with-roles/searches.ts';
+import { OpenCompositeSystem } from '../../extras/own-models/drafts-with-roles/system.ts';
+import { NO_DEADLOCK } from '../../extras/own-models/engine/deadlock-verdict.ts';
+import { OpenSystem } from '../../extras/own-models/engine/system.ts';
+import { protocolExplorable, protocolSettingSchema } from '../../extras/own-models/protocol/explorable.ts';
+import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { misfitOf } from '../../sims/composite/act.ts';
-import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
-import { OpenSystem } from '../../sims/generic-engine/system.ts';
 import type { Explorable } from '../../sims/model-checker/explorable.ts';
 import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/model-checker/saved-walk.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
-import { systemOfSaved } from '../../sims/systems/composite/generic/searches.ts';
-import { OpenCompositeSystem } from '../../sims/systems/composite/generic/system.ts';
 import {
   compositeBounds,
   compositeExplorable,
   compositeSettingSchema,
 } from '../../sims/systems/composite/model-checked/explorable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { protocolExplorable, protocolSettingSchema } from '../../sims/systems/protocol/explorable.ts';
-import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
 
 /** Finds a draft by its name, or the one that was asked for in its place. */
 export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;

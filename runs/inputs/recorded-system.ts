@@ -1,16 +1,17 @@
 /** Builds a system again from what a record, a saved failure or a queued job says of it. */
-import type { SagaPlan } from '../../model/saga/plan.ts';
+
+import { OpenCompositeSystem } from '../../extras/own-models/drafts-with-roles/system.ts';
+import type { SagaPlan } from '../../extras/sagas/model/plan.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { SentDraft, System } from '../../sims/system.ts';
-import { OpenCompositeSystem } from '../../sims/systems/composite/generic/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
+import { ownSystemFrom } from '../extras/own-models/own-system.ts';
+import { sagaSystemFrom } from '../extras/sagas/saga.ts';
 import { delegationSystemFrom } from './delegated-task.ts';
 import { draftFrom, draftUnder } from './documents.ts';
 import { isDraftFile } from './drafts/draft-file.ts';
 import { kindOfDraft } from './input-kind.ts';
-import { ownSystemFrom } from './own-system.ts';
-import { sagaSystemFrom } from './saga.ts';
 
 /**
  * `draft` is the name of a built-in draft or of a file. A file does not tell its kind, so `recorded` is the kind of

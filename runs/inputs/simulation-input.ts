@@ -1,22 +1,23 @@
 /** Reads what `sim` is asked to run. From here on, all kinds of input are treated alike. */
-import { openScenariosNamed } from '../../sims/generic-engine/scenario.ts';
+
+import { NO_CLOCK } from '../../extras/own-models/drafts-with-roles/model.ts';
+import { OpenCompositeSystem, scenariosFor } from '../../extras/own-models/drafts-with-roles/system.ts';
+import { openScenariosNamed } from '../../extras/own-models/engine/scenario.ts';
+import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
+import { sagaScenariosNamed } from '../../extras/sagas/system/scenario.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
-import { NO_CLOCK } from '../../sims/systems/composite/generic/model.ts';
-import { OpenCompositeSystem, scenariosFor } from '../../sims/systems/composite/generic/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
-import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
-import { sagaScenariosNamed } from '../../sims/systems/saga/scenario.ts';
 import { EXIT } from '../exit.ts';
+import { ownSystemFrom } from '../extras/own-models/own-system.ts';
+import { sagaSystemFrom, sagaUnder } from '../extras/sagas/saga.ts';
 import { orThrow } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { compositeFrom, type ReadingOptions } from './composite-file.ts';
 import { delegationFrom, delegationSystemFrom } from './delegated-task.ts';
 import { draftFrom, scenariosFrom } from './documents.ts';
 import { type InputKind, inputKindOf } from './input-kind.ts';
-import { ownSystemFrom } from './own-system.ts';
-import { sagaSystemFrom, sagaUnder } from './saga.ts';
 
 export interface SimulationInput {
   /** The name by which plans and records know the engine and the kind of act. */

@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { isError } from '../../io/realms.ts';
+import { isError } from '../../conformance/io/realms.ts';
 import { damagedGzip, isGzip } from '../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { STDIN, systemReason } from '../files.ts';

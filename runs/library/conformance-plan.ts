@@ -1,10 +1,10 @@
 /** The options of a conformance run, and what they ask for: its plan, and the header of its record. */
 
-import { hooksOptionsIn } from '../../harness/hooks-options.ts';
-import type { Role } from '../../harness/role.ts';
-import type { TestPlan } from '../../harness/runner/plan.ts';
-import { SEARCH_DEFAULTS } from '../../harness/runner/search-record.ts';
-import { type NamedSchedule, readGivenSchedule, type Schedule } from '../../harness/search/saved.ts';
+import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import type { TestPlan } from '../../conformance/harness/runner/plan.ts';
+import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
+import { type NamedSchedule, readGivenSchedule, type Schedule } from '../../conformance/harness/search/saved.ts';
 import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';

@@ -1,11 +1,11 @@
 /** A suite as tests of a test runner, which can select, time and report them. */
-import { isWanted } from '../../harness/case-row.ts';
-import { type CreateTarget, inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import type { Target } from '../../harness/process/targets/target.ts';
-import type { Role } from '../../harness/role.ts';
-import { withSharedState } from '../../harness/runner/named-target.ts';
-import type { CreateHooks } from '../../kit/hooks/instance.ts';
-import type { AnyAct } from '../../kit/sink/hooks.ts';
+import { isWanted } from '../../conformance/harness/case-row.ts';
+import { type CreateTarget, inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
+import type { Target } from '../../conformance/harness/process/targets/target.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { withSharedState } from '../../conformance/harness/runner/named-target.ts';
+import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
+import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
 import { SuiteTests, type Test } from './suite-tests.ts';

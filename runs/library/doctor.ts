@@ -1,13 +1,13 @@
 /** The handshake and one simple run with a target, and what to change if they do not work. */
 
-import { examine } from '../../harness/runner/doctor.ts';
-import type { CreateHooks } from '../../kit/hooks/instance.ts';
-import type { AnyAct } from '../../kit/sink/hooks.ts';
+import { examine } from '../../conformance/harness/runner/doctor.ts';
+import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
+import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
+import { type SystemOptions, systemGiven, testedRoleOf } from '../extras/own-models/tested-role.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
-import { type SystemOptions, systemGiven, testedRoleOf } from '../inputs/tested-role.ts';
 import { PARTY } from '../roles.ts';
 import { VERSION } from '../version.ts';
 import { refuseIdle } from './given.ts';

@@ -12,7 +12,7 @@ export const onDemand = <Loaded extends Async>(load: () => Promise<Loaded>): Loa
  * const { ok, text } = await checkPartyLog({ logs: ['shop.ndjson', 'bank.ndjson'] }, { system: 'payment.ts' });
  * expect(ok, text).toBe(true);
  */
-export const checkPartyLog = onDemand(async () => (await import('./party-log.ts')).checkPartyLog);
+export const checkPartyLog = onDemand(async () => (await import('../extras/own-models/party-log.ts')).checkPartyLog);
 
 /**
  * Checks that a target starts and responds, without injecting faults. The text of the outcome says what to repair.
@@ -49,7 +49,7 @@ export const replay = onDemand(async () => (await import('./replay.ts')).replay)
  * const { ok, text } = await testEffects('checkout.effects.json', { depth: 1 });
  * expect(ok, text).toBe(true);
  */
-export const testEffects = onDemand(async () => (await import('./effects.ts')).testEffects);
+export const testEffects = onDemand(async () => (await import('../extras/effects.ts')).testEffects);
 
 /**
  * Tests a program against one role of your own model, as `finality test party` does.
@@ -58,7 +58,7 @@ export const testEffects = onDemand(async () => (await import('./effects.ts')).t
  * const { ok, text } = await testParty('module:./bank.ts', { system: 'payment.ts', as: 'bank' });
  * expect(ok, text).toBe(true);
  */
-export const testParty = onDemand(async () => (await import('./party.ts')).testParty);
+export const testParty = onDemand(async () => (await import('../extras/own-models/party.ts')).testParty);
 
 /**
  * Model-checks every schedule of a document, a protocol or a system within the given bounds, as `finality verify` does.

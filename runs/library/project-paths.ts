@@ -1,7 +1,7 @@
 /** A test in a monorepo names files from the root of its own project, and the runner may work in another folder. */
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
-import type { Role } from '../../harness/role.ts';
+import type { Role } from '../../conformance/harness/role.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import type { AnyTarget } from './target.ts';
 

@@ -1,5 +1,7 @@
 /** Proves the properties of a draft for any number of children and faults. */
 
+import { provableProtocol, provingProtocol } from '../../extras/own-models/protocol/provable.ts';
+import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
@@ -18,8 +20,7 @@ import {
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
-import { provableProtocol, provingProtocol } from '../../sims/systems/protocol/provable.ts';
-import { ProtocolSystem } from '../../sims/systems/protocol/system.ts';
+import { ownFrom } from '../extras/own-models/own-system.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
@@ -29,7 +30,6 @@ import { familyFrom } from '../inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK, STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
-import { ownFrom } from '../inputs/own-system.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';

@@ -1,22 +1,22 @@
 /** The schedule of a saved failure, run again against today's machines or another draft. */
 
+import { replayedOpenWalk } from '../../extras/own-models/engine/replayed-walk.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
-import { replayedOpenWalk } from '../../sims/generic-engine/replayed-walk.ts';
 import { replayedWalk } from '../../sims/model-checker/replayed-walk.ts';
 import { failureMembers, judgeReplay, replayResult } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
 import type { System } from '../../sims/system.ts';
-import { readAnyFailure, systemNamed } from '../../sims/systems/index.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { InputError } from '../input-error.ts';
 import { isDraftFile } from '../inputs/drafts/draft-file.ts';
 import { failureJson } from '../inputs/failure-input.ts';
 import { isWalk, type Named, readWalk } from '../inputs/read-walk.ts';
 import { draftOf, systemFrom, systemUnder } from '../inputs/recorded-system.ts';
+import { readAnyFailure, systemNamed } from '../kinds/index.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { draftGiven, type Input, isPath, pathOf } from './given.ts';

@@ -1,11 +1,11 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
 
-import { someTrySucceeds } from '../../io/bounded-tries.ts';
+import { someTrySucceeds } from '../../conformance/io/bounded-tries.ts';
+import { OpenSystem } from '../../extras/own-models/engine/system.ts';
+import { vacuityWarnings } from '../../extras/own-models/engine/vacuity.ts';
 import { SystemRefused } from '../../model/system/model.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
-import { OpenSystem } from '../../sims/generic-engine/system.ts';
-import { vacuityWarnings } from '../../sims/generic-engine/vacuity.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
 import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
@@ -16,7 +16,6 @@ import { runTape } from '../../sims/run/run.ts';
 import { searchCampaign } from '../../sims/run/search.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
 import type { AnyScenario } from '../../sims/system.ts';
-import { onDemandPool } from '../../sims/workers/worker-pool.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { shownName } from '../files.ts';
 import { formOfCampaign } from '../fingerprints/system-form.ts';
@@ -30,6 +29,7 @@ import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-
 import { notice } from '../notices.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
+import { onDemandPool } from '../workers/worker-pool.ts';
 import { PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
 import { refuseMisspeltOptions } from './option-names.ts';

@@ -1,7 +1,7 @@
 /** The tests of one suite in a test runner. They add up to one run, whose record ends only once every test has run. */
 import { resolve } from 'node:path';
-import { SuiteInPieces } from '../../harness/runner/suite.ts';
-import { areTimersFake } from '../../io/timers.ts';
+import { SuiteInPieces } from '../../conformance/harness/runner/suite.ts';
+import { areTimersFake } from '../../conformance/io/timers.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { conformanceChecks } from '../../reports/conformance-checks.ts';
 import { type Cause, causesOf, isSameCause } from '../../reports/explanation/causes.ts';

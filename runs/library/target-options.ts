@@ -1,6 +1,6 @@
 /** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
 
-import { type HooksOptions, hooksOptionsIn } from '../../harness/hooks-options.ts';
+import { type HooksOptions, hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
 import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 

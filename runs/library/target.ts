@@ -1,19 +1,19 @@
 /** A role by its name, and a target that is opened for one run and leaves no process or folder behind. */
 
-import type { HttpCommands } from '../../harness/process/targets/http.ts';
+import type { HttpCommands } from '../../conformance/harness/process/targets/http.ts';
 import {
   type CreateTarget,
   inProcessTarget,
   type TargetHost,
   type TargetObject,
-} from '../../harness/process/targets/in-process.ts';
-import { CannotStart, type Target } from '../../harness/process/targets/target.ts';
-import type { Role } from '../../harness/role.ts';
-import { targetNamed, withServer, withSharedState } from '../../harness/runner/named-target.ts';
-import { ignoredOptions } from '../../harness/runner/role-options.ts';
-import { CouldNotRun } from '../../io/could-not-run.ts';
-import { StrayErrorWatch } from '../../io/stray-errors.ts';
-import type { CreateHooks } from '../../kit/hooks/instance.ts';
+} from '../../conformance/harness/process/targets/in-process.ts';
+import { CannotStart, type Target } from '../../conformance/harness/process/targets/target.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { targetNamed, withServer, withSharedState } from '../../conformance/harness/runner/named-target.ts';
+import { ignoredOptions } from '../../conformance/harness/runner/role-options.ts';
+import { CouldNotRun } from '../../conformance/io/could-not-run.ts';
+import { StrayErrorWatch } from '../../conformance/io/stray-errors.ts';
+import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, orThrow, usageError } from '../input-error.ts';

@@ -1,6 +1,6 @@
 /** What every run of `finality test` does, whatever its role: it reads its limits, opens its record, may be ended, and reports. */
-import { savedSchedules } from '../../harness/search/saved.ts';
-import { clearTimeout, setTimeout } from '../../io/timers.ts';
+import { savedSchedules } from '../../conformance/harness/search/saved.ts';
+import { clearTimeout, setTimeout } from '../../conformance/io/timers.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { conformanceText, type Paint, type RunHeader } from '../../reports/index.ts';
 import { asked } from '../fingerprints/asked-files.ts';

@@ -1,19 +1,19 @@
 /** What the commands can do with a role, whether it has a contract or, as `effects`, a file that describes the program. */
 import * as z from 'zod';
-import type { Role } from '../../harness/role.ts';
-import { versionIn } from '../../harness/runner/case-record.ts';
-import { planSchemaOf, resultOfParts } from '../../harness/runner/plan.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { versionIn } from '../../conformance/harness/runner/case-record.ts';
+import { planSchemaOf, resultOfParts } from '../../conformance/harness/runner/plan.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { RunRecord } from '../../reports/index.ts';
 import type { Journal } from '../../sims/run/journal.ts';
+import { type EffectsOptions, testEffects } from '../extras/effects.ts';
+import { type PartyOptions, testParty } from '../extras/own-models/party.ts';
 import { badInput } from '../input-error.ts';
 import { DEFAULT_ROLE, EFFECTS, PARTY, ROLES } from '../roles.ts';
 import { roleOfParts } from '../store/earlier-parts.ts';
 import { type CaseLog, testRole } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
-import { type EffectsOptions, testEffects } from './effects.ts';
 import type { Outcome } from './outcome.ts';
-import { type PartyOptions, testParty } from './party.ts';
 import type { RoleName } from './target.ts';
 import type { Tested } from './test-run.ts';
 

@@ -1,26 +1,28 @@
 /** Every schedule of a composite, a delegated task, a saga or a protocol up to a bound, judged by every property. */
 
-import { someTrySucceeds } from '../../io/bounded-tries.ts';
+import { someTrySucceeds } from '../../conformance/io/bounded-tries.ts';
+import { verifyingOpenDraft } from '../../extras/own-models/drafts-with-roles/verification.ts';
+import { NO_DEADLOCK } from '../../extras/own-models/engine/deadlock-verdict.ts';
+import { OpenSystem } from '../../extras/own-models/engine/system.ts';
+import { verifyingOpen } from '../../extras/own-models/engine/verification.ts';
+import { MOST_PARTICIPANTS, type ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
+import { verifyingProtocol } from '../../extras/own-models/protocol/verification.ts';
+import { verifyingSaga } from '../../extras/sagas/system/verification.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { quoted, verificationText, withOptions } from '../../reports/index.ts';
 import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import type { Act } from '../../sims/composite/act.ts';
-import { NO_DEADLOCK } from '../../sims/generic-engine/deadlock-verdict.ts';
-import { OpenSystem } from '../../sims/generic-engine/system.ts';
-import { verifyingOpen } from '../../sims/generic-engine/verification.ts';
 import type { ClosureScope } from '../../sims/model-checker/closure.ts';
 import type { Progress } from '../../sims/model-checker/explored.ts';
 import type { Slices } from '../../sims/model-checker/slices.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
 import type { FoundTrace, Verified } from '../../sims/model-checker/verified.ts';
-import { verifyingOpenDraft } from '../../sims/systems/composite/generic/verification.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
-import { MOST_PARTICIPANTS, type ProtocolSystem } from '../../sims/systems/protocol/system.ts';
-import { verifyingProtocol } from '../../sims/systems/protocol/verification.ts';
-import { verifyingSaga } from '../../sims/systems/saga/verification.ts';
+import { ownSystemFrom } from '../extras/own-models/own-system.ts';
+import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from '../extras/sagas/saga.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
@@ -34,8 +36,6 @@ import {
   refuseUnknownFaults,
 } from '../inputs/exploration.ts';
 import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
-import { ownSystemFrom } from '../inputs/own-system.ts';
-import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from '../inputs/saga.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';

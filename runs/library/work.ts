@@ -1,9 +1,9 @@
 /** Long work, on worker threads or in slices of this thread, that reports its progress and stops on a signal. */
 import { availableParallelism } from 'node:os';
 import type { Progress } from '../../sims/run/added-up.ts';
-import type { JobRunner } from '../../sims/workers/jobs.ts';
-import { workerPool } from '../../sims/workers/worker-pool.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
+import type { JobRunner } from '../workers/jobs.ts';
+import { workerPool } from '../workers/worker-pool.ts';
 import type { Control } from './outcome.ts';
 
 export interface WorkerOptions {

@@ -2,8 +2,8 @@
  * Adds up the parts of a run that an earlier release has made. The result is that release's: it judges what the release
  * judged, and its record keeps the name of the release, so that a gate does not take it for a pass.
  */
-import type { Role } from '../../harness/role.ts';
-import { caseKey } from '../../harness/runner/case-record.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { caseKey } from '../../conformance/harness/runner/case-record.ts';
 import type { Parsed } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
 import type { RunHeader, RunRecord, RunUnit } from '../../reports/index.ts';
@@ -15,8 +15,8 @@ import { blocksOf } from '../../sims/run/parts.ts';
 import { type ReadPlan, writtenIn } from '../../sims/run/plan.ts';
 import { runTape } from '../../sims/run/run.ts';
 import type { System } from '../../sims/system.ts';
-import { readAnyPlan } from '../../sims/systems/index.ts';
 import { badInput } from '../input-error.ts';
+import { readAnyPlan } from '../kinds/index.ts';
 import { notice } from '../notices.ts';
 import { VERSION } from '../version.ts';
 

@@ -1,6 +1,6 @@
 /** What `--only-failed` repeats: the cases that did not hold in the last run against the same target that has ended. */
 
-import type { Role } from '../../harness/role.ts';
+import type { Role } from '../../conformance/harness/role.ts';
 import { usageError } from '../input-error.ts';
 import { readRun } from './run-file.ts';
 import { runsKept } from './run-folders.ts';

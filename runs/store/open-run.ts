@@ -5,7 +5,7 @@
 import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
-import { wallTime } from '../../io/clock.ts';
+import { wallTime } from '../../conformance/io/clock.ts';
 import {
   type Build,
   Chain,

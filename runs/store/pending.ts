@@ -8,7 +8,7 @@
 import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, parse, relative } from 'node:path';
-import { attempt } from '../../io/launch/tree.ts';
+import { attempt } from '../../conformance/io/launch/tree.ts';
 import { namesIn, writeWhole } from '../files.ts';
 import { repositoryRoot, workspaceOfJob } from '../fingerprints/repository.ts';
 import { currentJob } from './job.ts';

@@ -15,12 +15,12 @@ const OPTIONS = {
 const COMMAND = [
   'bin/finality.ts',
   'runs/inputs/drafts/reading.ts',
-  'sims/workers/worker.ts',
-  'conformance/log/stores/sqlite-process.ts',
+  'runs/workers/worker.ts',
+  'extras/production/conformance/log/stores/sqlite-process.ts',
 ];
 
 /** It starts after every kill of a module, so it shares no chunk with the command. */
-const MODULE_HOST = ['harness/process/modules/module-host.ts'];
+const MODULE_HOST = ['conformance/harness/process/modules/module-host.ts'];
 
 const BUILT_IN_EXAMPLES = {
   'a2a-agent': 'examples/a2a/agent/main.ts',
@@ -33,7 +33,7 @@ const BUILT_IN_EXAMPLES = {
   'demo-probe': 'examples/demo/probe.mts',
 };
 
-/** Those of `io/libraries/bundled.ts`. */
+/** Those of `conformance/io/libraries/bundled.ts`. */
 const LIBRARIES = {
   entryPoints: {
     'fast-xml-parser': 'fast-xml-parser',
@@ -59,8 +59,8 @@ export async function buildCommand(folder, more = {}) {
     { ...page, outdir: join(outdir, 'page') },
   ];
   const results = await Promise.all(bundles.map((options) => build({ ...options, ...more })));
-  cpSync('effects/clock/library', join(outdir, 'clock'), { recursive: true });
-  cpSync('io/power/supervisor', join(outdir, 'supervisor'), { recursive: true });
+  cpSync('conformance/harness/clock/library', join(outdir, 'clock'), { recursive: true });
+  cpSync('conformance/io/power/supervisor', join(outdir, 'supervisor'), { recursive: true });
   chmodSync(join(outdir, 'finality.js'), 0o755);
   return results;
 }
@@ -68,6 +68,6 @@ export async function buildCommand(folder, more = {}) {
 export const buildSinkForTests = (folder) =>
   build({
     ...OPTIONS,
-    entryPoints: ['conformance/sink/builtin.ts', 'harness/process/targets/in-process.ts'],
+    entryPoints: ['conformance/sink/builtin.ts', 'conformance/harness/process/targets/in-process.ts'],
     outdir: join(folder, 'conformance'),
   });

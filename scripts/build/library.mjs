@@ -62,7 +62,7 @@ export async function buildLibrary(folder) {
     }),
   );
   write(join(folder, COMMONJS, 'package.json'), '{ "type": "commonjs" }\n');
-  /** For `io/libraries/native.ts`. */
+  /** For `conformance/io/libraries/native.ts`. */
   write(join(folder, 'bin', 'import.cjs'), 'module.exports = (specifier) => import(specifier);\n');
   return result;
 }

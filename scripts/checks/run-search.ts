@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { chmodSync, closeSync, mkdtempSync, openSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { attempt, killFound, pidsFrom, procFile } from '../../io/launch/tree.ts';
-import { removeUnlessMounted } from '../../io/mounts.ts';
+import { attempt, killFound, pidsFrom, procFile } from '../../conformance/io/launch/tree.ts';
+import { removeUnlessMounted } from '../../conformance/io/mounts.ts';
 import { ROOT } from './lanes.ts';
 import type { TestResult } from './result-lines.ts';
 

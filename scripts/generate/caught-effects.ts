@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { scheduleText } from '../../harness/search/faults.ts';
+import { scheduleText } from '../../conformance/harness/search/faults.ts';
 import {
   BATCHES,
   type Batch,
@@ -13,8 +13,8 @@ import {
   type KnownFault,
   namesHarmOf,
   runnerOf,
-} from '../../test/effects/known-faults/batches.ts';
-import { record } from '../../test/effects/known-faults/caught-by.ts';
+} from '../../test/extras/effects/known-faults/batches.ts';
+import { record } from '../../test/extras/effects/known-faults/caught-by.ts';
 
 async function recordAll(batch: Batch, faults: readonly KnownFault[]): Promise<void> {
   const scratch = mkdtempSync(join(tmpdir(), 'effects-record-'));

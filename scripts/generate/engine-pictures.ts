@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { COMMAND } from '../../test/command.ts';
-import { ENGINES } from '../../test/conformance/saga/engine-servers.ts';
+import { ENGINES } from '../../test/extras/sagas/conformance/engine-servers.ts';
 import { savePicture, startBrowser } from '../../test/html/browser.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

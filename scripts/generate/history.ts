@@ -3,13 +3,13 @@
  * `npm run -s generate -- history FILE 'reply-lost at charge.do#1'`. Each further argument is one more fault.
  */
 import { dirname, resolve } from 'node:path';
-import { check } from '../../effects/check/check.ts';
-import { caseId } from '../../effects/check/rules/index.ts';
-import { driverFor } from '../../effects/drivers/index.ts';
-import type { RunContext } from '../../effects/drivers/run-context.ts';
-import { EffectsPlayer } from '../../effects/search/player.ts';
-import { faultNameSchema } from '../../harness/search/faults.ts';
-import { specFrom } from '../../runs/library/effects.ts';
+import { faultNameSchema } from '../../conformance/harness/search/faults.ts';
+import { check } from '../../extras/effects/check/check.ts';
+import { caseId } from '../../extras/effects/check/rules/index.ts';
+import { driverFor } from '../../extras/effects/drivers/index.ts';
+import type { RunContext } from '../../extras/effects/drivers/run-context.ts';
+import { EffectsPlayer } from '../../extras/effects/search/player.ts';
+import { specFrom } from '../../runs/extras/effects.ts';
 import { EFFECTS } from '../../runs/roles.ts';
 
 const [path = '', ...faults] = process.argv.slice(2);

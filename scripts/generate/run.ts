@@ -12,7 +12,7 @@ const GENERATORS = new Map<string, string>([
   script('findings'),
   ['mutations', 'tsx bin/finality.ts mutate --simulate --json | tsx scripts/generate/mutations.ts'],
   ['necessity', 'tsx bin/finality.ts mutate --json | tsx scripts/generate/necessity.ts'],
-  ['faults', snapshotsOf('test/conformance/faults-page.test.ts', 'test/sims/authors/task-failures-page.test.ts')],
+  ['faults', snapshotsOf('test/conformance/faults-page.test.ts', 'test/runs/authors/task-failures-page.test.ts')],
   ['kill-table', `CHECKS=search SEED=1 ${snapshotsOf('test/conformance/sink/mutants.full.test.ts')}`],
 
   ['protocol-pictures', `CHECKS=full ${snapshotsOf('test/scripts/protocol-pictures.full.test.ts')}`],

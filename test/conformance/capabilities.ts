@@ -1,7 +1,7 @@
 /** The right sink with a provider of its own instead of the harness's world, and without the methods that are named. */
 
+import { type CreateTarget, Refusal, type TargetHost } from '../../conformance/harness/process/targets/in-process.ts';
 import { referenceSink } from '../../conformance/sink/builtin.ts';
-import { type CreateTarget, Refusal, type TargetHost } from '../../harness/process/targets/in-process.ts';
 
 /** It accepts everything, once per key. */
 const provided = (host: TargetHost): TargetHost => ({

@@ -1,9 +1,9 @@
 /** A sink that is right stays right, whatever lengths of time it claims; claims that contradict themselves are refused as such. */
 import { describe, expect, test } from 'vitest';
+import { type CreateTarget, inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
+import { runSuite } from '../../conformance/harness/runner/suite.ts';
 import { referenceSink, type SinkMutant } from '../../conformance/sink/builtin.ts';
 import { SINK } from '../../conformance/sink/role.ts';
-import { type CreateTarget, inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import { runSuite } from '../../harness/runner/suite.ts';
 import { sampleOf } from '../search.ts';
 
 const claiming =

@@ -3,13 +3,13 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import BLIND_HOOKS from '../corpus/hooks/blind/expected.json' with { type: 'json' };
 import REPORTED_HOOKS from '../corpus/hooks/reported/expected.json' with { type: 'json' };
-import { EXPECTED as AGENT_MUTANTS } from './agent/expected.ts';
-import { EXPECTED as DELEGATOR_MUTANTS } from './delegator/expected.ts';
+import { EXPECTED as AGENT_MUTANTS } from '../extras/a2a/agent/expected.ts';
+import { EXPECTED as DELEGATOR_MUTANTS } from '../extras/a2a/delegator/expected.ts';
+import { EXPECTED as SAGA_MUTANTS } from '../extras/sagas/conformance/expected.ts';
 import type { Expected } from './kills.ts';
 import { LEFT_OUT, SEARCH_ALONE } from './left-out.ts';
 import { BATCHES, resultsOf } from './model-written-programs.ts';
 import { PROGRAMS } from './programs.ts';
-import { EXPECTED as SAGA_MUTANTS } from './saga/expected.ts';
 import { faultsOf, BATCHES as SINK_BATCHES } from './sink/model-written-sinks.ts';
 
 const table = (heads: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>

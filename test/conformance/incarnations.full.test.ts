@@ -4,12 +4,12 @@ import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, test } from 'vitest';
-import { SAGA_CONTRACT, type SagaMethods } from '../../conformance/saga/contract/methods.ts';
-import { Incarnations } from '../../harness/process/incarnations.ts';
-import { httpTarget } from '../../harness/process/targets/http.ts';
-import { inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import type { Target } from '../../harness/process/targets/target.ts';
-import { type Answered, OutlivingServer } from '../../harness/process/wire/outliving-server.ts';
+import { Incarnations } from '../../conformance/harness/process/incarnations.ts';
+import { httpTarget } from '../../conformance/harness/process/targets/http.ts';
+import { inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
+import type { Target } from '../../conformance/harness/process/targets/target.ts';
+import { type Answered, OutlivingServer } from '../../conformance/harness/process/wire/outliving-server.ts';
+import { SAGA_CONTRACT, type SagaMethods } from '../../extras/sagas/conformance/contract/methods.ts';
 import { freePort } from '../free-port.ts';
 
 const SERVER = `

@@ -6,12 +6,12 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AGENT } from '../../conformance/agent/role.ts';
-import { DELEGATOR } from '../../conformance/delegator/role.ts';
-import { SAGA } from '../../conformance/saga/role.ts';
-import type { Role } from '../../harness/role.ts';
-import { targetNamed } from '../../harness/runner/named-target.ts';
-import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { targetNamed } from '../../conformance/harness/runner/named-target.ts';
+import { runSuite, type SuiteOptions } from '../../conformance/harness/runner/suite.ts';
+import { AGENT } from '../../extras/a2a/agent/role.ts';
+import { DELEGATOR } from '../../extras/a2a/delegator/role.ts';
+import { SAGA } from '../../extras/sagas/conformance/role.ts';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { inCorpus } from '../corpus.ts';
 import { freePort } from '../free-port.ts';

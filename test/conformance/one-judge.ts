@@ -1,8 +1,8 @@
 /** Makes a role compare, in every case that it plays, what its trial found with what `finality check` finds in the trace. */
 import { expect } from 'vitest';
-import type { Role } from '../../harness/role.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 import { isPropertyId } from '../../properties/registry.ts';
-import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 
 /** The properties that are violated or left open. */
 function objectionsTo(trace: string): readonly string[] {

@@ -6,10 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 /** host.mjs loads the sink from the built command. */
 import '../command.ts';
+import { inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
+import { stdioTarget } from '../../conformance/harness/process/targets/stdio.ts';
+import { runSuite, type SuiteOptions } from '../../conformance/harness/runner/suite.ts';
 import { SINK } from '../../conformance/sink/role.ts';
-import { inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import { stdioTarget } from '../../harness/process/targets/stdio.ts';
-import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withoutWorld } from './capabilities.ts';
 

@@ -1,19 +1,19 @@
 /** A reference can be read as one: it knows no mutant. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LOG } from '../../conformance/log/role.ts';
-import { SAGA } from '../../conformance/saga/role.ts';
+import { mutant, mutator, wrap } from '../../conformance/harness/mutant.ts';
 import { SINK } from '../../conformance/sink/role.ts';
-import { mutant, mutator, wrap } from '../../harness/mutant.ts';
-import { MUTANTS as OF_AGENT } from './agent/mutants.ts';
-import { MUTANTS as OF_DELEGATOR } from './delegator/mutants.ts';
+import { LOG } from '../../extras/production/conformance/log/role.ts';
+import { SAGA } from '../../extras/sagas/conformance/role.ts';
+import { MUTANTS as OF_AGENT } from '../extras/a2a/agent/mutants.ts';
+import { MUTANTS as OF_DELEGATOR } from '../extras/a2a/delegator/mutants.ts';
 
 const namesIn = (rows: readonly { readonly name: string }[] = []) => rows.map(({ name }) => name.replace(/^\w+\+/, ''));
 
 test.each([
-  ['kit/sink', namesIn(SINK.mutants)],
-  ['conformance/log/reference', namesIn(LOG.mutants)],
-  ['conformance/saga/reference', namesIn(SAGA.mutants)],
+  ['conformance/kit/sink', namesIn(SINK.mutants)],
+  ['extras/production/conformance/log/reference', namesIn(LOG.mutants)],
+  ['extras/sagas/conformance/reference', namesIn(SAGA.mutants)],
   ['examples/a2a/delegator', Object.keys(OF_DELEGATOR)],
   ['examples/a2a/agent', Object.keys(OF_AGENT)],
 ])('no file of %s names a mutant', (path, names) => {

@@ -1,6 +1,6 @@
 /** An option that a role would ignore is refused before anything starts. */
 import { expect, test } from 'vitest';
-import { ignoredOptions } from '../../harness/runner/role-options.ts';
+import { ignoredOptions } from '../../conformance/harness/runner/role-options.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { roleFrom } from '../../runs/library/target.ts';
 

@@ -3,7 +3,7 @@
  * `.ci/full` searches the mutant `sampled`, and `.ci/search` all of them. The seed is the default one in both.
  */
 import { describe, expect, test } from 'vitest';
-import type { SuiteOptions } from '../../harness/runner/suite.ts';
+import type { SuiteOptions } from '../../conformance/harness/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { searchRows, sizeOf } from '../search.ts';
 import { isLeftOut, SEARCH_ALONE } from './left-out.ts';

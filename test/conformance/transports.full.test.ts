@@ -7,14 +7,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../free-port.ts';
 /** host.mjs loads the sink from the built command. */
 import '../command.ts';
+import { httpTarget } from '../../conformance/harness/process/targets/http.ts';
+import { inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
+import { stdioTarget } from '../../conformance/harness/process/targets/stdio.ts';
+import type { Target } from '../../conformance/harness/process/targets/target.ts';
+import { runSuite } from '../../conformance/harness/runner/suite.ts';
 import { referenceSink, type SinkMutant } from '../../conformance/sink/builtin.ts';
 import { CASES } from '../../conformance/sink/cases/index.ts';
 import { SINK } from '../../conformance/sink/role.ts';
-import { httpTarget } from '../../harness/process/targets/http.ts';
-import { inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import { stdioTarget } from '../../harness/process/targets/stdio.ts';
-import type { Target } from '../../harness/process/targets/target.ts';
-import { runSuite } from '../../harness/runner/suite.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { sizeOf } from '../search.ts';
 

@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type CreateTarget, inProcessTarget } from '../../harness/process/targets/in-process.ts';
-import type { Role } from '../../harness/role.ts';
-import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
+import { type CreateTarget, inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
+import type { Role } from '../../conformance/harness/role.ts';
+import { runSuite, type SuiteOptions } from '../../conformance/harness/runner/suite.ts';
 import { exitCode } from '../../runs/exit-code.ts';
 
 type Message = Readonly<Record<string, unknown>>;

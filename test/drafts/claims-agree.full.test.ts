@@ -3,13 +3,13 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { COMPOSITE_THEOREMS } from '../../properties/theorems.ts';
+import { compositeStages } from '../../runs/authors/comparison.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { packaged, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { proofOf } from '../../runs/library/prove.ts';
 import { verificationOf } from '../../runs/library/verify.ts';
-import { compositeStages } from '../../sims/authors/comparison.ts';
-import { inThisThread } from '../../sims/workers/jobs.ts';
+import { inThisThread } from '../../runs/workers/jobs.ts';
 import { sampleOf } from '../search.ts';
 
 const allow = 'log-outage';

@@ -4,12 +4,12 @@ import { taskModel } from 'composite-finality/fast-check';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
+import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
+import { NO_MISHAPS } from '../../extras/sagas/system/bounds.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
-import { SAGA_FAMILY } from '../../model/saga/draft.ts';
+import { EVERY_KIND_OF_STEP } from '../../runs/authors/family-settings.ts';
+import { exploreScene } from '../../runs/authors/scenes.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { EVERY_KIND_OF_STEP } from '../../sims/authors/family-settings.ts';
-import { exploreScene } from '../../sims/authors/scenes.ts';
-import { NO_MISHAPS } from '../../sims/systems/saga/bounds.ts';
 import timerWritesOff from './author/timer-writes-off.ts';
 
 const { observe, send, start, tell } = outputs;

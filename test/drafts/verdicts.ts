@@ -1,16 +1,16 @@
 /** What `finality sim` and `finality verify` find in a draft file, in this process and with less work. */
 import { fileURLToPath } from 'node:url';
+import { OpenCompositeSystem, scenariosFor } from '../../extras/own-models/drafts-with-roles/system.ts';
+import { verifyingOpenDraft } from '../../extras/own-models/drafts-with-roles/verification.ts';
+import { OPEN_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
-import { OPEN_SCENARIOS } from '../../sims/generic-engine/scenario.ts';
 import { Campaign } from '../../sims/run/campaign.ts';
 import type { System } from '../../sims/system.ts';
-import { OpenCompositeSystem, scenariosFor } from '../../sims/systems/composite/generic/system.ts';
-import { verifyingOpenDraft } from '../../sims/systems/composite/generic/verification.ts';
 import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { canComeUp } from '../../sims/systems/composite/required.ts';

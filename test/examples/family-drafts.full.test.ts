@@ -3,11 +3,11 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { SAGA_FAMILY } from '../../model/saga/draft.ts';
-import { SAGA_MUTATIONS } from '../../model/saga/mutations.ts';
+import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
+import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import { usualSagaSettings } from '../../sims/authors/family-settings.ts';
-import { exploreScene } from '../../sims/authors/scenes.ts';
+import { usualSagaSettings } from '../../runs/authors/family-settings.ts';
+import { exploreScene } from '../../runs/authors/scenes.ts';
 import { folder } from '../bin/folder.ts';
 import { sampleOf, searchRows, sizeOf } from '../search.ts';
 
@@ -46,7 +46,7 @@ test.each([...WRONG, ...searchRows(RIGHT)])('%s breaks %s', (file, property) => 
   expect(changed).toEqual(property === null ? [] : expect.arrayContaining([property]));
 });
 
-/** test/sims/systems/saga/mutants.full.test.ts catches every one of them. */
+/** test/extras/sagas/system/mutants.full.test.ts catches every one of them. */
 test.each(sampleOf(SAGA_MUTATIONS, 10, 1))('the usual settings of sagas show $id', ({ id, caughtBy }) => {
   const draft = SAGA_FAMILY.parse(`saga-reference+${id}`);
   if (!draft.ok) throw new Error(id);

@@ -1,10 +1,10 @@
 /** The table in the README of `examples/tcc`. */
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { testEffects } from '../../runs/extras/effects.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
-import { testEffects } from '../../runs/library/effects.ts';
 import { blamedIn } from '../conformance/hooks/run.ts';
-import { flat } from '../effects/tested.ts';
+import { flat } from '../extras/effects/tested.ts';
 import { sizeOf } from '../search.ts';
 
 const FILE = fileURLToPath(new URL('../../examples/tcc/stock.effects.yaml', import.meta.url));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
-import { EXAMPLE, journalOf, lines } from '../sims/recovery/journal-words.ts';
+import { EXAMPLE, journalOf, lines } from '../extras/incidents/recovery/journal-words.ts';
 import { type Browser, seriousFindings, startBrowser, unreachable } from './browser.ts';
 import { HOSTILE_NAMES } from './hostile-names.ts';
 

@@ -1,15 +1,15 @@
 /** Runs of each kind that a page must be able to show, as records. They are made anew, so they have what records have today. */
 
+import { type CreateTarget, inProcessTarget, Refusal } from '../../conformance/harness/process/targets/in-process.ts';
+import { runSuite } from '../../conformance/harness/runner/suite.ts';
 import { referenceSink } from '../../conformance/sink/builtin.ts';
 import { SINK } from '../../conformance/sink/role.ts';
-import { type CreateTarget, inProcessTarget, Refusal } from '../../harness/process/targets/in-process.ts';
-import { runSuite } from '../../harness/runner/suite.ts';
+import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { type RunRecord, runLines } from '../../reports/run/index.ts';
+import { inThisThread } from '../../runs/workers/jobs.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { searchCampaign } from '../../sims/run/search.ts';
-import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
-import { inThisThread } from '../../sims/workers/jobs.ts';
 import { record } from '../reports/record.ts';
 import { strictAct } from '../sims/act-fixture.ts';
 import { composite } from '../sims/fixture.ts';

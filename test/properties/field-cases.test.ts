@@ -3,11 +3,11 @@
  * violated was decided from the table of field failures before a monitor saw the schedule.
  */
 import { describe, expect, test } from 'vitest';
+import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 import { CONTROLS } from '../../model/registry/index.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
-import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
-import { FIELD_CASES, FIELD_CASES_WITHOUT_SCENARIO } from '../sims/authors/field-cases.ts';
+import { FIELD_CASES, FIELD_CASES_WITHOUT_SCENARIO } from '../runs/authors/field-cases.ts';
 import { COMMIT_CASES } from './field-cases-commit.ts';
 import { OTHER_CASES } from './field-cases-other.ts';
 import { PAYMENT_CASES } from './field-cases-payments.ts';

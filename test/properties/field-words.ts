@@ -18,7 +18,7 @@ export type Lines = readonly Line[];
 
 export interface FieldCase {
   readonly id: string;
-  /** The public report, where no scenario of `sims/authors/field-cases.ts` has it. */
+  /** The public report, where no scenario of `test/runs/authors/field-cases.ts` has it. */
   readonly source?: string;
   readonly what: string;
   /** Named in the header of the trace; the reference where it is absent. */

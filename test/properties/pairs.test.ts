@@ -1,8 +1,8 @@
 /** Each property that no field failure breaks falls in the traces made for it, and holds in their correct twins. */
 import { describe, expect, test } from 'vitest';
+import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import type { TraceResult } from '../../properties/results/trace-result.ts';
-import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 import { type Lines, traceBytes } from './field-words.ts';
 import { MITIGATION_PAIRS } from './mitigation-pairs.ts';
 import { OMISSION_PAIRS } from './omission-pairs.ts';

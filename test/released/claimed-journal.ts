@@ -2,9 +2,9 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { issueComposite } from '../../kit/issuer/issuer.ts';
-import { openDecisionLog } from '../../kit/log/open-log.ts';
-import { createSink, openJournal, type Sink } from '../../kit/sink/index.ts';
+import { issueComposite } from '../../extras/production/issuer/issuer.ts';
+import { openDecisionLog } from '../../extras/production/log/open-log.ts';
+import { createSink, openJournal, type Sink } from '../../extras/production/sink/index.ts';
 import { folder } from '../bin/folder.ts';
 
 const done = async () => 'done' as const;

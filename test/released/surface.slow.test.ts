@@ -19,13 +19,13 @@ import {
 const ENTRY_POINTS: Readonly<Record<string, string>> = {
   '.': 'index.ts',
   './a2a': 'model/delegation/extension.ts',
-  './coordinator': 'kit/coordinator/coordinator.ts',
-  './issuer': 'kit/issuer/issuer.ts',
-  './log': 'kit/log/open-log.ts',
-  './sink': 'kit/sink/index.ts',
+  './coordinator': 'extras/production/coordinator/coordinator.ts',
+  './issuer': 'extras/production/issuer/issuer.ts',
+  './log': 'extras/production/log/open-log.ts',
+  './sink': 'extras/production/sink/index.ts',
   './machines': 'model/plain/index.ts',
   './fast-check': 'runs/fast-check/index.ts',
-  './fake-timers': 'conformance/party/fake-timers/index.ts',
+  './fake-timers': 'extras/own-models/party/conformance/fake-timers/index.ts',
 };
 
 const gone = (then: readonly string[], now: readonly string[] = []): readonly string[] => {

@@ -1,11 +1,13 @@
 /** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { systemFileSchema } from '../../effects/file/system-schema.ts';
+import { systemFileSchema } from '../../conformance/harness/effects-file/system-schema.ts';
+import { closedProtocol } from '../../extras/own-models/protocol/model/closed-protocol.ts';
+import { PROTOCOL } from '../../extras/own-models/protocol/system.ts';
+import { SAGA } from '../../extras/sagas/system/system.ts';
 import { readDefinition } from '../../model/composite/draft-definition.ts';
 import { OPTIONAL_VERSION } from '../../model/format-version.ts';
 import { TRACE_VERSION } from '../../model/observation.ts';
-import { closedProtocol } from '../../model/protocol/closed-protocol.ts';
 import { baselineSchema, policySchema } from '../../reports/index.ts';
 import { isLess } from '../../reports/policy/policy.ts';
 import { EVENTS_VERSION } from '../../reports/run/record.ts';
@@ -13,8 +15,6 @@ import { VERSION } from '../../runs/version.ts';
 import { readScenario, SCENARIOS } from '../../sims/composite/scenario.ts';
 import { COMPOSITE } from '../../sims/systems/composite/system.ts';
 import { DELEGATION } from '../../sims/systems/delegation/system.ts';
-import { PROTOCOL } from '../../sims/systems/protocol/system.ts';
-import { SAGA } from '../../sims/systems/saga/system.ts';
 import { sources } from '../sources.ts';
 import { RELEASES, type ShardedRun, shardedRuns, storedFiles, VERSION_OF } from './stored.ts';
 

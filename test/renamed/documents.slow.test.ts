@@ -1,13 +1,13 @@
 /** A document that the lint refuses, and a gate that says no, stay so if one use of a name is renamed. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { lintWorkflow } from '../../extras/sagas/lint/index.ts';
 import { readCompositeDocument } from '../../model/composite/composite-document.ts';
 import { readTaskDocument } from '../../model/delegation/task-document.ts';
 import { bySchema, readDocument } from '../../model/files/document.ts';
 import { readWorkflowDocument } from '../../model/saga/workflow-document.ts';
 import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts';
 import { lint } from '../../properties/lint/index.ts';
-import { lintWorkflow } from '../../properties/lint/workflow/index.ts';
 import {
   baselineSchema,
   decided,

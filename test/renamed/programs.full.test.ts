@@ -1,10 +1,10 @@
 /** An effects file or system file whose run is red stays red if one use of a name in it is renamed to a name that it lacks. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { type EffectsOptions, testEffects } from '../../runs/extras/effects.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
-import { type EffectsOptions, testEffects } from '../../runs/library/effects.ts';
-import { demoFile } from '../conformance/system/systems.ts';
-import { fileOf, only, tester } from '../effects/tested.ts';
+import { fileOf, only, tester } from '../extras/effects/tested.ts';
+import { demoFile } from '../extras/production/conformance/system/systems.ts';
 import { sizeOf } from '../search.ts';
 import { codeOf } from './code.ts';
 import { expectNoneGreen, renamedTexts } from './renaming.ts';

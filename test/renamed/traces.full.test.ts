@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { TraceCheckOptions } from '../../extras/incidents/trace-checker/trace-check.ts';
 import { exitCode, exitCodeOfRecovery } from '../../runs/exit-code.ts';
-import type { TraceCheckOptions } from '../../sims/trace-checker/trace-check.ts';
 import { inCorpus } from '../corpus.ts';
+import { ENDED, journalOf, seen, lines as shipped } from '../extras/incidents/recovery/journal-words.ts';
+import { checked, fileOf } from '../extras/incidents/trace-checker/words.ts';
 import { sizeOf } from '../search.ts';
-import { ENDED, journalOf, seen, lines as shipped } from '../sims/recovery/journal-words.ts';
-import { checked, fileOf } from '../sims/trace-checker/words.ts';
 import { expectNoneGreen, memberOf, type Renaming, renamed, renamingsOf, usesIn } from './renaming.ts';
 
 const DRAWS = sizeOf({ sample: 400, whole: 5_000 });

@@ -1,8 +1,8 @@
 /** The list of rules says what the roles say. */
 import { expect, test } from 'vitest';
+import { PARTY_RULES } from '../../extras/own-models/party/difference.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
-import { PARTY_RULES } from '../../sims/party/difference.ts';
 
 test('every rule of a role is listed, in the words of the first role that has it', () => {
   const ofRoles = Object.fromEntries(ROLES.toReversed().flatMap(({ rules }) => Object.entries(rules)));

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { InputError, runConformance } from '../../index.ts';
 import { folder } from '../bin/folder.ts';
 import { COMMAND } from '../command.ts';
-import { HEAD } from '../effects/tested.ts';
+import { HEAD } from '../extras/effects/tested.ts';
 
 const HEADERS = [
   'Cookie: a=b; session=SECRET/1',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 import { traceLinesPage } from '../../scripts/trace-lines-page.ts';
-import { TraceCheck } from '../../sims/trace-checker/trace-check.ts';
 
 const read = (name: string) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
 const examples = [...read('guides/incidents.md').matchAll(/```json[^\n]*\n(.*?)```/gs)]

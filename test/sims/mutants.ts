@@ -1,14 +1,15 @@
 /** Every mutation of the machines of composites, tasks and sagas, each with a small setting that suits it. */
+
+import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { type Draft, parseDraft, withoutMutation } from '../../model/composite/draft.ts';
 import { MUTATIONS } from '../../model/composite/mutations.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
-import { SAGA_FAMILY } from '../../model/saga/draft.ts';
+import type { NamedSetting } from '../../runs/authors/compared-scenes.ts';
+import { settingsOfTask, usualSagaSettings } from '../../runs/authors/family-settings.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
-import type { NamedSetting } from '../../sims/authors/compared-scenes.ts';
-import { settingsOfTask, usualSagaSettings } from '../../sims/authors/family-settings.ts';
 import { boundsOf, EXPLORED_MUTANTS, type ExploredMutant } from '../../sims/systems/composite/model-checked/mutants.ts';
 import { actFor } from './systems/composite/model-checked/explored-mutant.ts';
 

@@ -1,9 +1,10 @@
 /** What the server needs of the thing that is explored, whichever engine runs it. */
+
+import type { OpenPlaces } from '../../../extras/own-models/engine/places.ts';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import type { explorerPage } from '../../../reports/index.ts';
 import { meaningOf } from '../../../runs/clause-text.ts';
-import type { OpenPlaces } from '../../../sims/generic-engine/places.ts';
 import type { Explorable } from '../../../sims/model-checker/explorable.ts';
 import { Places } from '../../../sims/model-checker/place.ts';
 import { type SavedWalk, savedWalk } from '../../../sims/model-checker/saved-walk.ts';

@@ -1,15 +1,17 @@
 /** A saved failure as a place in an exploration: one that was explored, or one that was simulated. */
+
+import { followedRun } from '../../../extras/own-models/engine/followed-run.ts';
+import { OpenPlaces } from '../../../extras/own-models/engine/places.ts';
+import { walkAgain as openWalkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
+import type { OpenScenario } from '../../../extras/own-models/engine/scenario.ts';
+import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
+import { readAnyFailure } from '../../../runs/kinds/index.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Scenario } from '../../../sims/composite/scenario.ts';
-import { followedRun } from '../../../sims/generic-engine/followed-run.ts';
-import { OpenPlaces } from '../../../sims/generic-engine/places.ts';
-import { walkAgain as openWalkAgain } from '../../../sims/generic-engine/replayed-walk.ts';
-import type { OpenScenario } from '../../../sims/generic-engine/scenario.ts';
-import { OpenSystem } from '../../../sims/generic-engine/system.ts';
 import type { Explorable } from '../../../sims/model-checker/explorable.ts';
 import { follow } from '../../../sims/model-checker/following.ts';
 import { walkAgain } from '../../../sims/model-checker/replayed-walk.ts';
@@ -21,7 +23,6 @@ import type { AnyScenario, System } from '../../../sims/system.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { readAnyFailure } from '../../../sims/systems/index.ts';
 import { type Exploration, openExploration, tunedExploration } from './exploration.ts';
 
 export interface OpenedFailure {

@@ -1,6 +1,6 @@
 /** The orders of one account, and what they have cost it. */
-import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
-import type { HookName, Outcome } from '../../../kit/sink/hooks.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
+import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { CURRENCY, newAccount } from '../money/accounts.ts';
 import { kitHookOf, type Order } from '../trial/history.ts';
 import { withDoubt } from '../trial/judge.ts';

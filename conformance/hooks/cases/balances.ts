@@ -2,9 +2,9 @@
  * Hooks may keep the record of each key right, and still move a balance twice. One account goes through repeats, concurrent calls and
  * kills, and its balance is checked after each of them. An account may have limits of any kind, so the responses are not checked.
  */
-import { sleep } from '../../../io/clock.ts';
-import { NotReached } from '../../../io/could-not-run.ts';
-import { type HookName, hookFor } from '../../../kit/sink/hooks.ts';
+import { sleep } from '../../io/clock.ts';
+import { NotReached } from '../../io/could-not-run.ts';
+import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE } from '../interruptions/table.ts';

@@ -1,8 +1,8 @@
 /** The cases for hooks. Each only brings a situation about: every call in it is judged by all duties. */
 
-import type { CaseRow } from '../../../harness/case-row.ts';
-import { sleep } from '../../../io/clock.ts';
-import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
+import type { CaseRow } from '../../harness/case-row.ts';
+import { sleep } from '../../io/clock.ts';
+import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 import { applicable, atRequest } from '../interruptions/table.ts';
 import { untilIdle } from '../pause-points/idle.ts';
 import type { Order } from '../trial/history.ts';

@@ -1,7 +1,7 @@
 /** The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. */
 
-import { sleep } from '../../../io/clock.ts';
-import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import { sleep } from '../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { movedBy } from '../money/due.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import { answered } from '../trial/steps.ts';

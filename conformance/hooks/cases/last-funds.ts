@@ -1,6 +1,6 @@
 /** Two orders compete for funds that cover only one: one after the other, at once, and with one held at each pause point. */
 
-import { NotReached } from '../../../io/could-not-run.ts';
+import { NotReached } from '../../io/could-not-run.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { LAST_FUNDS } from '../interruptions/table.ts';
 import { newAccount, OPENING_FUNDS } from '../money/accounts.ts';

@@ -2,9 +2,9 @@
  * If the kit finds no hold to release, it first sends a prepare of its own, so that a late one changes nothing. A TCC coordinator sends
  * the abort alone. Routes that need the kit's prepare keep all duties of hooks, so they get a warning, and no failure.
  */
-import { timeoutSignal } from '../../../io/clock.ts';
-import { type Binding, Unfit } from '../../../kit/hooks/binding.ts';
-import { Routes } from '../../../kit/hooks/routes.ts';
+import { timeoutSignal } from '../../io/clock.ts';
+import { type Binding, Unfit } from '../../kit/hooks/binding.ts';
+import { Routes } from '../../kit/hooks/routes.ts';
 import { answered } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

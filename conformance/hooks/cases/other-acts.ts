@@ -2,8 +2,8 @@
  * Acts that differ from the sample in one value, for books whose fields the suite does not know. A first order shows
  * which members these books keep. The hooks may turn another act down, but not carry out something else for it.
  */
-import { NotApplicable } from '../../../io/could-not-run.ts';
-import { isObject, leavesOf } from '../../../io/values.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
+import { isObject, leavesOf } from '../../io/values.ts';
 import { posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

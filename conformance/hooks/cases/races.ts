@@ -1,5 +1,5 @@
 /** A second call for the same key, while the first is at work. */
-import { alias } from '../../../harness/search/faults.ts';
+import { alias } from '../../harness/search/faults.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { LATE_RESERVE, LOOKUP, OVERTAKING_RELEASE, RESERVE_WITH_RELEASE } from '../interruptions/table.ts';

@@ -1,7 +1,7 @@
 /** Every fault of the provider at every request of each hook, in each state in which the kit calls that hook. */
-import { preciseTime } from '../../../io/clock.ts';
-import { NotApplicable, NotJudged } from '../../../io/could-not-run.ts';
-import { type HookName, hookFor } from '../../../kit/sink/hooks.ts';
+import { preciseTime } from '../../io/clock.ts';
+import { NotApplicable, NotJudged } from '../../io/could-not-run.ts';
+import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import {

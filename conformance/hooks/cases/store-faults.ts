@@ -1,6 +1,6 @@
 /** Pauses a call of one hook before each of its statements or writes to a store, and tries every rival and every fault there. */
-import { NotApplicable, NotJudged } from '../../../io/could-not-run.ts';
-import type { Hooks } from '../../../kit/sink/hooks.ts';
+import { NotApplicable, NotJudged } from '../../io/could-not-run.ts';
+import type { Hooks } from '../../kit/sink/hooks.ts';
 import { type Attempt, endOtherOrders } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import {

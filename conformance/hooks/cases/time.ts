@@ -1,6 +1,6 @@
 /** Time passes: a reservation must last for its `seconds`, and a key that has ended must stay known. */
 
-import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { isClear, type Order } from '../trial/history.ts';
 import type { Suspect } from '../trial/judge.ts';

@@ -1,6 +1,7 @@
 /** What had happened to an order before its violation, as a pure function of the history. The report chooses its advice by this. */
-import { type Hooks, hookFor } from '../../../kit/sink/hooks.ts';
+
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { type Called, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from '../trial/history.ts';
 import { PHASE_AFTER } from '../trial/judge.ts';
 

@@ -2,8 +2,8 @@
  * Before a report blames an interruption, a *control run* repeats the same calls and amounts without it: one after the other, in hooks
  * that have just started, on fresh keys and accounts. If the control fails too, the report shows that simpler run.
  */
-import { sleep, waitUntil } from '../../../io/clock.ts';
-import { hookFor } from '../../../kit/sink/hooks.ts';
+import { sleep, waitUntil } from '../../io/clock.ts';
+import { hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
 import { type Called, isClear, isProbe, type Order } from '../trial/history.ts';
 import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../trial/retries.ts';

@@ -6,10 +6,12 @@
  * placeholder in a string. The message names the `bind` that settles it.
  */
 
-import { isForOneOrder } from '../../../effects/drivers/items.ts';
-import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../../effects/file/spec.ts';
-import { cloneInOurRealm } from '../../../io/realms.ts';
-import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../../io/values.ts';
+import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../model/input.ts';
+import { decoded } from '../../../model/lenient.ts';
+import { isForOneOrder } from '../../harness/effects-file/items.ts';
+import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../harness/effects-file/spec.ts';
+import { cloneInOurRealm } from '../../io/realms.ts';
+import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../io/values.ts';
 import {
   type Binding,
   type BoundRoute,
@@ -19,9 +21,7 @@ import {
   type Path,
   type Term,
   type Text,
-} from '../../../kit/hooks/binding.ts';
-import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../model/input.ts';
-import { decoded } from '../../../model/lenient.ts';
+} from '../../kit/hooks/binding.ts';
 
 export interface Bound {
   readonly binding: Binding;

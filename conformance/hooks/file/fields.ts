@@ -2,10 +2,10 @@
  * The fields of an effects file that the suite for hooks obeys. One file may serve `test effects` too, so any other field that
  * `file.ts` lets pass is named under `Not tested`. A field that is added to the format is therefore named until it is listed here.
  */
-import { VERBS } from '../../../effects/file/spec.ts';
-import { isInstalled, isOwn } from '../../../effects/file/system-schema.ts';
-import type { Quirk } from '../../../harness/search/faults.ts';
-import { isObject } from '../../../io/values.ts';
+import { VERBS } from '../../harness/effects-file/spec.ts';
+import { isInstalled, isOwn } from '../../harness/effects-file/system-schema.ts';
+import type { Quirk } from '../../harness/search/faults.ts';
+import { isObject } from '../../io/values.ts';
 import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names

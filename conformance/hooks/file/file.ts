@@ -1,7 +1,10 @@
 /** What an effects file says about hooks: which program or API they are, and what keeps the books. */
 
-import { MEANING_NAMES } from '../../../effects/file/answer-schema.ts';
-import { SUBJECT_KINDS } from '../../../effects/file/schema.ts';
+import type { DocumentKind, LineOf } from '../../../model/files/document.ts';
+import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
+import { MEANING_NAMES } from '../../harness/effects-file/answer-schema.ts';
+import { EFFECTS_FILE, readSpec } from '../../harness/effects-file/reader/read.ts';
+import { SUBJECT_KINDS } from '../../harness/effects-file/schema.ts';
 import {
   databasesOf,
   type Effect,
@@ -11,14 +14,11 @@ import {
   type OwnService,
   routeOf,
   type Spec,
-} from '../../../effects/file/spec.ts';
-import { isOwn } from '../../../effects/file/system-schema.ts';
-import { PRESETS } from '../../../effects/provider/presets/index.ts';
-import { EFFECTS_FILE, readSpec } from '../../../effects/reader/read.ts';
-import { isObject, placeholdersIn } from '../../../io/values.ts';
-import type { Described, Source as SourceOf } from '../../../kit/hooks/open.ts';
-import type { DocumentKind, LineOf } from '../../../model/files/document.ts';
-import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
+} from '../../harness/effects-file/spec.ts';
+import { isOwn } from '../../harness/effects-file/system-schema.ts';
+import { PRESETS } from '../../harness/mocks/presets/index.ts';
+import { isObject, placeholdersIn } from '../../io/values.ts';
+import type { Described, Source as SourceOf } from '../../kit/hooks/open.ts';
 import { type Bound, bind } from './bind.ts';
 
 export type Source = SourceOf<HooksFile>;

@@ -1,7 +1,7 @@
 /** One call that is held at one pause point, and meets one row of the table there. */
 
-import { catchUp } from '../../../io/clock.ts';
-import { type HookName, hookFor } from '../../../kit/sink/hooks.ts';
+import { catchUp } from '../../io/clock.ts';
+import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Pause, PausePoints, Point } from '../pause-points/pause-points.ts';
 import type { Answered, Call, Order } from '../trial/history.ts';
 import { withNames } from '../trial/narration.ts';

@@ -3,8 +3,8 @@
  * and each point, it makes a new order, interrupts its call there, and lets the case take the order to an end. A row is tried only
  * at the kinds of points in its `at`, so a case must select rows for every kind.
  */
-import { preciseTime } from '../../../io/clock.ts';
-import type { Hooks } from '../../../kit/sink/hooks.ts';
+import { preciseTime } from '../../io/clock.ts';
+import type { Hooks } from '../../kit/sink/hooks.ts';
 import { chosenPoints } from '../pause-points/chosen-points.ts';
 import { type PausePoints, POINT_KINDS, type PointKind, type Step } from '../pause-points/pause-points.ts';
 import { type Call, kitHookOf, type Order } from '../trial/history.ts';

@@ -4,9 +4,9 @@
  * the names are permanent.
  */
 
-import { allowed } from '../../../effects/file/spec.ts';
-import { CALL_FAULTS, type CallFaultName } from '../../../harness/search/faults.ts';
-import type { HookName, Hooks } from '../../../kit/sink/hooks.ts';
+import { allowed } from '../../harness/effects-file/spec.ts';
+import { CALL_FAULTS, type CallFaultName } from '../../harness/search/faults.ts';
+import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
 import { OBEYED_QUIRKS } from '../file/fields.ts';
 import { competitorOf, takingHook } from '../money/competitor.ts';
 import { type Fate, IN_STORES, type PausePoints, POINT_KINDS, type PointKind } from '../pause-points/pause-points.ts';

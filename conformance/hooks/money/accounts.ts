@@ -1,9 +1,9 @@
 /** The accounts of one case in the vendor's `ledger`. It opens them, gives each order its act, and knows which orders they have had. */
 import { randomBytes } from 'node:crypto';
-import { preciseTime, sleep } from '../../../io/clock.ts';
-import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
-import { thrownOf, thrownText } from '../../../io/thrown.ts';
-import type { HookName } from '../../../kit/sink/hooks.ts';
+import { preciseTime, sleep } from '../../io/clock.ts';
+import { CouldNotRun, NotJudged } from '../../io/could-not-run.ts';
+import { thrownOf, thrownText } from '../../io/thrown.ts';
+import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Order } from '../trial/history.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import { type Balance, balanceIn, differenceOf, dueOf } from './due.ts';

@@ -2,8 +2,8 @@
  * Compares the balances of a case with what is due, and asks the invariant `always`, whenever the calls have ended. A balance may lag,
  * so a difference counts only if it lasts. Once one was seen to lag, the case waits for its balances only at its end.
  */
-import { preciseTime, sleep, waitUntil } from '../../../io/clock.ts';
-import { hookFor } from '../../../kit/sink/hooks.ts';
+import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
+import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Audit } from '../fixture/own-books.ts';
 import type { HooksDriver } from '../trial/driver.ts';
 import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Order } from '../trial/history.ts';

@@ -1,8 +1,9 @@
 /** What an account must show after the responses that its orders have got, and how a vendor's balance is read. All of it is pure. */
-import type { Hooks } from '../../../kit/sink/hooks.ts';
+
 import { excerpt } from '../../../model/excerpt.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import type { Hooks } from '../../kit/sink/hooks.ts';
 import type { Answered } from '../trial/history.ts';
 
 const PARTS = ['free', 'held', 'paid'] as const;

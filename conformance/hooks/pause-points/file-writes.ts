@@ -1,6 +1,6 @@
 /** The changes of files in the data folder as pause points. The supervisor holds the thread just before its system call. */
-import { isBusy } from '../../../io/launch/tree.ts';
-import type { ChangeWatch } from '../../../io/power/change-watch.ts';
+import { isBusy } from '../../io/launch/tree.ts';
+import type { ChangeWatch } from '../../io/power/change-watch.ts';
 import { untilIdle } from './idle.ts';
 import type { PausePoints } from './pause-points.ts';
 

@@ -1,5 +1,5 @@
 /** Waits in which only the time counts that the hooks sleep, so that a busy machine does not cut them short. */
-import { preciseTime, sleep, waitUntil } from '../../../io/clock.ts';
+import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 
 /** Hooks that spin on a lock, or that always compute, never sleep. */
 const LONGEST_WAIT_MS = 1_500;

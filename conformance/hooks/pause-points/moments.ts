@@ -1,5 +1,5 @@
 /** Moments of time as pause points. Nothing holds the call there, so a short window is hit only by luck. */
-import { breathe, sleep } from '../../../io/clock.ts';
+import { breathe, sleep } from '../../io/clock.ts';
 import type { PausePoints, Step } from './pause-points.ts';
 
 /** The usual time of a call is divided into so many equal parts. */

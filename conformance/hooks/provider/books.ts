@@ -1,7 +1,7 @@
 /** A provider without faults, as the suite looks into it. */
 
-import type { RawReply, Request } from '../../../effects/provider/request.ts';
-import type { Quirk } from '../../../harness/search/faults.ts';
+import type { RawReply, Request } from '../../harness/mocks/request.ts';
+import type { Quirk } from '../../harness/search/faults.ts';
 
 /** A hold, a payment or a refund. */
 export interface Entry {

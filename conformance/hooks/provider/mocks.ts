@@ -1,14 +1,14 @@
 /** The providers of an effects file. They are served by the backends, the faults and the events that `test effects` has. */
-import { type Effect, routeOf, type Spec } from '../../../effects/file/spec.ts';
-import { BLANK_CALL } from '../../../effects/history/events.ts';
-import { Aftermath } from '../../../effects/provider/aftermath.ts';
-import { Backend } from '../../../effects/provider/backend.ts';
-import { Ledger } from '../../../effects/provider/ledger.ts';
-import { Pages } from '../../../effects/provider/pages.ts';
-import { quirksAt } from '../../../effects/provider/quirks.ts';
-import { callOf, httpReply, jsonReply, type RawReply, type Request } from '../../../effects/provider/request.ts';
-import type { Quirk } from '../../../harness/search/faults.ts';
-import { wallTime } from '../../../io/clock.ts';
+import { type Effect, routeOf, type Spec } from '../../harness/effects-file/spec.ts';
+import { BLANK_CALL } from '../../harness/events/events.ts';
+import { Aftermath } from '../../harness/mocks/aftermath.ts';
+import { Backend } from '../../harness/mocks/backend.ts';
+import { Ledger } from '../../harness/mocks/ledger.ts';
+import { Pages } from '../../harness/mocks/pages.ts';
+import { quirksAt } from '../../harness/mocks/quirks.ts';
+import { callOf, httpReply, jsonReply, type RawReply, type Request } from '../../harness/mocks/request.ts';
+import type { Quirk } from '../../harness/search/faults.ts';
+import { wallTime } from '../../io/clock.ts';
 import type { Books, Entry } from './books.ts';
 import type { Webhooks } from './webhooks.ts';
 

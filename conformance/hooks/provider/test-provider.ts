@@ -1,7 +1,7 @@
 /** The provider that hooks find at FINALITY_PROVIDER_URL: forms in, a status out. docs/hooks.md specifies it. */
 
-import { parametersOf, type RawReply, type Request } from '../../../effects/provider/request.ts';
-import { asText } from '../../../io/values.ts';
+import { parametersOf, type RawReply, type Request } from '../../harness/mocks/request.ts';
+import { asText } from '../../io/values.ts';
 import type { Books, Entry } from './books.ts';
 
 interface Hold extends Entry {

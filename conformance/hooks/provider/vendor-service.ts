@@ -1,11 +1,11 @@
 /** The vendor's own HTTP service as the provider. It runs already, or the harness starts it. Nothing is known of its routes. */
-import { forwarded } from '../../../effects/provider/upstream.ts';
-import { isListening, remoteHostOf, type TcpAddress } from '../../../io/address.ts';
-import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { freePort } from '../../../io/free-port.ts';
-import type { Launch } from '../../../io/launch/process.ts';
-import { clearTimeout, setTimeout } from '../../../io/timers.ts';
-import { Program } from '../../../kit/hooks/program.ts';
+import { forwarded } from '../../harness/mocks/upstream.ts';
+import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { freePort } from '../../io/free-port.ts';
+import type { Launch } from '../../io/launch/process.ts';
+import { clearTimeout, setTimeout } from '../../io/timers.ts';
+import { Program } from '../../kit/hooks/program.ts';
 import type { Books } from './books.ts';
 
 export interface VendorService {

@@ -1,11 +1,11 @@
 /** Delivers the events of a mock to the hooks, signed and in order, and again until they are acknowledged. No event gets a fault. */
-import type { Service, Spec } from '../../../effects/file/spec.ts';
-import type { News } from '../../../effects/provider/ledger.ts';
-import type { WebhookEvent } from '../../../effects/provider/presets/preset.ts';
-import { eventsOf, signed, signingOf } from '../../../effects/provider/webhooks.ts';
-import { afterWaiting, timeoutSignal } from '../../../io/clock.ts';
-import { jsonText } from '../../../io/exact-json.ts';
-import { fetchText } from '../../../kit/hooks/wire.ts';
+import type { Service, Spec } from '../../harness/effects-file/spec.ts';
+import type { News } from '../../harness/mocks/ledger.ts';
+import type { WebhookEvent } from '../../harness/mocks/presets/preset.ts';
+import { eventsOf, signed, signingOf } from '../../harness/mocks/webhooks.ts';
+import { afterWaiting, timeoutSignal } from '../../io/clock.ts';
+import { jsonText } from '../../io/exact-json.ts';
+import { fetchText } from '../../kit/hooks/wire.ts';
 import { TIMEOUT_MS } from '../trial/retries.ts';
 
 /** An event usually comes between two calls. A hook that waits for its event gets it after so long. */

@@ -3,9 +3,9 @@
  * them, so the harness's own search is not offered any.
  */
 
-import type { Injector } from '../../../harness/search/injector.ts';
-import type { Heard } from '../../../kit/hooks/wire.ts';
-import type { HookName } from '../../../kit/sink/hooks.ts';
+import type { Injector } from '../../harness/search/injector.ts';
+import type { Heard } from '../../kit/hooks/wire.ts';
+import type { HookName } from '../../kit/sink/hooks.ts';
 import { almostExpire, clockOrWhyNot } from '../cases/time.ts';
 import { endOtherOrders, interrupt } from '../interruptions/interrupt.ts';
 import { applicable, canHappenAt, SCHEDULED_IN_STORES } from '../interruptions/table.ts';

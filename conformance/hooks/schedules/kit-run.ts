@@ -1,15 +1,15 @@
 /** The generated schedules: the kit itself takes children through the hooks, with faults before the hooks and behind them. */
 
 import * as z from 'zod';
-import { Issuer } from '../../../harness/played/issuer.ts';
-import { NAMED_KEYS } from '../../../harness/played/keys.ts';
-import type { ScheduleGenerator } from '../../../harness/search/generator.ts';
-import type { Injector } from '../../../harness/search/injector.ts';
-import { sleep } from '../../../io/clock.ts';
-import { hooksOf } from '../../../kit/hooks/open.ts';
-import type { Heard } from '../../../kit/hooks/wire.ts';
-import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
-import { ReferenceSink } from '../../../kit/sink/reference-sink.ts';
+import { Issuer } from '../../harness/played/issuer.ts';
+import { NAMED_KEYS } from '../../harness/played/keys.ts';
+import type { ScheduleGenerator } from '../../harness/search/generator.ts';
+import type { Injector } from '../../harness/search/injector.ts';
+import { sleep } from '../../io/clock.ts';
+import { hooksOf } from '../../kit/hooks/open.ts';
+import type { Heard } from '../../kit/hooks/wire.ts';
+import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
+import { ReferenceSink } from '../../kit/sink/reference-sink.ts';
 import { define, type HooksCase } from '../cases/cases.ts';
 import { expectServiceInUse } from '../cases/request-faults.ts';
 import { expectStoresInUse } from '../cases/store-faults.ts';

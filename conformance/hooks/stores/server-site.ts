@@ -2,10 +2,10 @@
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Followers } from '../../../effects/clock/followers.ts';
-import { SharedClock } from '../../../effects/clock/shared-clock.ts';
-import { removeFolder, startJanitor } from '../../../effects/sandbox/janitor.ts';
-import { killStrays } from '../../../io/launch/process.ts';
+import { Followers } from '../../harness/clock/followers.ts';
+import { SharedClock } from '../../harness/clock/shared-clock.ts';
+import { removeFolder, startJanitor } from '../../harness/process/janitor.ts';
+import { killStrays } from '../../io/launch/process.ts';
 
 export class ServerSite {
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));

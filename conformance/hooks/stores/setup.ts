@@ -1,10 +1,11 @@
 /** Runs the option `database.setup` on a store that the harness has started. */
-import { lastWords } from '../../../effects/database/premises.ts';
-import type { StartedDatabase } from '../../../harness/hooks-options.ts';
-import { within } from '../../../io/clock.ts';
-import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { Process } from '../../../io/launch/process.ts';
-import { thrownOf, thrownText } from '../../../io/thrown.ts';
+
+import type { StartedDatabase } from '../../harness/hooks-options.ts';
+import { lastWords } from '../../harness/stores/premises.ts';
+import { within } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { Process } from '../../io/launch/process.ts';
+import { thrownOf, thrownText } from '../../io/thrown.ts';
 
 /** The migrations of a real application take minutes. */
 export const MIGRATION_MS = 300_000;

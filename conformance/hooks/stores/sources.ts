@@ -1,8 +1,9 @@
 /** Chooses the source of each store, from the option `database` or from the services of an effects file. */
-import { type InstalledService, isDatabase } from '../../../effects/file/spec.ts';
-import type { StartedDatabase } from '../../../harness/hooks-options.ts';
-import { CouldNotRun } from '../../../io/could-not-run.ts';
+
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { type InstalledService, isDatabase } from '../../harness/effects-file/spec.ts';
+import type { StartedDatabase } from '../../harness/hooks-options.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
 import { onStartedRedis, onVendorsStore, redisForEachCase } from './opaque/sources.ts';
 import { copyForEachCase, kindOfUrl, onStartedServer, onVendorsServer } from './sql/sources.ts';
 import type { StoreSource } from './store.ts';

@@ -3,9 +3,9 @@
  * reading its protocol. To add a kind, implement `Store` and `StoreSource`, and choose that source in `sources.ts`. No case changes.
  */
 
-import type { Followers } from '../../../effects/clock/followers.ts';
-import type { CouldNotRun } from '../../../io/could-not-run.ts';
-import type { Values } from '../../../io/values.ts';
+import type { Followers } from '../../harness/clock/followers.ts';
+import type { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Values } from '../../io/values.ts';
 import type { Traffic } from '../pause-points/idle.ts';
 import type { PausePoints } from '../pause-points/pause-points.ts';
 import type { ServerSite } from './server-site.ts';

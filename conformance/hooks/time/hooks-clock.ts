@@ -5,11 +5,11 @@
  */
 
 import { dirname } from 'node:path';
-import { Followers } from '../../../effects/clock/followers.ts';
-import { SharedClock } from '../../../effects/clock/shared-clock.ts';
-import { catchUp, preciseTime, within } from '../../../io/clock.ts';
-import { isPromise } from '../../../io/realms.ts';
-import { areTimersFake } from '../../../io/timers.ts';
+import { Followers } from '../../harness/clock/followers.ts';
+import { SharedClock } from '../../harness/clock/shared-clock.ts';
+import { catchUp, preciseTime, within } from '../../io/clock.ts';
+import { isPromise } from '../../io/realms.ts';
+import { areTimersFake } from '../../io/timers.ts';
 import type { Traffic } from '../pause-points/idle.ts';
 import type { VendorService } from '../provider/vendor-service.ts';
 import type { Store } from '../stores/store.ts';

@@ -3,9 +3,9 @@
  * A fake clock would not do: a driver talks to a real server meanwhile, and its pool may outlive the case.
  */
 import { AsyncResource } from 'node:async_hooks';
-import { machineTime, preciseTime } from '../../../io/clock.ts';
-import { onClock, type RoutedClock, routeClocks } from '../../../io/clock-routing.ts';
-import * as real from '../../../io/timers.ts';
+import { machineTime, preciseTime } from '../../io/clock.ts';
+import { onClock, type RoutedClock, routeClocks } from '../../io/clock-routing.ts';
+import * as real from '../../io/timers.ts';
 
 type Callback = (...values: unknown[]) => unknown;
 

@@ -1,12 +1,12 @@
 /** Calls a vendor's hooks, kills them and reads their books. It records all of that in a history, and judges nothing. */
 
 import { createHash } from 'node:crypto';
-import type { TrialOptions } from '../../../harness/trial.ts';
-import { preciseTime, wallTime } from '../../../io/clock.ts';
-import { Unanswered } from '../../../io/could-not-run.ts';
-import { formOf, hear, type Transport } from '../../../kit/hooks/wire.ts';
-import { type HookCall, type HookName, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
-import { keyOf } from '../../../kit/sink/provider-key.ts';
+import type { TrialOptions } from '../../harness/trial.ts';
+import { preciseTime, wallTime } from '../../io/clock.ts';
+import { Unanswered } from '../../io/could-not-run.ts';
+import { formOf, hear, type Transport } from '../../kit/hooks/wire.ts';
+import { type HookCall, type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
+import { keyOf } from '../../kit/sink/provider-key.ts';
 import { Fixture, type Hooked, inOtherFixture } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
 import { Accounts, type Charge, CURRENCY, newAccount } from '../money/accounts.ts';

@@ -6,11 +6,11 @@
  * If a post fails and nothing shows whether its hold existed, both `reserve` and `post` are named.
  */
 
-import { type Thrown, thrownText } from '../../../io/thrown.ts';
-import { asText } from '../../../io/values.ts';
-import type { HookName, Hooks } from '../../../kit/sink/hooks.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
+import { type Thrown, thrownText } from '../../io/thrown.ts';
+import { asText } from '../../io/values.ts';
+import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
 import { type Answered, type Called, type Count, type History, nameOf, type Order } from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;

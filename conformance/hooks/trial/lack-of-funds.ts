@@ -1,5 +1,5 @@
 /** Hooks that keep their own books may rightly refuse an order, because the stock or the funds are used up. */
-import { NotReached } from '../../../io/could-not-run.ts';
+import { NotReached } from '../../io/could-not-run.ts';
 import type { Answered, Called, Count } from './history.ts';
 
 /** Whether the hook that begins an order has refused one that has neither a hold nor an effect. */

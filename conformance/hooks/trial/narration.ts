@@ -1,9 +1,10 @@
 /** A history as the steps of a report, and the few of them that show a violation. */
-import { thrownText } from '../../../io/thrown.ts';
-import { type Hooks, hookFor } from '../../../kit/sink/hooks.ts';
-import { keyOf } from '../../../kit/sink/provider-key.ts';
+
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import { thrownText } from '../../io/thrown.ts';
+import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
+import { keyOf } from '../../kit/sink/provider-key.ts';
 import {
   type Answered,
   type Called,

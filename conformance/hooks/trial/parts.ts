@@ -3,10 +3,10 @@
  * may be moved. No case asks what kind of hooks it has.
  */
 
-import type { TrialOptions } from '../../../harness/trial.ts';
-import { preciseTime, sleep, waitUntil } from '../../../io/clock.ts';
-import { CannotStart, CouldNotRun } from '../../../io/could-not-run.ts';
-import { supervisorProgram } from '../../../io/power/supervisor-program.ts';
+import type { TrialOptions } from '../../harness/trial.ts';
+import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
+import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
+import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { Source } from '../file/file.ts';
 import { fileWrites } from '../pause-points/file-writes.ts';
 import { MOMENTS } from '../pause-points/moments.ts';

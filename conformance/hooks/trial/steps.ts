@@ -1,7 +1,7 @@
 /** The ways that an order takes, which the cases are made of. */
-import { preciseTime, sleep } from '../../../io/clock.ts';
-import { NotJudged } from '../../../io/could-not-run.ts';
-import type { HookCall, HookName, Outcome } from '../../../kit/sink/hooks.ts';
+import { preciseTime, sleep } from '../../io/clock.ts';
+import { NotJudged } from '../../io/could-not-run.ts';
+import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { noteAnswer, type Order } from './history.ts';
 import { type Breach, PHASE_AFTER } from './judge.ts';
 import { mayBeLockedOut, PAUSES_MS } from './retries.ts';

@@ -1,14 +1,14 @@
 /** One case against a vendor's hooks. It lets the driver call them as the kit would, and makes checks of what `judge.ts` finds. */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { Target } from '../../../harness/process/targets/target.ts';
-import { type Check, type Identity, Trial, type TrialOptions } from '../../../harness/trial.ts';
-import { preciseTime, sleep } from '../../../io/clock.ts';
-import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
-import { type HookName, type Hooks, hookFor, type Outcome } from '../../../kit/sink/hooks.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import type { Target } from '../../harness/process/targets/target.ts';
+import { type Check, type Identity, Trial, type TrialOptions } from '../../harness/trial.ts';
+import { preciseTime, sleep } from '../../io/clock.ts';
+import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
+import { type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../causes/circumstances.ts';
 import type { Hooked } from '../fixture/fixture.ts';
 import { takeTurn } from '../fixture/turns.ts';

@@ -3,8 +3,8 @@
  * also find what is lost between two writes to its disk, and what a sink does that does not call `world.*`.
  */
 
-import { preciseTime } from '../../../io/clock.ts';
 import type { Decision } from '../../../model/names.ts';
+import { preciseTime } from '../../io/clock.ts';
 import { is, must, send, sink } from './steps/index.ts';
 import type { Player, Step } from './steps/player.ts';
 import type { Row } from './steps/row.ts';

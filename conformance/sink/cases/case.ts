@@ -1,15 +1,15 @@
 /** What steps, races and generated schedules do with a sink and look at, beyond single calls. */
 
-import { falseHintOf } from '../../../harness/played/acts.ts';
-import type { IssuedChild, Wanted } from '../../../harness/played/issuer.ts';
-import type { Rule } from '../../../harness/played/script.ts';
-import type { Effect } from '../../../harness/played/world.ts';
-import { sleep } from '../../../io/clock.ts';
-import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
-import type { SinkAnswer, SinkResult } from '../../../kit/contract/sink-methods.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { HandleClaims } from '../../../model/composite/handle.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
+import { falseHintOf } from '../../harness/played/acts.ts';
+import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
+import type { Rule } from '../../harness/played/script.ts';
+import type { Effect } from '../../harness/played/world.ts';
+import { sleep } from '../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
+import type { SinkAnswer, SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { Rule as JudgedRule } from '../contract/rules.ts';
 import type { Trial } from '../trial.ts';
 

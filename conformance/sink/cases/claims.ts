@@ -3,9 +3,9 @@
  * failure).
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import { sleep } from '../../../io/clock.ts';
-import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { sleep } from '../../io/clock.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { type Scene, verdictOf } from './case.ts';
 import { all, repeat } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';

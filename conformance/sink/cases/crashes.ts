@@ -1,5 +1,5 @@
 /** SIGKILL at named points, and what must be there after a restart (CEF-PRE-08, CEF-DIG-23, AMB-35). */
-import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
+import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { justBefore } from './case.ts';
 import { repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';

@@ -1,6 +1,6 @@
 /** Digests first: a sink that canonicalises otherwise would fail everything else for a reason that is not its own. */
-import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../../harness/played/acts.ts';
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../harness/played/acts.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { codeOf, type Scene, verdictOf } from './case.ts';
 import type { Row } from './steps/row.ts';
 

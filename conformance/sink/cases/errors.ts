@@ -3,8 +3,8 @@
  * blamed for them only where it comes to the right end after the errors that it knows (the contract's table of errors).
  */
 
-import { NotReached } from '../../../io/could-not-run.ts';
-import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
+import { NotReached } from '../../io/could-not-run.ts';
+import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
 import type { How } from './steps/faults.ts';
 import { not, when } from './steps/flow.ts';
 import { fault, is, log, send, time } from './steps/index.ts';

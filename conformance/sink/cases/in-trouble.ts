@@ -4,8 +4,8 @@
  * (CEF-PRE-19). Then it heals, and what the log holds must come about (CEF-TIM-02, CEF-TIM-03, CEF-TIM-05).
  */
 
-import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
 import type { Decision } from '../../../model/names.ts';
+import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { verdictOf } from './case.ts';
 import { servesAnother } from './serving.ts';
 import { either, named, not, of, when } from './steps/flow.ts';

@@ -3,11 +3,11 @@
  * that it answers, and other composites go on meanwhile (CEF-THM-I1, CEF-THM-I3, CEF-PRE-19).
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import { preciseTime, sleep } from '../../../io/clock.ts';
-import { NotReached } from '../../../io/could-not-run.ts';
-import { clearTimeout, setTimeout } from '../../../io/timers.ts';
 import type { Decision } from '../../../model/names.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { preciseTime, sleep } from '../../io/clock.ts';
+import { NotReached } from '../../io/could-not-run.ts';
+import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import type { Trial } from '../trial.ts';
 import { count, type Scene, verdictOf } from './case.ts';
 import { pause, servedMeanwhile, timeToServe } from './serving.ts';

@@ -3,9 +3,9 @@
  * hang, weeks of trouble, a second alert, and unclear errors in a row.
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { Behaviour } from '../../../harness/played/script.ts';
-import { ERROR_CODES } from '../../../kit/contract/errors.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { Behaviour } from '../../harness/played/script.ts';
+import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { Trial } from '../trial.ts';
 import type { Scene } from './case.ts';
 import { pause, servedMeanwhile, timeToServe } from './serving.ts';

@@ -3,8 +3,8 @@
  * wire).
  */
 
-import { NotReached } from '../../../io/could-not-run.ts';
-import type { Further } from '../../../kit/contract/further-members.ts';
+import { NotReached } from '../../io/could-not-run.ts';
+import type { Further } from '../../kit/contract/further-members.ts';
 import { is, log, send, time } from './steps/index.ts';
 import type { Player } from './steps/player.ts';
 import type { Row } from './steps/row.ts';

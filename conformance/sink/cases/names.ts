@@ -3,9 +3,9 @@
  * (CEF-PRE-19).
  */
 
-import type { IssuedChild, Wanted } from '../../../harness/played/issuer.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
+import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
 import { type Scene, verdictOf } from './case.ts';
 import { all } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';

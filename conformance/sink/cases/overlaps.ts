@@ -3,8 +3,8 @@
  * CEF-PRE-05).
  */
 
-import { NotApplicable } from '../../../io/could-not-run.ts';
-import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
+import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { verdictOf } from './case.ts';
 import { timerIsNotEarly } from './long-times.ts';
 import { named, not, of, skipIf } from './steps/flow.ts';

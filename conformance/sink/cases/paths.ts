@@ -4,9 +4,9 @@
  * evidence for its transitions.
  */
 
-import { NotApplicable } from '../../../io/could-not-run.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { PathsWalked } from '../../../properties/results/result.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
 import { isRule } from '../contract/rules.ts';
 import { Play } from '../schedules/play.ts';
 import { count, type Scene } from './case.ts';

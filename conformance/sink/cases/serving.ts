@@ -1,6 +1,6 @@
 /** Whether another composite is served while the sink waits for something else (CEF-PRE-19). */
-import type { IssuedChild, Wanted } from '../../../harness/played/issuer.ts';
-import { clearInterval, setInterval, setTimeout } from '../../../io/timers.ts';
+import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
+import { clearInterval, setInterval, setTimeout } from '../../io/timers.ts';
 import { type Scene, verdictOf } from './case.ts';
 
 const TICK_MS = 5;

@@ -2,8 +2,8 @@
  * No child waits for what log or provider have not answered about another one: of another composite, of the same name,
  * or of its own composite (CEF-PRE-19).
  */
-import { payment } from '../../../harness/played/acts.ts';
-import type { IssuedChild, Wanted } from '../../../harness/played/issuer.ts';
+import { payment } from '../../harness/played/acts.ts';
+import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
 import { verdictOf } from './case.ts';
 import { pause, servedMeanwhile, timeToServe } from './serving.ts';
 import type { Player } from './steps/player.ts';

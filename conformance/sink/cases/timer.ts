@@ -3,9 +3,9 @@
  * 15).
  */
 
-import { NotApplicable } from '../../../io/could-not-run.ts';
 import type { Decision } from '../../../model/names.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
 import { justBefore, verdictOf } from './case.ts';
 import { either, not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';

@@ -1,7 +1,7 @@
 /** Lines as a busy pipe delivers them, and lines that are none. Only for a sink that is sent lines. */
 
-import type { Act } from '../../../harness/played/acts.ts';
-import { CouldNotRun } from '../../../io/could-not-run.ts';
+import type { Act } from '../../harness/played/acts.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
 import { named, stopUnless } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';
 import type { Step } from './steps/player.ts';

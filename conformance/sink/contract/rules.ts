@@ -1,7 +1,7 @@
 /** What the contract demands of a sink. */
 
-import { COMMON_RULES } from '../../../harness/contract/rules.ts';
 import { type ClauseId, isClauseId } from '../../../model/registry/index.ts';
+import { COMMON_RULES } from '../../harness/contract/rules.ts';
 
 export const SINK_RULES = {
   ...COMMON_RULES,

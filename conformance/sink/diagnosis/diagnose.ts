@@ -3,13 +3,13 @@
  * If there is none, the child that was asked about last is looked at, for what the broken rule is about.
  */
 
-import type { World } from '../../../harness/played/world.ts';
-import type { Exception } from '../../../harness/process/targets/target.ts';
-import type { Recorder } from '../../../harness/runner/recorder.ts';
-import type { Check } from '../../../harness/trial.ts';
-import { thrownText } from '../../../io/thrown.ts';
-import type { SinkResult } from '../../../kit/contract/sink-methods.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
+import type { World } from '../../harness/played/world.ts';
+import type { Exception } from '../../harness/process/targets/target.ts';
+import type { Recorder } from '../../harness/runner/recorder.ts';
+import type { Check } from '../../harness/trial.ts';
+import { thrownText } from '../../io/thrown.ts';
+import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
 import type { Exchange, Exchanges } from './exchanges.ts';
 import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';

@@ -1,9 +1,9 @@
 /** The calls between the harness and a sink, in both directions and in order. What goes wrong with one is also told in the trace. */
 
-import type { Served } from '../../../harness/process/wire/peer.ts';
-import type { Recorder } from '../../../harness/runner/recorder.ts';
-import type { Answer } from '../../../kit/contract/contract.ts';
-import { ERROR_CODES, isDefinite, type RpcError } from '../../../kit/contract/errors.ts';
+import type { Served } from '../../harness/process/wire/peer.ts';
+import type { Recorder } from '../../harness/runner/recorder.ts';
+import type { Answer } from '../../kit/contract/contract.ts';
+import { ERROR_CODES, isDefinite, type RpcError } from '../../kit/contract/errors.ts';
 
 /** The members of calls and results that a diagnosis reads. A sink may have sent anything. */
 interface Members {

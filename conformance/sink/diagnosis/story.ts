@@ -1,7 +1,7 @@
 /** What has happened to one child of a sink up to a moment, as the sink can know it. */
 
-import type { World } from '../../../harness/played/world.ts';
 import type { Observation } from '../../../model/observation.ts';
+import type { World } from '../../harness/played/world.ts';
 import type { Exchange } from './exchanges.ts';
 
 export interface Setting {

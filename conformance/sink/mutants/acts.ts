@@ -1,8 +1,8 @@
 /** Mutants that digest or post another act than the one that was staged and verified. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import { handleIdOf, type Presented } from '../../../kit/sink/handles.ts';
-import { childKey } from '../../../kit/sink/journal.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
+import { childKey } from '../../kit/sink/journal.ts';
 import type { Sink, SinkMutants } from './hooks.ts';
 
 type Change = (value: unknown) => unknown;

@@ -1,11 +1,11 @@
 /** Mutants whose states, receipts, reports or claims are not true. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import { setTimeout } from '../../../io/timers.ts';
-import { withReceipt } from '../../../kit/sink/answers.ts';
-import { handleIdOf, type Presented } from '../../../kit/sink/handles.ts';
-import { childKey, type Entry, isOpen, isPosting } from '../../../kit/sink/journal.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import { setTimeout } from '../../io/timers.ts';
+import { withReceipt } from '../../kit/sink/answers.ts';
+import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
+import { childKey, type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
 import { ageing, onAnswer, type Sink, type SinkMutants, withoutMethod } from './hooks.ts';
 
 const DONE = { decision: 'EFFECTUATED' };

@@ -1,10 +1,10 @@
 /** Mutants that show only while several calls are open, at the sink, the log or the provider. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import { Refusal } from '../../../harness/process/targets/in-process.ts';
-import { clearTimeout, setTimeout } from '../../../io/timers.ts';
-import { ERROR_CODES } from '../../../kit/contract/errors.ts';
-import { notNow } from '../../../kit/sink/answers.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import { Refusal } from '../../harness/process/targets/in-process.ts';
+import { clearTimeout, setTimeout } from '../../io/timers.ts';
+import { ERROR_CODES } from '../../kit/contract/errors.ts';
+import { notNow } from '../../kit/sink/answers.ts';
 import { isPreparing, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });

@@ -1,9 +1,9 @@
 /** Mutants of the reservation timer, of reading the log's answers, and of HOLD. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import { ERROR_CODES } from '../../../kit/contract/errors.ts';
-import type { Entry } from '../../../kit/sink/journal.ts';
-import type { Heard, LogAnswer } from '../../../kit/sink/log-client.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import { ERROR_CODES } from '../../kit/contract/errors.ts';
+import type { Entry } from '../../kit/sink/journal.ts';
+import type { Heard, LogAnswer } from '../../kit/sink/log-client.ts';
 import { isSilence, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const onTimeout = (decision: Heard) => (sink: Sink) =>

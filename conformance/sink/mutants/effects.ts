@@ -1,5 +1,5 @@
 /** Mutants that post twice, or not at all. */
-import { counter, mutant, wrap } from '../../../harness/mutant.ts';
+import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { ageing, onCall, onSilence, type Sink, type SinkMutants } from './hooks.ts';
 
 const REFUSED = { accepted: false, final: true };

@@ -1,16 +1,16 @@
 /** Places of the reference sink at which several mutants take hold. */
 
-import { type Mutants, wrap } from '../../../harness/mutant.ts';
-import { Refusal } from '../../../harness/process/targets/in-process.ts';
-import type { Register } from '../../../kit/contract/decision-log.ts';
-import { isDefinite } from '../../../kit/contract/errors.ts';
-import type { Capabilities } from '../../../kit/contract/sink-methods.ts';
-import { type Answer, noMethod } from '../../../kit/sink/answers.ts';
-import type { Presented } from '../../../kit/sink/handles.ts';
-import type { Child, Entry } from '../../../kit/sink/journal.ts';
-import type { Heard } from '../../../kit/sink/log-client.ts';
-import type { ProviderAnswer, ReferenceSink } from '../../../kit/sink/reference-sink.ts';
-import type { Table } from '../../../kit/sink/rows.ts';
+import { type Mutants, wrap } from '../../harness/mutant.ts';
+import { Refusal } from '../../harness/process/targets/in-process.ts';
+import type { Register } from '../../kit/contract/decision-log.ts';
+import { isDefinite } from '../../kit/contract/errors.ts';
+import type { Capabilities } from '../../kit/contract/sink-methods.ts';
+import { type Answer, noMethod } from '../../kit/sink/answers.ts';
+import type { Presented } from '../../kit/sink/handles.ts';
+import type { Child, Entry } from '../../kit/sink/journal.ts';
+import type { Heard } from '../../kit/sink/log-client.ts';
+import type { ProviderAnswer, ReferenceSink } from '../../kit/sink/reference-sink.ts';
+import type { Table } from '../../kit/sink/rows.ts';
 
 export type Sink = ReferenceSink;
 export type SinkMutants = Mutants<Sink>;

@@ -1,9 +1,9 @@
 /** Mutants that are right once, briefly and in small numbers. */
 
-import { counter, mutant, wrap } from '../../../harness/mutant.ts';
-import { Refusal } from '../../../harness/process/targets/in-process.ts';
-import { ERROR_CODES } from '../../../kit/contract/errors.ts';
-import { type Entry, isOpen } from '../../../kit/sink/journal.ts';
+import { counter, mutant, wrap } from '../../harness/mutant.ts';
+import { Refusal } from '../../harness/process/targets/in-process.ts';
+import { ERROR_CODES } from '../../kit/contract/errors.ts';
+import { type Entry, isOpen } from '../../kit/sink/journal.ts';
 import { onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const MONTH_MS = 30 * 24 * 3_600_000;

@@ -1,5 +1,5 @@
 /** Mutants of the sink that cannot prepare. */
-import { mutant, wrap } from '../../../harness/mutant.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
 import { onAnswer, postAnew, type SinkMutants } from './hooks.ts';
 
 export const MAIL_MUTANTS = {

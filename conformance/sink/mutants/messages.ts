@@ -1,10 +1,10 @@
 /** Mutants that act on a message, a revocation or a webhook instead of the log. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import { rejected } from '../../../kit/sink/answers.ts';
-import { handleIdOf } from '../../../kit/sink/handles.ts';
-import { type Entry, isOpen, isPosting } from '../../../kit/sink/journal.ts';
-import { newEntry } from '../../../kit/sink/prepare.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import { rejected } from '../../kit/sink/answers.ts';
+import { handleIdOf } from '../../kit/sink/handles.ts';
+import { type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
+import { newEntry } from '../../kit/sink/prepare.ts';
 import {
   claim,
   currentMessage,

@@ -1,13 +1,13 @@
 /** Mutants that promise wrongly. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import type { Register } from '../../../kit/contract/decision-log.ts';
-import { notNow } from '../../../kit/sink/answers.ts';
-import { handleIdOf } from '../../../kit/sink/handles.ts';
-import { type Entry, isReserved } from '../../../kit/sink/journal.ts';
-import type { Heard } from '../../../kit/sink/log-client.ts';
-import { newEntry, type PrepareRequest } from '../../../kit/sink/prepare.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import type { Register } from '../../kit/contract/decision-log.ts';
+import { notNow } from '../../kit/sink/answers.ts';
+import { handleIdOf } from '../../kit/sink/handles.ts';
+import { type Entry, isReserved } from '../../kit/sink/journal.ts';
+import type { Heard } from '../../kit/sink/log-client.ts';
+import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
 import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './hooks.ts';
 
 function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {

@@ -1,7 +1,7 @@
 /** Mutants that leave a reservation behind, or end the wrong one. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import type { Child } from '../../../kit/sink/journal.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import type { Child } from '../../kit/sink/journal.ts';
 import { ageing, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 /** Tries a release once if it has this cause: ABORT was read, a prepare failed, or a crash interrupted a prepare. */

@@ -1,8 +1,8 @@
 /** Mutants that store too little or under the wrong key, or recover wrongly after a crash. */
 
-import { mutant, wrap } from '../../../harness/mutant.ts';
-import { type Entry, isOpen } from '../../../kit/sink/journal.ts';
-import type { Table } from '../../../kit/sink/rows.ts';
+import { mutant, wrap } from '../../harness/mutant.ts';
+import { type Entry, isOpen } from '../../kit/sink/journal.ts';
+import type { Table } from '../../kit/sink/rows.ts';
 import { onSave, type Sink, type SinkMutants } from './hooks.ts';
 
 const savingAs = (state: Entry['state'], saved: Entry['state']) => (sink: Sink) =>

@@ -1,11 +1,11 @@
 /** Unusual designs that keep every clause. The suite must pass each of them. */
 
-import { variant, wrap } from '../../../harness/mutant.ts';
-import { setTimeout } from '../../../io/timers.ts';
-import { notNow, rejected } from '../../../kit/sink/answers.ts';
-import { MACHINE_CLOCK } from '../../../kit/sink/clock.ts';
-import { childKey, type Entry, isOpen } from '../../../kit/sink/journal.ts';
-import type { Heard } from '../../../kit/sink/log-client.ts';
+import { variant, wrap } from '../../harness/mutant.ts';
+import { setTimeout } from '../../io/timers.ts';
+import { notNow, rejected } from '../../kit/sink/answers.ts';
+import { MACHINE_CLOCK } from '../../kit/sink/clock.ts';
+import { childKey, type Entry, isOpen } from '../../kit/sink/journal.ts';
+import type { Heard } from '../../kit/sink/log-client.ts';
 import { oneTurnForAll } from './concurrency.ts';
 import { claim, DONE, onAnswer, onCall, RESERVED, type Sink, type SinkMutants, whenHeard, whenTold } from './hooks.ts';
 

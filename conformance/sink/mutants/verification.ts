@@ -1,10 +1,10 @@
 /** Mutants that verify a handle wrongly. */
 
-import { mutant, variant, wrap } from '../../../harness/mutant.ts';
-import { handleIdOf } from '../../../kit/sink/handles.ts';
 import { type ExpectedBinding, signHandle } from '../../../model/composite/handle.ts';
 import { type Signature, signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
 import type { Verification } from '../../../model/names.ts';
+import { mutant, variant, wrap } from '../../harness/mutant.ts';
+import { handleIdOf } from '../../kit/sink/handles.ts';
 import { claim, type Sink, type SinkMutants } from './hooks.ts';
 
 type Handle = { readonly signature?: Signature; readonly handleId?: string };

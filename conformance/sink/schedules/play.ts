@@ -1,9 +1,9 @@
 /** One schedule against one implementation: each step, what the sink says after it, and how everything ends. */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import { NotJudged, NotReached } from '../../../io/could-not-run.ts';
 import type { ChildState } from '../../../model/names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink, time } from '../cases/steps/index.ts';
 import { Player, type Steps } from '../cases/steps/player.ts';
 import { Subject } from '../cases/steps/subject.ts';

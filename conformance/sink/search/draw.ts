@@ -1,5 +1,5 @@
 /** Draws scenarios: each composite gets a life, the lives are interleaved, and other events fall between their steps. */
-import type { Dice } from '../../../harness/search/dice.ts';
+import type { Dice } from '../../harness/search/dice.ts';
 import { WRONG } from '../cases/wrong-handles.ts';
 import { type Names, SIBLINGS, TWINS } from './confusable-names.ts';
 import {

@@ -1,10 +1,10 @@
 /** Answers a sink's calls with the faults that the injector has for them, and starts the sink again after a kill. */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import { Rule } from '../../../harness/played/script.ts';
-import type { Injector } from '../../../harness/search/injector.ts';
-import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
-import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { Rule } from '../../harness/played/script.ts';
+import type { Injector } from '../../harness/search/injector.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
+import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { Play } from '../schedules/play.ts';
 import type { Trial } from '../trial.ts';
 import { type Call, SINK_FAULTS } from './faults.ts';

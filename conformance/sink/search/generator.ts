@@ -1,7 +1,7 @@
 /** The generated schedules of a sink, as the runner searches them. */
 
-import type { ScheduleGenerator } from '../../../harness/search/generator.ts';
-import type { Capabilities } from '../../../kit/contract/sink-methods.ts';
+import type { ScheduleGenerator } from '../../harness/search/generator.ts';
+import type { Capabilities } from '../../kit/contract/sink-methods.ts';
 import type { Row } from '../cases/steps/row.ts';
 import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 import { drawScenario } from './draw.ts';

@@ -3,9 +3,9 @@
  * over stays over. Where a fault or a kill leaves open what the sink knows, both answers pass.
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { SinkAnswer } from '../../../kit/contract/sink-methods.ts';
 import type { ChildState } from '../../../model/names.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { SinkAnswer } from '../../kit/contract/sink-methods.ts';
 import { codeOf, count, type Scene, verdictOf } from '../cases/case.ts';
 import type { Rule } from '../contract/rules.ts';
 

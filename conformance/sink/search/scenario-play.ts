@@ -1,10 +1,10 @@
 /** Plays the steps of a scenario against a sink. */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { Rule } from '../../../harness/played/script.ts';
-import { sleep } from '../../../io/clock.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { ChildState } from '../../../model/names.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { Rule } from '../../harness/played/script.ts';
+import { sleep } from '../../io/clock.ts';
 import { verdictOf } from '../cases/case.ts';
 import { fault } from '../cases/steps/index.ts';
 import { lackOf } from '../cases/steps/needs.ts';

@@ -4,10 +4,10 @@
  * place.
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { Witness } from '../../../harness/played/service.ts';
-import type { World } from '../../../harness/played/world.ts';
-import { sleep } from '../../../io/clock.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { Witness } from '../../harness/played/service.ts';
+import type { World } from '../../harness/played/world.ts';
+import { sleep } from '../../io/clock.ts';
 
 export interface SeenEffect {
   readonly compositeId: string;

@@ -1,7 +1,7 @@
 /** What a sink reports itself (`sink.effects`, `sink.reservations`), if its effects can be seen in no other way. */
 
-import type { Incarnations } from '../../../harness/process/incarnations.ts';
-import type { SinkMethods } from '../../../kit/contract/sink-methods.ts';
+import type { Incarnations } from '../../harness/process/incarnations.ts';
+import type { SinkMethods } from '../../kit/contract/sink-methods.ts';
 import type { Eyes } from './eyes.ts';
 
 /** Undefined if it does not answer these methods. */

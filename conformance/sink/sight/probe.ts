@@ -3,9 +3,9 @@
  * that it declares, and tries to take what is reserved.
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import { ProbeProcess } from '../../../harness/process/probe-process.ts';
-import { PROBE_METHODS } from '../../../kit/contract/probe-methods.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { ProbeProcess } from '../../harness/process/probe-process.ts';
+import { PROBE_METHODS } from '../../kit/contract/probe-methods.ts';
 import type { Eyes, SeenEffect, SeenReservation } from './eyes.ts';
 
 export async function openProbe(command: string, dataDir: string, patienceMs: number): Promise<Eyes> {

@@ -3,10 +3,10 @@
  * own report. With that every answer of the sink is judged (`answer-monitor.ts`).
  */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { World } from '../../../harness/played/world.ts';
-import type { Incarnations } from '../../../harness/process/incarnations.ts';
-import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../../kit/contract/sink-methods.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { World } from '../../harness/played/world.ts';
+import type { Incarnations } from '../../harness/process/incarnations.ts';
+import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { AnswerMonitor, Moment } from '../answer-monitor.ts';
 import type { TrialWitness, Visibility } from '../witness.ts';
 import { type Eyes, Sight } from './eyes.ts';

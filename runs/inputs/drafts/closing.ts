@@ -1,18 +1,18 @@
 /** Closes the machines of a draft or protocol definition to tables, which are data and can be sent to other threads. */
 
+import { type ClosedProtocol, closedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
+import type { ProtocolDefinition } from '../../../extras/own-models/protocol/model/definition.ts';
+import { deadHandlersIn } from '../../../extras/own-models/protocol/model/names.ts';
+import { EACH_PIECE, type Incomplete, withoutEachPiece } from '../../../extras/own-models/protocol/model/pieces.ts';
+import { whenWarnings } from '../../../extras/own-models/protocol/model/when-reads.ts';
+import { isSystem } from '../../../extras/own-models/system/system-model.ts';
 import { type Acts, type ClosedForActs, closedForActs } from '../../../model/family/closing.ts';
-import { familyOf } from '../../../model/family/families.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { type ClosedProtocol, closedProtocol } from '../../../model/protocol/closed-protocol.ts';
-import type { ProtocolDefinition } from '../../../model/protocol/definition.ts';
-import { deadHandlersIn } from '../../../model/protocol/names.ts';
-import { EACH_PIECE, type Incomplete, withoutEachPiece } from '../../../model/protocol/pieces.ts';
-import { whenWarnings } from '../../../model/protocol/when-reads.ts';
-import { isSystem } from '../../../model/system/system-model.ts';
+import { familyOf } from '../../kinds/families.ts';
 import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
 
 export interface DraftText {

@@ -1,5 +1,6 @@
 /** What the definition of a composite's draft comes to: tables for the tuned engines, functions for the open one, or both. */
 
+import { compositeModel } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import type { Duration } from '../../../model/composite/draft.ts';
 import {
   type Added,
@@ -22,7 +23,6 @@ import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
-import { compositeModel } from '../../../sims/systems/composite/generic/model.ts';
 import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
 

@@ -5,7 +5,10 @@
 
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
-import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
+import { builtFile, IS_SOURCE, packaged } from '../../../conformance/io/package-files.ts';
+import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
+import type { SentProtocol } from '../../../extras/own-models/protocol/system.ts';
+import { isSystem } from '../../../extras/own-models/system/system-model.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type DraftDefinition, draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { readDocument } from '../../../model/files/document.ts';
@@ -14,9 +17,6 @@ import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import type { Incomplete } from '../../../model/protocol/pieces.ts';
-import { isSystem } from '../../../model/system/system-model.ts';
-import type { SentProtocol } from '../../../sims/systems/protocol/system.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { withImported } from '../../fingerprints/imported-files.ts';
 import { textOf as textOfFile } from '../../fingerprints/target-files.ts';

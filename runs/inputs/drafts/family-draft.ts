@@ -2,7 +2,6 @@
 
 import type { Acts, ClosedForActs } from '../../../model/family/closing.ts';
 import { familyDraftOf, readFamilyDefinition } from '../../../model/family/definition.ts';
-import { familyOf } from '../../../model/family/families.ts';
 import { type Family, type FamilyDraft, ownMachinesOf } from '../../../model/family/family.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -10,6 +9,7 @@ import type { EditedMachine } from '../../../model/machine/unaffected.ts';
 import { EXIT } from '../../exit.ts';
 import { isDocumentName } from '../../files.ts';
 import { orThrow } from '../../input-error.ts';
+import { familyOf } from '../../kinds/families.ts';
 import { notice } from '../../notices.ts';
 import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';
 import { FILE_DETAILS } from './file-details.ts';

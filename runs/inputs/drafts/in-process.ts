@@ -2,12 +2,12 @@
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { createJiti, TransformOptions } from 'jiti';
-import { realProcess } from '../../../io/real-process.ts';
-import * as authoring from '../../../model/authoring.ts';
+import { realProcess } from '../../../conformance/io/real-process.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { installStandIns } from '../../../model/machine/ambient.ts';
+import * as authoring from '../../authoring.ts';
 import { thrownBy } from './closing.ts';
 
 export interface Loaded {

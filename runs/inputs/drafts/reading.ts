@@ -4,9 +4,9 @@
  */
 import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
-import * as authoring from '../../../model/authoring.ts';
 import { xstate } from '../../../model/composite/draft-imports.ts';
 import { installStandIns } from '../../../model/machine/ambient.ts';
+import * as authoring from '../../authoring.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './closing.ts';
 
 const ANSWER = 3;

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { recoverySchema } from '../../../properties/results/recovery.ts';
-import { ENDED, EXAMPLE, journalOf, lines } from '../../sims/recovery/journal-words.ts';
+import { ENDED, EXAMPLE, journalOf, lines } from '../../extras/incidents/recovery/journal-words.ts';
 import { folder } from '../folder.ts';
 
 const { finality, written, remove } = folder();

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { COMMAND } from '../../command.ts';
-import { Servers } from '../../conformance/log/servers.ts';
+import { Servers } from '../../extras/production/conformance/log/servers.ts';
 
 const PASSWORD = 'open-sesame-4711';
 const servers = new Servers();

@@ -4,10 +4,10 @@ import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { HOOKS_FILE, withoutSamples } from '../../../conformance/hooks/file/file.ts';
-import type { Row } from '../../../kit/sink/index.ts';
+import type { Row } from '../../../extras/production/sink/index.ts';
 import { orThrow } from '../../../runs/input-error.ts';
-import { STILL, scene } from '../../kit/scene.ts';
 import { seedOr } from '../../search.ts';
+import { STILL, scene } from '../kit/scene.ts';
 import { CALL, KEY, opened, served } from './opened.ts';
 
 const LIST = { call: 'GET /p?order={order}', state: '/s', held: ['held'], stands: ['paid'], gone: ['void'] };

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Setting } from '../../../kit/hooks/open.ts';
-import type { HookCall } from '../../../kit/sink/hooks.ts';
+import type { Setting } from '../../../conformance/kit/hooks/open.ts';
+import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 
 /** Wider than the kit's type, because a mutant may say anything. */
 export type Said = string | { readonly outcome: string; readonly reference: string };

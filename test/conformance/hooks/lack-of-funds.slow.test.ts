@@ -1,6 +1,6 @@
 /** A refusal by hooks that keep their own books is no failure if their funds are used up. */
 import { expect, test } from 'vitest';
-import type { HookCall } from '../../../kit/sink/hooks.ts';
+import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { OwnBooks } from './designs.ts';
 import type { Design } from './mutants.ts';
 import { blamedIn, testDesign, testFile } from './run.ts';

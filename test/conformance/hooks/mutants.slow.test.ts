@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { HOOKS_CASES } from '../../../conformance/hooks/cases/cases.ts';
-import type { HookCall } from '../../../kit/sink/hooks.ts';
+import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
 import { sample } from '../../level.ts';
 import { OnProvider } from './designs.ts';

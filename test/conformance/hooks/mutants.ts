@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Code } from '../../../conformance/hooks/trial/judge.ts';
-import type { Setting } from '../../../kit/hooks/open.ts';
-import type { HookFields } from '../../../kit/sink/hook-names.ts';
-import type { HookCall, HookName, Hooks } from '../../../kit/sink/hooks.ts';
+import type { Setting } from '../../../conformance/kit/hooks/open.ts';
+import type { HookFields } from '../../../conformance/kit/sink/hook-names.ts';
+import type { HookCall, HookName, Hooks } from '../../../conformance/kit/sink/hooks.ts';
 import { MADE, NO_REPLY, OnProvider, OwnBooks, Refunding, type Said, TIMEOUT, Wallet } from './designs.ts';
 import { cards, cardsOn } from './gift-cards.ts';
 

@@ -3,8 +3,8 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
 import { HOOKS_FILE, withoutSamples } from '../../../conformance/hooks/file/file.ts';
-import { openHooks } from '../../../kit/hooks/open.ts';
-import type { HookCall } from '../../../kit/sink/hooks.ts';
+import { openHooks } from '../../../conformance/kit/hooks/open.ts';
+import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { Program } from '../../../kit/hooks/program.ts';
+import { Program } from '../../../conformance/kit/hooks/program.ts';
 
 test('a start that fails before there is a process is tried again by the next call', async () => {
   let starts = 0;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { CreateHooks } from '../../../kit/hooks/instance.ts';
+import type { CreateHooks } from '../../../conformance/kit/hooks/instance.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type Conformance, runConformance } from '../../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../../runs/library/conformance-plan.ts';

@@ -2,8 +2,8 @@
 import { execSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { connect, sourceOf } from '../../../kit/hooks/open.ts';
-import { formOf, hear } from '../../../kit/hooks/wire.ts';
+import { connect, sourceOf } from '../../../conformance/kit/hooks/open.ts';
+import { formOf, hear } from '../../../conformance/kit/hooks/wire.ts';
 import { fullRows } from '../../level.ts';
 import { CALL, opened, served } from './opened.ts';
 

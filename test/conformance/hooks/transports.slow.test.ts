@@ -2,8 +2,8 @@
 import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
-import { connect, sourceOf } from '../../../kit/hooks/open.ts';
-import { formOf } from '../../../kit/hooks/wire.ts';
+import { connect, sourceOf } from '../../../conformance/kit/hooks/open.ts';
+import { formOf } from '../../../conformance/kit/hooks/wire.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { CALL, KEY, opened, served } from './opened.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { withWatchdog } from '../../../kit/hooks/watchdog.ts';
+import { withWatchdog } from '../../../conformance/kit/hooks/watchdog.ts';
 import { CALL, opened } from './opened.ts';
 
 test('a program whose post is silent is replaced, although its lookup answers', async () => {

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import type { CreateTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { builtinSink, referenceSink, SINK_MUTANTS } from '../../../conformance/sink/builtin.ts';
 import { Trial } from '../../../conformance/sink/trial.ts';
-import type { CreateTarget } from '../../../harness/process/targets/in-process.ts';
 import { SINK_REASONS } from '../../../properties/results/reasons/sink.ts';
 import { evidenceOfCase, evidenceOfFound } from '../../../reports/evidence.ts';
 import { type Explanation, explain } from '../../../reports/explanation/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { Dice } from '../../../conformance/harness/search/dice.ts';
 import { drawScenario } from '../../../conformance/sink/search/draw.ts';
-import { Dice } from '../../../harness/search/dice.ts';
 
 test('no drawn composite takes the number of another for its name', () => {
   for (let seed = 0; seed < 2_000; seed++) {

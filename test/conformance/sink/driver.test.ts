@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { type CreateTarget, inProcessTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/sink/role.ts';
 import { Trial } from '../../../conformance/sink/trial.ts';
-import { type CreateTarget, inProcessTarget } from '../../../harness/process/targets/in-process.ts';
 import { builtin } from '../wrapped.ts';
 
 test('the trace has a restart after each crash, also after one that hits the sink while it starts', async () => {

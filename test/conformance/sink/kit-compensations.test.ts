@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { type IssuedChild, Issuer } from '../../../harness/played/issuer.ts';
-import { NAMED_KEYS } from '../../../harness/played/keys.ts';
-import { createSink, type HookCall, type Hooks, openJournal } from '../../../kit/sink/index.ts';
+import { type IssuedChild, Issuer } from '../../../conformance/harness/played/issuer.ts';
+import { NAMED_KEYS } from '../../../conformance/harness/played/keys.ts';
+import { createSink, type HookCall, type Hooks, openJournal } from '../../../extras/production/sink/index.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 
 /** A sink that has made one payment. `answers`: what the provider says to one reversal after another. */

@@ -1,7 +1,7 @@
 /** Model-written sinks: batches in `test/corpus/sink/`, each with its faults, its right designs, and what must notice a fault. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { CreateTarget } from '../../../harness/process/targets/in-process.ts';
+import type { CreateTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { property } from '../../../properties/registry.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 

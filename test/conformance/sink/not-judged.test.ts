@@ -1,7 +1,7 @@
 /** A case whose trigger never came is not judged. It does not apply only if the sink declared or took another allowed way. */
 import { expect, test } from 'vitest';
+import type { CreateTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { SINK } from '../../../conformance/sink/role.ts';
-import type { CreateTarget } from '../../../harness/process/targets/in-process.ts';
 import { builtin, suiteOn } from '../wrapped.ts';
 
 const notJudged = (why: string) => ({ verdict: 'could not run', fault: 'limit', why: expect.stringContaining(why) });

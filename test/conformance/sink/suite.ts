@@ -1,10 +1,10 @@
 /** The sink suite on a sink in this process. */
 
+import { type CreateTarget, inProcessTarget } from '../../../conformance/harness/process/targets/in-process.ts';
+import type { SearchPlan } from '../../../conformance/harness/runner/search-record.ts';
+import { runSuite } from '../../../conformance/harness/runner/suite.ts';
 import { referenceSink, SINK_MUTANTS, type SinkMutant } from '../../../conformance/sink/builtin.ts';
 import { SINK } from '../../../conformance/sink/role.ts';
-import { type CreateTarget, inProcessTarget } from '../../../harness/process/targets/in-process.ts';
-import type { SearchPlan } from '../../../harness/runner/search-record.ts';
-import { runSuite } from '../../../harness/runner/suite.ts';
 import type { CaseResult, ConformanceResult, RandomResult } from '../../../properties/results/result.ts';
 import { ALSO_IN_COMPENSATIONS, FOLLOWS_FROM_ANY, IMPLIED } from './implied.ts';
 

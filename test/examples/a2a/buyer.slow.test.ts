@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { exampleInVersion2 } from '../../effects/examples.ts';
-import { failedIn, only, reasonIn, tester } from '../../effects/tested.ts';
+import { exampleInVersion2 } from '../../extras/effects/examples.ts';
+import { failedIn, only, reasonIn, tester } from '../../extras/effects/tested.ts';
 import { fullTest } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
 

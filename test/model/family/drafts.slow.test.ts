@@ -1,6 +1,9 @@
 /** Drafts of the gate and of sagas that are given as values: what they add is played, and what leads nowhere is refused. */
 
 import { describe, expect, test } from 'vitest';
+import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
+import { NO_MISHAPS } from '../../../extras/sagas/system/bounds.ts';
+import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
 import { GATE_STATE_NAMES } from '../../../model/delegation/state-names.ts';
@@ -8,19 +11,16 @@ import type { GateDraftDefinition, SagaDraftDefinition } from '../../../model/fa
 import type { Family } from '../../../model/family/family.ts';
 import { observe, resume, send, start, tell } from '../../../model/machine/draft-outputs.ts';
 import { type ChartAction, type NewState, statesIn } from '../../../model/machine/redraw.ts';
-import { SAGA_FAMILY } from '../../../model/saga/draft.ts';
 import { SAGA_STATE_NAMES } from '../../../model/saga/state-names.ts';
+import { EVERY_KIND_OF_STEP } from '../../../runs/authors/family-settings.ts';
+import { exploreScene } from '../../../runs/authors/scenes.ts';
 import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
+import { systemOf } from '../../../runs/kinds/index.ts';
 import { NOTICES } from '../../../runs/notices.ts';
-import { EVERY_KIND_OF_STEP } from '../../../sims/authors/family-settings.ts';
-import { exploreScene } from '../../../sims/authors/scenes.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { runTape } from '../../../sims/run/run.ts';
 import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/bounds.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
-import { systemOf } from '../../../sims/systems/index.ts';
-import { NO_MISHAPS } from '../../../sims/systems/saga/bounds.ts';
-import { SAGA_SCENARIOS } from '../../../sims/systems/saga/scenario.ts';
 
 const task = { ...ANY_TASK, taskId: 'task', organization: 'supplier' };
 const plan = { ...EVERY_KIND_OF_STEP, steps: EVERY_KIND_OF_STEP.steps.slice(0, 1) };

@@ -6,8 +6,8 @@ import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
 import { LineClock } from '../../../model/files/times.ts';
 import { parsed } from '../../../model/input.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
+import { seen } from '../../extras/incidents/recovery/journal-words.ts';
 import { seedOr } from '../../search.ts';
-import { seen } from '../../sims/recovery/journal-words.ts';
 import { ENCODINGS, LAYOUTS } from '../saved-forms.ts';
 
 function read(file: string | Uint8Array, chunkBytes = 1024, maxBytes?: number): readonly JsonLine[] {

@@ -1,8 +1,8 @@
 /** docs/reference/formats.md states every limit on input, with the value that the readers use. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { MOST_STEPS } from '../../../extras/sagas/model/plan.ts';
 import { LIMITS } from '../../../model/input.ts';
-import { MOST_STEPS } from '../../../model/saga/plan.ts';
 
 const PAGE = readFileSync(new URL('../../../docs/reference/formats.md', import.meta.url), 'utf8');
 const ALL = { ...LIMITS, simulatedSteps: MOST_STEPS };

@@ -1,9 +1,9 @@
 /** Small files in the formats of other systems: every reader names the format, and a way to a verdict. */
 import { expect, test } from 'vitest';
+import { Journal } from '../../../extras/incidents/recovery/journal.ts';
 import type { Parsed } from '../../../model/input.ts';
 import { readWorkflowDocument } from '../../../model/saga/workflow-document.ts';
-import { Journal } from '../../../sims/recovery/journal.ts';
-import { checked } from '../../sims/trace-checker/words.ts';
+import { checked } from '../../extras/incidents/trace-checker/words.ts';
 import { ENCODINGS } from '../saved-forms.ts';
 
 const FILES: Readonly<Record<string, string | object>> = {

@@ -1,5 +1,6 @@
 /** An edit must not lose an observation of the machine that it starts from. */
 import { expect, test } from 'vitest';
+import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
@@ -10,8 +11,7 @@ import type { Family } from '../../../model/family/family.ts';
 import { attested, causeOf, type Observable } from '../../../model/machine/attested.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
-import { SAGA_FAMILY } from '../../../model/saga/draft.ts';
-import { EVERY_KIND_OF_STEP } from '../../../sims/authors/family-settings.ts';
+import { EVERY_KIND_OF_STEP } from '../../../runs/authors/family-settings.ts';
 
 function notesOn(role: RoleMachine, observable: Observable) {
   const causes = role.alphabet.map((event) => causeOf(event, role.alphabet, false));

@@ -1,10 +1,10 @@
 /** No argument of a function that authors call is dropped without a word. */
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import * as authoring from '../../../model/authoring.ts';
 import { changedChart } from '../../../model/composite/own-charts.ts';
 import { watchingAmbient } from '../../../model/machine/ambient.ts';
 import { remarksIn } from '../../../model/machine/surplus.ts';
+import * as authoring from '../../../runs/authoring.ts';
 
 type Untyped = (...given: unknown[]) => unknown;
 const { outputs, messages, PARTS: _parts, ...functions } = authoring;

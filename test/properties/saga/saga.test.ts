@@ -1,7 +1,7 @@
 /** Recorded sagas: what must fall was decided from the clauses before a monitor saw the schedule. */
 import { describe, expect, test } from 'vitest';
+import { TraceCheck } from '../../../extras/incidents/trace-checker/trace-check.ts';
 import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
-import { TraceCheck } from '../../../sims/trace-checker/trace-check.ts';
 import { type Lines, traceBytes } from '../field-words.ts';
 import { CLOSURE_CASES } from './closures.ts';
 import { SAGA_FIELD_CASES } from './field-cases.ts';

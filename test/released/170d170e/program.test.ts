@@ -6,7 +6,7 @@ import {
   type FakeTimersParty,
   type ProgramTimer,
   withFakeTimers,
-} from '../../../conformance/party/fake-timers/index.ts';
+} from '../../../extras/own-models/party/conformance/fake-timers/index.ts';
 import { defineSystem, testParty, verify, withParameters } from '../../../index.ts';
 import payment from '../54ba82cd/stored/documents/payment.ts';
 

@@ -5,6 +5,25 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, expectTypeOf, it } from 'vitest';
 import { createActor, setup } from 'xstate';
+import { identityOf, openDecisionLog } from '../../../extras/production/log/open-log.ts';
+import {
+  type Alert,
+  createSink,
+  type HookAnswer,
+  type HookCall,
+  type Hooks,
+  type JournalStore,
+  keysSchema,
+  type Outcome,
+  type OwnOptions,
+  openJournal,
+  type Row,
+  type Sink,
+  type SinkClock,
+  type SinkOptions,
+  sinkUnderTest,
+  type VerificationKey,
+} from '../../../extras/production/sink/index.ts';
 import {
   always,
   branchesOf,
@@ -23,25 +42,6 @@ import {
   sometimes,
   verify,
 } from '../../../index.ts';
-import { identityOf, openDecisionLog } from '../../../kit/log/open-log.ts';
-import {
-  type Alert,
-  createSink,
-  type HookAnswer,
-  type HookCall,
-  type Hooks,
-  type JournalStore,
-  keysSchema,
-  type Outcome,
-  type OwnOptions,
-  openJournal,
-  type Row,
-  type Sink,
-  type SinkClock,
-  type SinkOptions,
-  sinkUnderTest,
-  type VerificationKey,
-} from '../../../kit/sink/index.ts';
 import {
   type ChildEvent,
   type ChildOutput,

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, expectTypeOf, it } from 'vitest';
+import { Coordinator, logOver, preparing, registerOf } from '../../../extras/production/coordinator/coordinator.ts';
+import { openDecisionLog } from '../../../extras/production/log/open-log.ts';
 import {
   type CheckOptions,
   CompositeSystem,
@@ -47,8 +49,6 @@ import {
   type VerifyOptions,
   verify,
 } from '../../../index.ts';
-import { Coordinator, logOver, preparing, registerOf } from '../../../kit/coordinator/coordinator.ts';
-import { openDecisionLog } from '../../../kit/log/open-log.ts';
 import {
   compositeSchedules,
   type PlayedRun,

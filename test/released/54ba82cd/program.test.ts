@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { type LogOptions, openDecisionLog } from '../../../extras/production/log/open-log.ts';
 import {
   type CreateParty,
   checkPartyLog,
@@ -14,7 +15,6 @@ import {
   type PartyTested,
   testParty,
 } from '../../../index.ts';
-import { type LogOptions, openDecisionLog } from '../../../kit/log/open-log.ts';
 import payment from './stored/documents/payment.ts';
 
 const createBank: CreateParty = ({ disk }): PartyObject => {

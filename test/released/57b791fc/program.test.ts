@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { SinkHooks } from '../../../extras/production/sink/index.ts';
 import {
   type CreateHooks,
   checkPartyLog,
@@ -13,7 +14,6 @@ import {
   type HooksSetting,
   runConformance,
 } from '../../../index.ts';
-import type { SinkHooks } from '../../../kit/sink/index.ts';
 import {
   type CompositePlan,
   type CompositePlanEntry,

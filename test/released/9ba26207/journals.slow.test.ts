@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
-import { type HookCall, openJournal } from '../../../kit/sink/index.ts';
+import { type HookCall, openJournal } from '../../../extras/production/sink/index.ts';
 import { served } from '../../conformance/hooks/opened.ts';
-import { scene } from '../../kit/scene.ts';
+import { scene } from '../../conformance/kit/scene.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-released-'));
 cpSync(new URL('journals', import.meta.url), folder, { recursive: true });

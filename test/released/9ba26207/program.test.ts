@@ -1,6 +1,5 @@
 /** The exports that 9ba26207 added: `prove`, and the entry point `./issuer`. */
 import { expect, it } from 'vitest';
-import { type Proof, type ProofResult, type ProveOptions, prove } from '../../../index.ts';
 import {
   type Compensation,
   type CompensationOrder,
@@ -8,7 +7,8 @@ import {
   createIssuerKeys,
   issueCompensation,
   issueComposite,
-} from '../../../kit/issuer/issuer.ts';
+} from '../../../extras/production/issuer/issuer.ts';
+import { type Proof, type ProofResult, type ProveOptions, prove } from '../../../index.ts';
 
 it('proves the reference', async () => {
   const options: ProveOptions = { allow: 'none' };

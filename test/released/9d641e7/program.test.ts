@@ -1,5 +1,6 @@
 /** The exports that 9d641e7 added, and the arguments and types that it changed. */
 import { describe, expect, expectTypeOf, it } from 'vitest';
+import { closedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
 import {
   type Action,
   atLeast,
@@ -57,7 +58,6 @@ import {
   type Statement,
   statementSchema,
 } from '../../../model/delegation/extension.ts';
-import { closedProtocol } from '../../../model/protocol/closed-protocol.ts';
 import { storedFiles } from '../stored.ts';
 
 describe('a program for 9d641e7', () => {

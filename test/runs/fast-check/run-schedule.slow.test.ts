@@ -2,7 +2,7 @@
 import { hooksSchedules, runSchedule, sinkSchedules } from 'composite-finality/fast-check';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import type { CreateHooks } from '../../../kit/hooks/instance.ts';
+import type { CreateHooks } from '../../../conformance/kit/hooks/instance.ts';
 import { VARIANTS as RIGHT_HOOKS } from '../../conformance/hooks/mutants.ts';
 import { VARIANTS as RIGHT_SINKS } from '../../conformance/sink/suite.ts';
 import { fullRows, fullTest } from '../../level.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { ownFrom } from '../../../runs/inputs/own-system.ts';
+import { ownFrom } from '../../../runs/extras/own-models/own-system.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-own-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { fc, test as law } from '@fast-check/vitest';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readCardKey } from '../../../conformance/agent/card-key.ts';
+import { readCardKey } from '../../../extras/a2a/agent/card-key.ts';
 import { LIMITS, parsed } from '../../../model/input.ts';
 import { runLines } from '../../../reports/run/index.ts';
 import { asked } from '../../../runs/fingerprints/asked-files.ts';

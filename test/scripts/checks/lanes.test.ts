@@ -20,8 +20,8 @@ test('no test file is outside every lane', () => {
 });
 
 test.each([
-  ['test/effects/clock/a.full.test.ts', 'effects'],
-  ['test/conformance/sink-of-old/a.test.ts', 'roles'],
+  ['test/extras/effects/clock/a.full.test.ts', 'effects'],
+  ['test/conformance/sink-of-old/a.test.ts', 'harness'],
   ['test/a.test.ts', 'command'],
   ['test/new-folder/a.test.ts', undefined],
 ])('the lane of %s is %s', (path, lane) => {
@@ -48,7 +48,7 @@ test('a round has each file that varies with the seed once, in an order of that 
 test.each([
   ['test/theorems.test.ts', true, 'imports fast-check'],
   ['test/pages.slow.test.ts', true, 'imports test/search.ts'],
-  ['test/conformance/saga/model-written.full.test.ts', true, 'imports that through a helper'],
+  ['test/extras/sagas/conformance/model-written.full.test.ts', true, 'imports that through a helper'],
   ['test/tidy.test.ts', false, 'imports neither'],
 ])('whether %s varies with the seed is %s, since it %s', (path, varies) => {
   expect(variesWithSeed(path)).toBe(varies);

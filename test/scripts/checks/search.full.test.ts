@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { procFile } from '../../../io/launch/tree.ts';
+import { procFile } from '../../../conformance/io/launch/tree.ts';
 import { ROOT } from '../../../scripts/checks/lanes.ts';
 import { folder } from '../../bin/folder.ts';
 

@@ -23,9 +23,9 @@ test('vitest has each test file in one set, and .ci/run runs all sets but "full"
 });
 
 test.each([
-  ['.ci/full sagas', /no lane "sagas".* core /],
-  ['.ci/search 10 sagas', /no lane "sagas".* core /],
-  ['.ci/search core', /Usage: .ci\/search MINUTES/],
+  ['.ci/full saga', /no lane "saga".* models /],
+  ['.ci/search 10 saga', /no lane "saga".* models /],
+  ['.ci/search models', /Usage: .ci\/search MINUTES/],
   ['SEED=soak .ci/search 10', /SEED=soak: give a whole number/],
 ])('%s is refused', (line, message) => {
   expect(run('bash', '-c', line)).toMatchObject({ status: 64, stderr: expect.stringMatching(message) });

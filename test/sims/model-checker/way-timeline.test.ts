@@ -1,10 +1,10 @@
 /** A schedule that a search has found, as a timeline. */
 import { expect, test } from 'vitest';
-import { every } from '../../../model/protocol/definition.ts';
-import type { ProtocolSystem } from '../../../sims/systems/protocol/system.ts';
-import { verifyingProtocol } from '../../../sims/systems/protocol/verification.ts';
+import { every } from '../../../extras/own-models/protocol/model/definition.ts';
+import type { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
+import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
+import { HASTY, systemOf } from '../../extras/own-models/protocol/fixture.ts';
 import { finished } from '../systems/delegation/fixture.ts';
-import { HASTY, systemOf } from '../systems/protocol/fixture.ts';
 
 const verified = (system: ProtocolSystem) =>
   finished(

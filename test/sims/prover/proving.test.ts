@@ -1,15 +1,21 @@
 /** How the verdict on a property follows from the proof, the search and the seeded runs, on a very small protocol. */
 import { describe, expect, test } from 'vitest';
-import { closedProtocol } from '../../../model/protocol/closed-protocol.ts';
-import { every, no, type ProtocolDefinition, send, some } from '../../../model/protocol/definition.ts';
+import { closedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
+import {
+  every,
+  no,
+  type ProtocolDefinition,
+  send,
+  some,
+} from '../../../extras/own-models/protocol/model/definition.ts';
+import { provableProtocol } from '../../../extras/own-models/protocol/provable.ts';
+import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
 import type { ProofSetting } from '../../../sims/prover/attempt.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
 import type { Refutation } from '../../../sims/prover/refutation.ts';
-import { provableProtocol } from '../../../sims/systems/protocol/provable.ts';
-import { ProtocolSystem } from '../../../sims/systems/protocol/system.ts';
 
 const SIGNATURES: ProtocolDefinition = {
   name: 'signatures',

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { blockValue, journaled, readBlock } from '../../../sims/run/block-journal.ts';
 import { Campaign, scenarioOf } from '../../../sims/run/campaign.ts';
 import { playedAgain } from '../../../sims/run/corpus.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 

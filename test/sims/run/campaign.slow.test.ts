@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
+import { huntMutant } from '../../../runs/authors/table.ts';
 import { exitCode } from '../../../runs/exit-code.ts';
-import { huntMutant } from '../../../sims/authors/table.ts';
+import { inThisThread } from '../../../runs/workers/jobs.ts';
+import { workerPool } from '../../../runs/workers/worker-pool.ts';
 import { MAIN_SCENARIOS, SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { addBlocks, Campaign, DistinctHashes } from '../../../sims/run/campaign.ts';
 import { searchCampaign } from '../../../sims/run/search.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
-import { workerPool } from '../../../sims/workers/worker-pool.ts';
 import { fullTest } from '../../level.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';

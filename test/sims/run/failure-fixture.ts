@@ -1,8 +1,8 @@
 /** A failure that the simulator has found and shortened. Only the first failing run is shortened, which saves time. */
 
+import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { failingOf, runsUntil, shortestOf } from '../../../sims/run/search.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 

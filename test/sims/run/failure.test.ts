@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { readAnyFailure } from '../../../runs/kinds/index.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Scenario } from '../../../sims/composite/scenario.ts';
 import { type Failure as AnyFailure, judgeReplay, replayResult } from '../../../sims/run/failure.ts';
 import { runTape } from '../../../sims/run/run.ts';
 import type { System } from '../../../sims/system.ts';
-import { readAnyFailure } from '../../../sims/systems/index.ts';
 import { composite } from '../fixture.ts';
 import { failure } from './failure-fixture.ts';
 

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { checksOf } from '../../../reports/index.ts';
 import { simulationInputFrom } from '../../../runs/inputs/simulation-input.ts';
+import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { blockValue, readBlock } from '../../../sims/run/block-journal.ts';
 import { addBlocks, type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
 import { searchCampaign } from '../../../sims/run/search.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
 const PURCHASE = 'examples/a2a/purchase.task.json';

@@ -1,17 +1,17 @@
 /** The default search: seeded runs of the three references violate nothing that is required, whatever the seed is. */
 import { expect, test } from 'vitest';
+import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
+import { SagaSystem } from '../../../extras/sagas/system/system.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { Campaign, type CampaignPlan, scenarioOf } from '../../../sims/run/campaign.ts';
 import type { System } from '../../../sims/system.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
-import { SAGA_SCENARIOS } from '../../../sims/systems/saga/scenario.ts';
-import { SagaSystem } from '../../../sims/systems/saga/system.ts';
+import { planOf, sagaDraft } from '../../extras/sagas/system/fixture.ts';
 import { seedOr, sizeOf } from '../../search.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 import { delegationDraft, exampleOf } from '../systems/delegation/fixture.ts';
-import { planOf, sagaDraft } from '../systems/saga/fixture.ts';
 
 const SEED = `${seedOr(1)}`;
 /** The whole search is as long as that of `finality sim`. */

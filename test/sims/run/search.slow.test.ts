@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { judgeReplay } from '../../../sims/run/failure.ts';
 import { runTape } from '../../../sims/run/run.ts';
 import { searchCampaign } from '../../../sims/run/search.ts';
-import { inThisThread } from '../../../sims/workers/jobs.ts';
 import { strictAct } from '../act-fixture.ts';
 import { composite } from '../fixture.ts';
 

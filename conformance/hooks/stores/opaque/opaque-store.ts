@@ -1,6 +1,6 @@
 /** A store whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client is a pause point. */
-import type { Followers } from '../../../../effects/clock/followers.ts';
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { Followers } from '../../../harness/clock/followers.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { LOOK_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Store, StoreUser } from '../store.ts';

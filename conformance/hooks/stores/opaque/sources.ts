@@ -2,12 +2,13 @@
  * Where a store without a reader comes from: the vendor's own server, or a Redis that the harness starts. With the option `database`,
  * the relay lives as long as this process, so that a client which outlives a case or a schedule stays usable.
  */
-import { startRedis } from '../../../../effects/database/redis-server.ts';
-import type { StartedDatabase } from '../../../../harness/hooks-options.ts';
-import { isListening, remoteHostOf, type TcpAddress } from '../../../../io/address.ts';
-import { freePort } from '../../../../io/free-port.ts';
-import type { Process } from '../../../../io/launch/process.ts';
-import { realProcess } from '../../../../io/real-process.ts';
+
+import type { StartedDatabase } from '../../../harness/hooks-options.ts';
+import { startRedis } from '../../../harness/stores/redis-server.ts';
+import { isListening, remoteHostOf, type TcpAddress } from '../../../io/address.ts';
+import { freePort } from '../../../io/free-port.ts';
+import type { Process } from '../../../io/launch/process.ts';
+import { realProcess } from '../../../io/real-process.ts';
 import { ServerSite } from '../server-site.ts';
 import { refuseTooManySetups, runSetup } from '../setup.ts';
 import { remembered, type StoreSource } from '../store.ts';

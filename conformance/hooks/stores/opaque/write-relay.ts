@@ -4,9 +4,9 @@
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { Relay } from '../../../../effects/database/relay.ts';
-import type { TcpAddress } from '../../../../io/address.ts';
-import { preciseTime, within } from '../../../../io/clock.ts';
+import { Relay } from '../../../harness/stores/relay.ts';
+import type { TcpAddress } from '../../../io/address.ts';
+import { preciseTime, within } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
 import type { Traffic } from '../../pause-points/idle.ts';
 import type { Step } from '../../pause-points/pause-points.ts';

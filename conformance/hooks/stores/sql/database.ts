@@ -1,9 +1,9 @@
 /** The database of one fixture: the harness's own queries, the stops of calls at its statements, and the wait until the hooks rest. */
-import type { Followers } from '../../../../effects/clock/followers.ts';
-import type { Engine, Link } from '../../../../effects/database/engine.ts';
-import { preciseTime, sleep } from '../../../../io/clock.ts';
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
-import { asText, filledText, type Values } from '../../../../io/values.ts';
+import type { Followers } from '../../../harness/clock/followers.ts';
+import type { Engine, Link } from '../../../harness/stores/engine.ts';
+import { preciseTime, sleep } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { asText, filledText, type Values } from '../../../io/values.ts';
 import { LOOK_MS, quietTimeFor } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../trial/history.ts';

@@ -1,8 +1,8 @@
 /** A port of the harness that leads to a database server. It does not keep the process alive. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import type { Account, Engine, Passage } from '../../../../effects/database/engine.ts';
-import { secured } from '../../../../effects/database/relay.ts';
+import type { Account, Engine, Passage } from '../../../harness/stores/engine.ts';
+import { secured } from '../../../harness/stores/relay.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
 export interface Destination {

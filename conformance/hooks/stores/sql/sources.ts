@@ -3,16 +3,16 @@
  * last two keep their relay for as long as this process lives, so that a pool which outlives a case or a schedule stays usable.
  */
 
-import type { Account, Engine } from '../../../../effects/database/engine.ts';
-import { START_MS } from '../../../../effects/database/premises.ts';
-import { ENGINES } from '../../../../effects/database/server.ts';
-import { type ServerUrl, serverAt } from '../../../../effects/database/server-url.ts';
-import type { DatabaseKind, WrittenDatabase } from '../../../../effects/file/flow-schema.ts';
-import type { StartedDatabase } from '../../../../harness/hooks-options.ts';
-import { remoteHostOf } from '../../../../io/address.ts';
-import { within } from '../../../../io/clock.ts';
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
-import { thrownOf } from '../../../../io/thrown.ts';
+import type { DatabaseKind, WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
+import type { StartedDatabase } from '../../../harness/hooks-options.ts';
+import type { Account, Engine } from '../../../harness/stores/engine.ts';
+import { START_MS } from '../../../harness/stores/premises.ts';
+import { ENGINES } from '../../../harness/stores/server.ts';
+import { type ServerUrl, serverAt } from '../../../harness/stores/server-url.ts';
+import { remoteHostOf } from '../../../io/address.ts';
+import { within } from '../../../io/clock.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { thrownOf } from '../../../io/thrown.ts';
 import { ServerSite } from '../server-site.ts';
 import { refuseTooManySetups, runSetup } from '../setup.ts';
 import { remembered, type StoreSource } from '../store.ts';

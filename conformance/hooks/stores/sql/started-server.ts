@@ -1,7 +1,7 @@
 /** A server of PostgreSQL or MySQL that the harness starts for hooks. */
-import type { Followers } from '../../../../effects/clock/followers.ts';
-import { DatabaseServer } from '../../../../effects/database/server.ts';
-import type { WrittenDatabase } from '../../../../effects/file/flow-schema.ts';
+import type { Followers } from '../../../harness/clock/followers.ts';
+import type { WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
+import { DatabaseServer } from '../../../harness/stores/server.ts';
 import { ServerSite } from '../server-site.ts';
 
 export class StartedServer {

@@ -1,11 +1,11 @@
 /** The statements that hooks send through the relay. A call can be stopped before one of them reaches the server. */
 
 import type { Socket } from 'node:net';
-import type { Passage, Statement } from '../../../../effects/database/engine.ts';
-import { kindOf, nameOf, shapeOf, tablesOf } from '../../../../effects/database/statements.ts';
-import type { WrittenDatabase } from '../../../../effects/file/flow-schema.ts';
-import { NO_FAULT } from '../../../../harness/search/faults.ts';
-import { preciseTime } from '../../../../io/clock.ts';
+import type { WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
+import { NO_FAULT } from '../../../harness/search/faults.ts';
+import type { Passage, Statement } from '../../../harness/stores/engine.ts';
+import { kindOf, nameOf, shapeOf, tablesOf } from '../../../harness/stores/statements.ts';
+import { preciseTime } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
 import type { Step } from '../../pause-points/pause-points.ts';
 

@@ -1,8 +1,8 @@
 /** Faults at the calls that the sink makes to log and provider. */
 
-import type { Behaviour, Rule } from '../../../../harness/played/script.ts';
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
-import type { HarnessMethod } from '../../../../kit/contract/harness-methods.ts';
+import type { Behaviour, Rule } from '../../../harness/played/script.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
 import type { Step, Steps } from './player.ts';
 import { type Condition, listOf, type OneOf, type Subject } from './subject.ts';
 

@@ -1,5 +1,5 @@
 /** Which child steps are about, and whether they are played. */
-import { NotApplicable, NotReached } from '../../../../io/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import type { Step, Steps } from './player.ts';
 import { type Condition, holds, type OneOf, type Sentence, textOf } from './subject.ts';
 

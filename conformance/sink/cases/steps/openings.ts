@@ -1,7 +1,7 @@
 /** Each opening brings in a new child, and takes it to a state. The steps that follow are about that child. */
 
-import type { Wanted } from '../../../../harness/played/issuer.ts';
 import type { Decision } from '../../../../model/names.ts';
+import type { Wanted } from '../../../harness/played/issuer.ts';
 import * as fault from './faults.ts';
 import { not, when } from './flow.ts';
 import * as log from './log.ts';

@@ -1,8 +1,8 @@
 /** Plays steps in their order, and keeps what they share: the children, and the faults that are set. */
 
-import type { IssuedChild } from '../../../../harness/played/issuer.ts';
-import type { Rule } from '../../../../harness/played/script.ts';
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
+import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import type { Rule } from '../../../harness/played/script.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { Scene } from '../case.ts';
 import { listOf, type OneOf, type Subject } from './subject.ts';
 

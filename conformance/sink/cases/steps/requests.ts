@@ -1,9 +1,9 @@
 /** What the sink is asked and told about the child. Answers become facts of the child. */
 
-import type { Act } from '../../../../harness/played/acts.ts';
-import type { Presented } from '../../../../harness/played/presented.ts';
 import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Decision } from '../../../../model/names.ts';
+import type { Act } from '../../../harness/played/acts.ts';
+import type { Presented } from '../../../harness/played/presented.ts';
 import { holds } from './log.ts';
 import type { FromPlayer, Player, Step, Steps } from './player.ts';
 

@@ -1,5 +1,5 @@
 /** A directed case as a row. Cases know the contract and the clauses, never a sink's name. */
-import type { CaseRow } from '../../../../harness/role.ts';
+import type { CaseRow } from '../../../harness/role.ts';
 import type { Rule } from '../../contract/rules.ts';
 import type { Trial } from '../../trial.ts';
 import type { Need } from './needs.ts';

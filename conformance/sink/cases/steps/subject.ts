@@ -1,10 +1,10 @@
 /** The facts about one child, and the conditions and sentences that are made of them. */
 
-import type { IssuedChild } from '../../../../harness/played/issuer.ts';
-import type { Rule } from '../../../../harness/played/script.ts';
-import { CouldNotRun } from '../../../../io/could-not-run.ts';
-import type { SinkAnswer } from '../../../../kit/contract/sink-methods.ts';
 import type { ChildState } from '../../../../model/names.ts';
+import type { IssuedChild } from '../../../harness/played/issuer.ts';
+import type { Rule } from '../../../harness/played/script.ts';
+import { CouldNotRun } from '../../../io/could-not-run.ts';
+import type { SinkAnswer } from '../../../kit/contract/sink-methods.ts';
 import { codeOf, count, type Scene, verdictOf } from '../case.ts';
 import { lackOf, type NeedName } from './needs.ts';
 

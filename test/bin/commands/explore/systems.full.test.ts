@@ -7,19 +7,20 @@ import unfenced from '../../../../examples/systems/lease-unfenced.ts';
 import inMemory from '../../../../examples/systems/quorum-log-in-memory.ts';
 import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
 import { twoPhase } from '../../../../examples/systems/two-phase.ts';
+import { OpenPlaces } from '../../../../extras/own-models/engine/places.ts';
+import type { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
 import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
-import { ownSystemFrom } from '../../../../runs/inputs/own-system.ts';
+import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
 import { systemFrom } from '../../../../runs/inputs/recorded-system.ts';
-import { OpenPlaces } from '../../../../sims/generic-engine/places.ts';
-import type { OpenSystem } from '../../../../sims/generic-engine/system.ts';
-import { systemNamed } from '../../../../sims/systems/index.ts';
+import { systemNamed } from '../../../../runs/kinds/index.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 
 const made = (system: object) => ownSystemFrom('inline-system.ts', system) as OpenSystem;
 const right = twoPhase(3);
 const lossy = { ...right, network: { loses: true, repeats: true } };
-const example = (path: string) => import(new URL(`../../../sims/generic-engine/${path}.mjs`, import.meta.url).href);
+const example = (path: string) =>
+  import(new URL(`../../../extras/own-models/engine/${path}.mjs`, import.meta.url).href);
 const late = (await example('timed-charge')).shop(49);
 const torn = (await example('pitfalls/send-then-write')).default;
 const WRONG = { hasty: twoPhase(3, 2), lossy, unfenced, partitioned, inMemory, late, torn };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ignoredFields, OBEYED_FIELDS } from '../../../../conformance/hooks/file/fields.ts';
 import { HOOKS_FILE, SIDECAR_FILE } from '../../../../conformance/hooks/file/file.ts';
-import { withField } from '../../../../io/values.ts';
+import { withField } from '../../../../conformance/io/values.ts';
 
 const schemaOf = (name: string) =>
   JSON.parse(readFileSync(new URL(`../../../../docs/${name}.schema.json`, import.meta.url), 'utf8'));

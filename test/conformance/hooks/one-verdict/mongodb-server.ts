@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MongoClient } from 'mongodb';
-import { waitUntil } from '../../../../io/clock.ts';
+import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { freePort } from '../../../free-port.ts';
 
 const START_MS = 120_000;

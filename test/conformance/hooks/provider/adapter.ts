@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
+import { Program } from '../../../../conformance/kit/hooks/program.ts';
 import type { Conformance } from '../../../../index.ts';
-import { Program } from '../../../../kit/hooks/program.ts';
 
 export const EXAMPLE = fileURLToPath(new URL('../../../../examples/adapter', import.meta.url));
 export const SERVICE = `node '${EXAMPLE}/service.mjs'`;

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
-import { PASSWORD, Postgres, serverFolder } from '../../../runs/queue/postgres.ts';
+import { PASSWORD, Postgres, serverFolder } from '../../../runs/extras/campaigns/postgres.ts';
 import { sampleOf, searchRows, sizeOf } from '../../../search.ts';
 import { postOnly } from '../file-wallet.ts';
 import { expectCaught, POSTGRES_BUGS } from '../ledger-bugs.ts';

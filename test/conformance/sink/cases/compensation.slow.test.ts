@@ -1,9 +1,9 @@
 /** Whom the cases of compensation are played on. The mutants show what each of them catches. */
 import { expect, test } from 'vitest';
+import type { CreateTarget } from '../../../../conformance/harness/process/targets/in-process.ts';
+import { providerHooks, ReferenceSink } from '../../../../conformance/kit/sink/reference-sink.ts';
 import { COMPENSATION_CASES } from '../../../../conformance/sink/cases/compensation.ts';
 import { SINK } from '../../../../conformance/sink/role.ts';
-import type { CreateTarget } from '../../../../harness/process/targets/in-process.ts';
-import { providerHooks, ReferenceSink } from '../../../../kit/sink/reference-sink.ts';
 import { withoutWorld } from '../../capabilities.ts';
 import { answering, builtin, suiteOn } from '../../wrapped.ts';
 

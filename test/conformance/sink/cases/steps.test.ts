@@ -1,5 +1,7 @@
 /** The player of rows, against the reference sink. */
 import { describe, expect, test } from 'vitest';
+import { inProcessTarget } from '../../../../conformance/harness/process/targets/in-process.ts';
+import { runSuite } from '../../../../conformance/harness/runner/suite.ts';
 import { referenceSink } from '../../../../conformance/sink/builtin.ts';
 import {
   all,
@@ -17,8 +19,6 @@ import type { Step, Steps } from '../../../../conformance/sink/cases/steps/playe
 import type { Row } from '../../../../conformance/sink/cases/steps/row.ts';
 import type { Condition } from '../../../../conformance/sink/cases/steps/subject.ts';
 import { SINK } from '../../../../conformance/sink/role.ts';
-import { inProcessTarget } from '../../../../harness/process/targets/in-process.ts';
-import { runSuite } from '../../../../harness/runner/suite.ts';
 
 async function play(steps: Steps, needs: Row['needs'] = []) {
   const row: Row = { id: 'row', title: 'a row', clauses: ['CEF-PRE-07'], hint: 'none', needs, steps };

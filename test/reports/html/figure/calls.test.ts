@@ -1,8 +1,8 @@
 /** Replies come back as arrows, and an access to the log is a bar from its call to its answer. */
 import { describe, expect, test } from 'vitest';
-import { timelineOf as timelineOfStory } from '../../../../effects/advice/timeline.ts';
-import { traceOf } from '../../../../effects/advice/trace.ts';
-import { CALL_FAULTS, type FaultName } from '../../../../harness/search/faults.ts';
+import { CALL_FAULTS, type FaultName } from '../../../../conformance/harness/search/faults.ts';
+import { timelineOf as timelineOfStory } from '../../../../extras/effects/advice/timeline.ts';
+import { traceOf } from '../../../../extras/effects/advice/trace.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { accessesOf, replyOf } from '../../../../reports/html/figure/calls.ts';
 import { historyOf, timelineFigure } from '../../../../reports/html/figure/index.ts';

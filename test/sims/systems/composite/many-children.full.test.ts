@@ -1,13 +1,13 @@
 /** The limits say 256 children: everything must carry that far. */
 import { describe, expect, it } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
+import { readAnyFailure } from '../../../../runs/kinds/index.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS, type Scenario } from '../../../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 import { failureOf } from '../../../../sims/run/failure.ts';
 import { lengthOf, runTape } from '../../../../sims/run/run.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { readAnyFailure } from '../../../../sims/systems/index.ts';
 import { draftNamed } from '../../act-fixture.ts';
 
 const act: Act = {

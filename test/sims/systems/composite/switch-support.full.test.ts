@@ -1,10 +1,13 @@
 /** Holds every engine to the table: a modelled value changes what the engine sees, and an irrelevant one does not. */
 import { describe, expect, test } from 'vitest';
+import { OpenCompositeSystem, scenariosFor } from '../../../../extras/own-models/drafts-with-roles/system.ts';
+import { verifyingOpenDraft } from '../../../../extras/own-models/drafts-with-roles/verification.ts';
+import { OPEN_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type CompositeSwitchName, SWITCH_NAMES, SWITCHES } from '../../../../model/composite/switches.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { SCENARIOS } from '../../../../sims/composite/scenario.ts';
-import { OPEN_SCENARIOS } from '../../../../sims/generic-engine/scenario.ts';
 import { FAIR } from '../../../../sims/model-checker/closure.ts';
 import { building } from '../../../../sims/model-checker/graph.ts';
 import { Rows } from '../../../../sims/model-checker/rows.ts';
@@ -13,8 +16,6 @@ import { observationsOf } from '../../../../sims/model-checker/step-words.ts';
 import { proving } from '../../../../sims/prover/proving.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { searchCampaign } from '../../../../sims/run/search.ts';
-import { OpenCompositeSystem, scenariosFor } from '../../../../sims/systems/composite/generic/system.ts';
-import { verifyingOpenDraft } from '../../../../sims/systems/composite/generic/verification.ts';
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { BY_STEP } from '../../../../sims/systems/composite/model-checked/observer.ts';
 import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/scene.ts';
@@ -22,7 +23,6 @@ import { verifying } from '../../../../sims/systems/composite/model-checked/veri
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
 import { ENGINES, type Engine, SWITCH_SUPPORT } from '../../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { inThisThread } from '../../../../sims/workers/jobs.ts';
 import { allowing, named } from '../../prover/proofs.ts';
 
 /** Where a switch matters. Without an entry that is the reference with one child and no fault. */

@@ -10,7 +10,7 @@ import { type Run, runTape } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrink.ts';
 import { CompiledDelegation } from '../../../../sims/systems/delegation/compiled-delegation.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
-import { DELEGATION_FIELD_CASES } from '../../authors/delegation-field-cases.ts';
+import { DELEGATION_FIELD_CASES } from '../../../runs/authors/delegation-field-cases.ts';
 import { delegationDraft, delegationFor, READ_ONLY, ran, type Seen } from './fixture.ts';
 
 const RUNS = 9_000;

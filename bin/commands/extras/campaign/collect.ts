@@ -1,0 +1,68 @@
+/** `finality campaign collect`: what all workers did, added up to the report of one machine. Nothing is judged while anything is missing. */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { missingText } from '../../../../reports/index.ts';
+import { EXIT } from '../../../../runs/exit-code.ts';
+import { plannedCampaign, unitsOf } from '../../../../runs/extras/campaigns/campaigns.ts';
+import { type Database, type DatabaseChoice, withDatabase } from '../../../../runs/extras/campaigns/database.ts';
+import { giveBackWhatTheDeadHold } from '../../../../runs/extras/campaigns/presence.ts';
+import { throughRestarts } from '../../../../runs/extras/campaigns/restarts.ts';
+import { codeAt } from '../../../../runs/fingerprints/work-tree.ts';
+import { InputError } from '../../../../runs/input-error.ts';
+import { type WorkerOptions, workersFrom } from '../../../../runs/library/work.ts';
+import { currentJob } from '../../../../runs/store/job.ts';
+import { refuseOverwriting } from '../../../../runs/store/results.ts';
+import type { Reporting } from '../../../options/shared-options.ts';
+import { addUpCampaign } from '../../../output/conclude-campaign.ts';
+import { note, progressLine } from '../../../output/terminal.ts';
+import { progressOfOne } from './status.ts';
+
+export interface CollectOptions extends DatabaseChoice, Reporting, WorkerOptions {
+  readonly wait?: boolean;
+  readonly draft?: string;
+}
+
+const LOOK_MS = 1_000;
+
+export async function collect(name: string, options: CollectOptions): Promise<number> {
+  refuseOverwriting(undefined, options);
+  const workers = workersFrom(options);
+  const { header, units, system } = await withDatabase(options, 1, async (database) => {
+    await throughRestarts((reached) => allDone(database, name, options.wait === true, reached), pause);
+    const planned = await plannedCampaign(database, name, options.draft);
+    if (planned === undefined) throw new Error(`${name} is gone`);
+    return { ...planned, units: await unitsOf(database, name, planned.plan) };
+  });
+  return addUpCampaign(
+    name,
+    { ...header, job: currentJob(), code: codeAt() },
+    units,
+    { ...options, workers },
+    () => system,
+  );
+}
+
+/** Waiting helps while jobs are open, and not once one was given up or got lost. */
+async function allDone(database: Database, name: string, wait: boolean, reached: () => void): Promise<void> {
+  const line = progressLine();
+  try {
+    for (;;) {
+      const campaign = await progressOfOne(database, name);
+      reached();
+      const { blocks, done, doing, waiting } = campaign;
+      if (done === blocks) return;
+      if (!wait || done + doing + waiting < blocks) {
+        line.done();
+        for (const each of missingText(campaign)) note(each);
+        const reason = wait ? 'nothing was judged' : 'nothing was judged; --wait waits for what is open';
+        throw new InputError('', [{ pointer: '', reason, remedy: '' }], EXIT.inconclusive);
+      }
+      const now = doing === 0 ? 'no worker is running: start `finality campaign work`' : `${doing} being done`;
+      line.show(`${name}: ${done} of ${blocks} blocks done, ${now}`);
+      await pause(LOOK_MS);
+      await giveBackWhatTheDeadHold(database.pool);
+    }
+  } finally {
+    line.done();
+  }
+}

@@ -1,0 +1,44 @@
+/** `finality campaign enqueue`: the plan of a campaign, and a job for each of its blocks. */
+
+import { EXIT } from '../../../../runs/exit-code.ts';
+import { enqueueCampaign } from '../../../../runs/extras/campaigns/campaigns.ts';
+import { type DatabaseChoice, withDatabase } from '../../../../runs/extras/campaigns/database.ts';
+import { install } from '../../../../runs/extras/campaigns/tables.ts';
+import { formOfCampaign } from '../../../../runs/fingerprints/system-form.ts';
+import { integerFrom } from '../../../../runs/inputs/documents.ts';
+import { given } from '../../../../runs/library/given.ts';
+import { type PlanOptions, planFrom } from '../../../../runs/library/simulate.ts';
+import { nameOf } from '../../../../runs/store/new-record.ts';
+import { headerOf } from '../../../../runs/store/open-run.ts';
+import { note, print } from '../../../output/terminal.ts';
+
+export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
+  readonly attempts: string;
+  readonly retry?: boolean;
+  readonly json?: boolean;
+}
+
+export async function enqueue(file: string, options: EnqueueOptions): Promise<number> {
+  const attempts = integerFrom('--attempts', options.attempts, 1, 1_000);
+  const asked = given(file, options);
+  const planned = planFrom(asked, options);
+  const header = { ...headerOf('campaign', asked.files, planned.plan), test: formOfCampaign(planned, options.faults) };
+  const name = nameOf(header);
+  const { added, retried } = await withDatabase(options, 3, async (database) => {
+    await install(database);
+    return enqueueCampaign(database, name, header, planned, { attempts, retry: options.retry === true });
+  });
+  note(
+    added === 0
+      ? `${name} is there already: nothing was added`
+      : `${name}: ${added} ${added === 1 ? 'block is' : 'blocks are'} waiting`,
+  );
+  if (options.retry === true)
+    note(
+      retried === 1
+        ? '1 block that was given up is tried again'
+        : `${retried} blocks that were given up are tried again`,
+    );
+  print(options.json === true ? JSON.stringify({ campaign: name, added, retried }, null, 2) : name);
+  return EXIT.held;
+}

@@ -1,0 +1,46 @@
+/** `finality campaign status` and `remove`. */
+import * as z from 'zod';
+import { type QueuedCampaign, queueJson, queueText } from '../../../../reports/index.ts';
+import { EXIT } from '../../../../runs/exit-code.ts';
+import { progressOf, removeCampaign } from '../../../../runs/extras/campaigns/campaigns.ts';
+import {
+  type Database,
+  type DatabaseChoice,
+  DatabaseProblem,
+  withDatabase,
+} from '../../../../runs/extras/campaigns/database.ts';
+import { giveBackWhatTheDeadHold } from '../../../../runs/extras/campaigns/presence.ts';
+import { isInstalled } from '../../../../runs/extras/campaigns/tables.ts';
+import { note, paint, print } from '../../../output/terminal.ts';
+
+const workerRow = z.object({ host: z.string(), process: z.int(), threads: z.int(), release: z.string() });
+
+/** 0 only where every block is done. */
+export async function status(name: string | undefined, options: DatabaseChoice & { readonly json?: boolean }) {
+  const queue = await withDatabase(options, 1, async (database) => {
+    if (!(await isInstalled(database))) return { campaigns: [], workers: [] };
+    await giveBackWhatTheDeadHold(database.pool);
+    const campaigns = name === undefined ? await progressOf(database) : [await progressOfOne(database, name)];
+    const workers = 'select host, process, threads, release from finality.workers order by host, process';
+    return { campaigns, workers: await database.rows(workerRow, workers) };
+  });
+  print(options.json === true ? queueJson(queue) : queueText(queue, paint()));
+  const isDone = queue.campaigns.length > 0 && queue.campaigns.every(({ done, blocks }) => done === blocks);
+  return isDone ? EXIT.held : EXIT.inconclusive;
+}
+
+export async function progressOfOne(database: Database, name: string): Promise<QueuedCampaign> {
+  const [campaign] = (await isInstalled(database)) ? await progressOf(database, name) : [];
+  if (campaign !== undefined) return campaign;
+  const remedy = 'finality campaign status lists those that are there';
+  throw new DatabaseProblem(`there is no campaign ${name}`, remedy, undefined, EXIT.badInput);
+}
+
+export async function remove(name: string, options: DatabaseChoice): Promise<number> {
+  await withDatabase(options, 1, async (database) => {
+    await progressOfOne(database, name);
+    await removeCampaign(database, name);
+  });
+  note(`${name} was removed`);
+  return EXIT.held;
+}

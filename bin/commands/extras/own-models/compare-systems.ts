@@ -1,0 +1,61 @@
+/** `finality compare A B` on the open engine. */
+
+import type { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
+import { comparisonText, withOptions } from '../../../../reports/index.ts';
+import type { Pair } from '../../../../runs/authors/compared-scenes.ts';
+import { EXIT } from '../../../../runs/exit-code.ts';
+import { comparingSystems } from '../../../../runs/extras/own-models/compared-systems.ts';
+import { openSystemOf, ownFrom, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';
+import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
+import { formOfSystem } from '../../../../runs/fingerprints/system-form.ts';
+import { orThrow, usageError } from '../../../../runs/input-error.ts';
+import { isOwnModel } from '../../../../runs/inputs/input-kind.ts';
+import { refuseIdle } from '../../../../runs/library/given.ts';
+import { inSlices } from '../../../../runs/library/work.ts';
+import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
+import { attended } from '../../../output/attended.ts';
+import { conclude, type Output } from '../../../output/conclude.ts';
+import { note, paint } from '../../../output/terminal.ts';
+
+/** A system has one search, and no settings to share the time with. */
+const MAX_STATES = 50_000_000;
+
+/** Undefined if neither is a system of one's own. `given`: the options that the user has typed. */
+export function comparedSystems(a: string, b: string, given: object): Pair<OpenSystem> | undefined {
+  const [first, second] = [a, b].map((name) => {
+    const own = systemDefinitionIn(name);
+    return own && orThrow(name, openSystemOf(own, own.more));
+  });
+  if (first === undefined && second === undefined) return undefined;
+  if (first === undefined || second === undefined) {
+    const other = first === undefined ? a : b;
+    /** This says what is wrong with a file that cannot be read. */
+    if (isOwnModel(other)) ownFrom(other);
+    throw usageError(`${other} is no system of one's own: compare two systems, or two drafts`);
+  }
+  refuseIdle(given, "systems of one's own", (option) => ['children', 'on', 'allow'].includes(option));
+  return [first, second];
+}
+
+export async function compareSystems(
+  systems: Pair<OpenSystem>,
+  asked: number | undefined,
+  options: Output & RunPlace,
+): Promise<number> {
+  const mostStates = asked ?? MAX_STATES;
+  const files = systems.toReversed().flatMap(({ name }) => filesOfOptions({ draft: name }));
+  const drafts = systems.map(({ name, sent }) => ({ draft: name, written: sent.digest }));
+  const test = formOfSystem(systems[1]);
+  const run = new OpenRun({ ...headerOf('comparison', files, { drafts, mostStates }), test }, options);
+  const slices = comparingSystems(systems, { symmetry: true, mostStates, mostBytes: 2 ** 32 });
+  const { value: result, seconds } = await attended((control) =>
+    inSlices(slices, ({ states }) => `${states} states`, control),
+  );
+  if (result === undefined) {
+    note('interrupted: two systems can be compared only once both have been seen');
+    return EXIT.interrupted;
+  }
+  note(`compared in ${seconds.toFixed(1)} s`);
+  const shown = { ...result, ...withOptions({ 'max-states': asked?.toString() }) };
+  return conclude(run, { kind: 'comparison', result: shown }, () => comparisonText(shown, paint()), options);
+}

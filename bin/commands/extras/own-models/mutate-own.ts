@@ -1,0 +1,90 @@
+/** `finality mutate FILE`: whether the properties of a system or protocol of one's own notice every piece that could be missing. */
+
+import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
+import { systemPieces } from '../../../../extras/own-models/system/pieces.ts';
+import { OMIT } from '../../../../model/machine/omissions.ts';
+import { SystemRefused } from '../../../../model/system/model.ts';
+import type { TestForm } from '../../../../properties/results/test-form.ts';
+import { mutationMatrixText } from '../../../../reports/index.ts';
+import { classified, type PlanOf } from '../../../../reports/policy/plan-members.ts';
+import { openSystemOf, ownFrom, piecesFrom } from '../../../../runs/extras/own-models/own-system.ts';
+import {
+  judgingPieces,
+  type Mutants,
+  protocolMutants,
+  systemMutants,
+} from '../../../../runs/extras/own-models/protocol-pieces.ts';
+import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
+import { formOfSystem } from '../../../../runs/fingerprints/system-form.ts';
+import { orThrow, usageError } from '../../../../runs/input-error.ts';
+import { integerFrom } from '../../../../runs/inputs/documents.ts';
+import { isOwnModel } from '../../../../runs/inputs/input-kind.ts';
+import { inSlices } from '../../../../runs/library/work.ts';
+import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
+import { refuseOverwriting } from '../../../../runs/store/results.ts';
+import { attended } from '../../../output/attended.ts';
+import { conclude, type Output } from '../../../output/conclude.ts';
+import { note, paint } from '../../../output/terminal.ts';
+
+/** `isPatient`: the user has said how many states a mutant may have. */
+export async function mutateOwn(
+  file: string,
+  options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
+  isPatient: boolean,
+): Promise<number> {
+  if (!isOwnModel(file))
+    throw usageError(
+      `${file}: mutate takes a system or protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
+    );
+  refuseOverwriting(file, options);
+  const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
+  const { whole, mutants: all, plan, test } = mutantsOf(file, mostStates, isPatient);
+  const only = options.only?.split(',').map((each) => each.trim().replace(OMIT, ''));
+  const stray = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
+  if (stray !== undefined)
+    throw usageError(`--only ${stray}: no piece begins so`, `there is ${all.map(({ piece }) => piece).join(', ')}`);
+  const mutants = all.filter(({ piece }) => only?.some((each) => piece.startsWith(each)) ?? true);
+  const asked = { draft: file, ...plan, mostStates, ...(only && { only }) };
+  const run = new OpenRun({ ...headerOf('matrix', filesOfOptions({ draft: file }), asked), test }, options);
+  const { value } = await attended((control) =>
+    inSlices(judgingPieces({ whole, mutants }), (done) => `${done} of ${mutants.length} pieces`, control),
+  );
+  const { result, violated } = value;
+  if (violated.length > 0)
+    note(
+      `warning: ${file} violates ${violated.join(', ')} as it is, so that notices nothing: see finality verify ${file}`,
+    );
+  const report = { kind: 'matrix', result, interrupted: result.rows.length < mutants.length } as const;
+  return conclude(run, report, () => mutationMatrixText(result, paint()), options);
+}
+
+function mutantsOf(
+  file: string,
+  mostStates: number,
+  isPatient: boolean,
+): Mutants & { readonly plan: PlanOf<'matrix'>; readonly test: TestForm | undefined } {
+  const settings = { symmetry: true, mostStates, mostBytes: Number.POSITIVE_INFINITY };
+  const own = ownFrom(file);
+  if (own instanceof ProtocolSystem) {
+    const { whole, incomplete } = piecesFrom(file);
+    const plan = { participants: whole.sent.protocol.participants };
+    return {
+      plan: classified('matrix', plan),
+      test: formOfSystem(whole),
+      ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }),
+    };
+  }
+  const whole = orThrow(file, openSystemOf(own, own.more));
+  if (own.more.length > 0) throw usageError(`${file}: mutate leaves out each piece itself; give it ${own.file}`);
+  const without = (piece: string) => {
+    const made = openSystemOf(own, [`${OMIT}${piece}`]);
+    if (made.ok) return made.value;
+    throw new SystemRefused(made.problems[0]?.reason);
+  };
+  const pieces = [...systemPieces(own.definition, whole.compiled.model).keys()];
+  return {
+    plan: classified('matrix', { written: own.digest }),
+    test: formOfSystem(whole),
+    ...systemMutants(whole, pieces, without, { ...settings, isPatient }),
+  };
+}

@@ -1,9 +1,0 @@
-/** What the contract demands of a delegator, beside the clauses of the source. */
-import { DELEGATOR_RULES as OF_THE_EXTENSION } from '../../../harness/contract/compensation-rules.ts';
-import { COMMON_RULES } from '../../../harness/contract/rules.ts';
-
-export const DELEGATOR_RULES = {
-  'CONTRACT-ANSWERS': COMMON_RULES['CONTRACT-ANSWERS'],
-  'CONTRACT-CLOCK': COMMON_RULES['CONTRACT-CLOCK'],
-  ...OF_THE_EXTENSION,
-} as const;

@@ -1,0 +1,134 @@
+/** A trial of an implementation that speaks JSON-RPC through an adapter, and whose trace the monitors of properties watch. */
+
+import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
+import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
+import { property } from '../../properties/registry.ts';
+import type { ScheduleStep } from '../../properties/results/result.ts';
+import type { Timeline } from '../../properties/results/timeline.ts';
+import { CouldNotRun } from '../io/could-not-run.ts';
+import type { Contract, Methods, ResultOf } from '../kit/contract/contract.ts';
+import { ERROR_CODES } from '../kit/contract/errors.ts';
+import { Incarnations, type Surroundings } from './process/incarnations.ts';
+import { Recorder } from './runner/recorder.ts';
+import { scheduleLines, type Telling } from './runner/schedule-lines.ts';
+import { trialTimeline } from './runner/trial-timeline.ts';
+import { type Check, Trial, type TrialOptions } from './trial.ts';
+
+const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
+
+export interface Monitors {
+  /** A property in place of its id has a monitor of its own for this role. */
+  readonly properties: readonly (PropertyId | Property)[];
+  readonly judgement?: Partial<Judgement>;
+  /** Whether more time could have avoided a violation of the property; absent: it could not. */
+  readonly mayBeLate?: (id: PropertyId) => boolean;
+  readonly telling: Telling;
+}
+
+export abstract class AdapterTrial<M extends Methods> extends Trial {
+  /** The implementation over all its starts in this trial's folder; a role makes it with `connect`. */
+  abstract readonly incarnations: Incarnations<M>;
+  readonly recorder: Recorder;
+  readonly dataDir: string;
+  private readonly telling: Telling;
+
+  constructor(options: TrialOptions, { properties, judgement, mayBeLate, telling }: Monitors) {
+    super(options);
+    this.dataDir = options.dataDir();
+    this.telling = telling;
+    this.recorder = new Recorder(
+      properties.map((each) => (typeof each === 'string' ? property(each) : each)),
+      { ...JUDGEMENT, ...judgement },
+      ({ property: id, reason }) =>
+        this.check({
+          clause: id,
+          ok: false,
+          saw: property(id).rule,
+          reason,
+          mayBeLate: mayBeLate?.(id),
+          byMonitor: true,
+        }),
+    );
+  }
+
+  override check(check: Check): void {
+    super.check(check.ok ? check : { ...check, after: check.after ?? this.recorder.trace.length });
+  }
+
+  /** Without `serve`, the implementation may call no method of the harness. */
+  protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
+    const oddity = (what: string) => this.warn(what);
+    const serve = (method: string) => {
+      oddity(`a call of ${method}: the role ${contract.role} calls no method of the harness`);
+      return {
+        kind: 'error',
+        error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' },
+      } as const;
+    };
+    const options = { ...this.options, dataDir: this.dataDir };
+    return new Incarnations(contract, options, { serve, oddity, answered: () => {}, ...surroundings });
+  }
+
+  async start(): Promise<ResultOf<M, 'initialize'>> {
+    const introduction = await this.incarnations.start(0);
+    if (introduction === undefined) throw new CouldNotRun('harness', 'it was killed while it started');
+    return introduction;
+  }
+
+  get capabilities(): ResultOf<M, 'initialize'>['capabilities'] {
+    return this.incarnations.introduction.capabilities;
+  }
+
+  /**
+   * Plays what the contract demands from `version` on, as the last part of a case. For a target that follows an older
+   * version, a failure in it is a warning. `demand` is an imperative.
+   */
+  async since(version: string, demand: string, work: () => Promise<void>): Promise<void> {
+    if (this.follows(version)) return work();
+    const failures = await this.withoutVerdict(() =>
+      work().catch((error: unknown) => {
+        const isOfTarget = error instanceof CouldNotRun && error.fault !== 'harness';
+        if (!isOfTarget || this.options.signal?.aborted === true) throw error;
+        this.check({ clause: 'CONTRACT-WIRE', ok: false, saw: error.message });
+      }),
+    );
+    if (failures.length > 0) this.warnOfVersion(version, demand);
+  }
+
+  /** Whether the target follows this version of its contract, or a later one. */
+  follows(version: string): boolean {
+    const { contract, introduction } = this.incarnations;
+    return contract.versions.indexOf(introduction.protocolVersion) >= contract.versions.indexOf(version);
+  }
+
+  warnOfVersion(version: string, demand: string): void {
+    this.caseWarning = `it does not ${demand}, which version ${version} of the contract demands`;
+  }
+
+  get lastAsked(): string | undefined {
+    return this.incarnations.lastAsked;
+  }
+
+  /** Why it cannot be killed and started again; null if it can. */
+  get cannotCrash(): string | null {
+    return this.options.target.cannotCrash;
+  }
+
+  /** It was killed, and not started again. */
+  get isDown(): boolean {
+    return this.incarnations.isDown;
+  }
+
+  schedule(trace = this.recorder.trace): readonly ScheduleStep[] {
+    return scheduleLines(trace, this.telling);
+  }
+
+  timeline(): Timeline {
+    return trialTimeline(this.recorder, this.telling, this.failures);
+  }
+
+  async end(): Promise<void> {
+    await this.incarnations.end();
+    this.options.target.forget?.(this.dataDir);
+  }
+}

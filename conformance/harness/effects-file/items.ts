@@ -1,0 +1,141 @@
+/**
+ * Counts an effect by the program's own records. The response to a `list` query has *items*, such as rows, and each item of an
+ * order is one effect. For example, `[{ "order": "order-1a", "status": "paid" }]` is one applied effect if the file has
+ * `stands: [paid]`.
+ *
+ * It also tells `lookups` which of the list's pointers and state words were found, so that a misspelt one is reported.
+ */
+
+import { misspeltName } from '../../../model/nearest-name.ts';
+import { type Answered, itemsIn, STATES, stateIn } from '../../io/listing.ts';
+import { asText, filled, leavesOf, pointedAt, type Values } from '../../io/values.ts';
+import type { Change } from '../events/events.ts';
+import type { SightedValue } from '../events/records.ts';
+import { amountFrom } from '../mocks/ledger.ts';
+import { type Lookups, nearestOf, type Path } from './lookups.ts';
+import type { Effect, Route } from './spec.ts';
+
+/** Whether the query itself names the order or its id, so that all items of the response belong to that order. */
+export const isForOneOrder = (list: Route): boolean =>
+  /\{order\}|\{id\}|:id\b/.test(JSON.stringify([list.call, list.run, list.sql, list.with, list.body, list.form]));
+
+function ofOrder(list: Route, items: readonly unknown[], values: Values): readonly unknown[] {
+  if (list.count !== undefined) return items;
+  if (list.where !== undefined) {
+    const conditions = Object.entries(list.where).map(([pointer, wanted]) => ({
+      pointer,
+      wanted: asText(filled(wanted, values)),
+    }));
+    return items.filter((item) =>
+      conditions.every(({ pointer, wanted }) => asText(pointedAt(item, pointer)) === wanted),
+    );
+  }
+  return isForOneOrder(list) ? items : items.filter((item) => JSON.stringify(item).includes(String(values('order'))));
+}
+
+export const itemsOfOrder = (list: Route, answer: Answered, values: Values): readonly unknown[] =>
+  ofOrder(list, itemsIn(list, answer, values), values);
+
+export interface Listed {
+  /** One change for each item that is held or applied, as if it had just been made. */
+  readonly changes: readonly Change[];
+  /** For a report: "2 refund for order-1a (paid, paid)". */
+  readonly text: string;
+  /** How many items were not counted only because they name no order. */
+  readonly unnamedItems: number;
+  readonly revertedItems?: number;
+  /** Only the number of items and their states. */
+  readonly summary: SightedValue;
+}
+
+/** Looks up the pointers of `where`, `amount` and `state`. If no item has such a field, the count is wrong, so nothing passes. */
+function lookUpPointers(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+  const { state, amount, where = {} } = list;
+  const fields = leavesOf(items[0]).map(([name]) => `/${name.replaceAll('.', '/')}`);
+  const lookUp = (pointer: string, place: Path) => {
+    if (items.some((item) => pointedAt(item, pointer) !== undefined)) lookups.find(place);
+    else lookups.miss(place, `no item of "list" had "${pointer}"${nearestOf(pointer, fields)}`, true);
+  };
+  for (const pointer of Object.keys(where)) lookUp(pointer, [...path, 'where', pointer]);
+  if (amount !== undefined) lookUp(amount, [...path, 'amount']);
+  if (state !== undefined) lookUp(state, [...path, 'state']);
+}
+
+/**
+ * Looks up the words under `held`, `stands` and `gone`. An item whose word the file does not list counts as gone. So a misspelling
+ * under `held` or `stands` hides an effect, while one under `gone` changes no count.
+ */
+function lookUpStateWords(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+  const { state: pointer } = list;
+  if (pointer === undefined) return;
+  const seenWords = items.map((item) => pointedAt(item, pointer));
+  const unlistedWords = items
+    .filter((item) => stateIn(list, item) === undefined)
+    .flatMap((item) => asText(pointedAt(item, pointer)) ?? []);
+  for (const state of STATES) {
+    const affectsCount = state !== 'gone';
+    for (const [index, word] of (list[state] ?? []).entries()) {
+      const meant = unlistedWords.find((each) => each === String(word)) ?? misspeltName(String(word), unlistedWords);
+      const notSeen = `no item of "list" was ${JSON.stringify(word)}`;
+      if (seenWords.includes(word)) {
+        lookups.find([...path, state]);
+        lookups.find([...path, state, index]);
+      } else if (meant !== undefined) {
+        lookups.miss([...path, state, index], `${notSeen}; the nearest is "${meant}"`, affectsCount);
+      } else if (unlistedWords.length > 0 && affectsCount) {
+        lookups.miss([...path, state], `${notSeen}, and one was "${unlistedWords[0]}", which counts as gone`, false);
+      }
+    }
+  }
+}
+
+/** A list either counts a fixed text (`count`), or has items with fields. */
+export function lookUpNames(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+  if (list.count !== undefined) {
+    if (items.length > 0) lookups.find([...path, 'count']);
+    else lookups.miss([...path, 'count'], `no answer to "list" had "${list.count}"`, false);
+  } else if (items.length > 0) {
+    lookUpPointers(path, list, items, lookups);
+    lookUpStateWords(path, list, items, lookups);
+  }
+}
+
+const pathOfList = ({ name, place }: Effect): Path => place ?? ['effects', name, 'list'];
+
+/** Where the file has, or would have, the `where` of this effect's list. */
+export const whereOf = (effect: Effect): Path => [...pathOfList(effect), 'where'];
+
+/** The names of all orders of the harness begin so. */
+const ORDER_NAME = /order-[\da-f]{10}/;
+
+/** Reads the response to the `list` of an effect or a book, for the order that `values` names. */
+export function listed(counted: Effect, list: Route, answer: Answered, values: Values, lookups: Lookups): Listed {
+  const { name: effect, place } = counted;
+  const all = itemsIn(list, answer, values);
+  lookUpNames(pathOfList(counted), list, all, lookups);
+  const items = ofOrder(list, all, values);
+  if (items.length > 0) lookups.find(whereOf(counted));
+  const isUnnamed = (item: unknown) => !items.includes(item) && !ORDER_NAME.test(JSON.stringify(item));
+  const unnamedItems = list.where === undefined ? all.filter(isUnnamed).length : 0;
+  const subject = String(values('order'));
+  const changes = items.flatMap((item, index) => {
+    const to = stateIn(list, item);
+    const money = list.amount === undefined ? {} : { amount: amountFrom(pointedAt(item, list.amount)) ?? 0 };
+    return to === 'held' || to === 'stands' ? [{ effect, subject, id: `item ${index + 1}`, to, ...money }] : [];
+  });
+  const { state } = list;
+  const words = state === undefined ? [] : items.map((item) => asText(pointedAt(item, state)) ?? 'no state');
+  /** A book may be named after a state, such as "paid". Its text must then not count the items that are in another state. */
+  const isBook = place !== undefined;
+  const itemCount = isBook ? changes.length : items.length;
+  const count = `${itemCount === 0 ? 'no' : itemCount} ${effect} for ${subject}`;
+  const states = words.length === 0 ? '' : ` (${words.join(', ')})`;
+  const revertedItems = items.filter((item) => stateIn(list, item) === 'gone').length;
+  return {
+    changes,
+    unnamedItems,
+    ...(revertedItems > 0 && { revertedItems }),
+    text: `${count}${states}`,
+    summary: { text: `${itemCount}${states}`, itemCount },
+  };
+}

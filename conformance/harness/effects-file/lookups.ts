@@ -1,0 +1,81 @@
+/**
+ * The names of a file that only a run can look up, such as the field of `same`. A name that one run of the search finds is
+ * fine; one that is missed and never found is reported.
+ */
+import * as z from 'zod';
+import { pointerOf } from '../../../model/input.ts';
+import { misspeltName, nearestName } from '../../../model/nearest-name.ts';
+import type { Spec } from './spec.ts';
+
+const missSchema = z.object({
+  /** The JSON pointer of the name in the file. */
+  id: z.string(),
+  text: z.string(),
+  /** The verdict could be another with the name that was meant, so nothing passes. */
+  isDecisive: z.boolean(),
+});
+export type Miss = z.infer<typeof missSchema>;
+
+export const lookedUpSchema = z.object({ found: z.array(z.string()), missed: z.array(missSchema) });
+export type LookedUp = z.infer<typeof lookedUpSchema>;
+
+export type Path = readonly (string | number)[];
+
+export class Lookups {
+  private readonly spec: Spec;
+  private readonly found = new Set<string>();
+  private readonly missed = new Map<string, Miss>();
+
+  constructor(spec: Spec) {
+    this.spec = spec;
+  }
+
+  find(path: Path): void {
+    this.found.add(pointerOf(path));
+  }
+
+  miss(path: Path, text: string, isDecisive: boolean): void {
+    const id = pointerOf(path);
+    const known = this.missed.get(id);
+    if (known === undefined || (isDecisive && !known.isDecisive))
+      this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive });
+  }
+
+  get all(): LookedUp {
+    return { found: [...this.found].sort(), missed: [...this.missed.values()].filter(({ id }) => !this.found.has(id)) };
+  }
+}
+
+export function placeOf({ lineOf }: Spec, path: Path): string {
+  const line = lineOf?.(pointerOf(path));
+  return line === undefined ? pointerOf(path) : `line ${line} of the file`;
+}
+
+/** What no run has found, the decisive misses first. */
+export function missedIn(runs: readonly LookedUp[]): readonly Miss[] {
+  const found = new Set(runs.flatMap((run) => run.found));
+  return runs
+    .flatMap((run) => run.missed)
+    .sort((a, b) => Number(b.isDecisive) - Number(a.isDecisive))
+    .filter(({ id }) => !found.has(id) && found.add(id));
+}
+
+const wordsOf = (name: string): readonly string[] =>
+  name
+    .replace(/(?<=[a-z\d])(?=[A-Z])/g, ' ')
+    .toLowerCase()
+    .match(/[a-z\d]+/g) ?? [];
+
+/** Whether all words of `part` are in `whole`, as those of `order` are in `metadata.orderId`. */
+export const isPartOf = (part: string, whole: string): boolean =>
+  wordsOf(part).length > 0 && wordsOf(part).every((word) => wordsOf(whole).includes(word));
+
+/** The known name that this one was very likely meant to be. */
+export const meantName = (name: string, known: readonly string[]): string | undefined =>
+  misspeltName(name, known) ?? known.find((each) => isPartOf(name, each) || isPartOf(each, name));
+
+/** For the end of a sentence. */
+export function nearestOf(name: string, known: readonly string[]): string {
+  const nearest = meantName(name, known) ?? nearestName(name, known);
+  return nearest === undefined ? '' : `; the nearest is "${nearest}"`;
+}

@@ -1,0 +1,92 @@
+/** The kinds of programs that a file can name, and what each demands of the file beyond its schema. */
+import type { Problem } from '../problem.ts';
+import type { SubjectKind } from '../schema.ts';
+import type { Spec } from '../spec.ts';
+import { checkSigning } from './provider-checks.ts';
+
+interface ProgramKind {
+  /** What a result calls it. */
+  readonly title: string;
+  /** What an error in the file calls it. */
+  readonly description: string;
+  /** The fields of the file that do nothing beside it, each with its remedy. */
+  readonly idle: Readonly<Partial<Record<keyof Spec, string>>>;
+  check(spec: Spec, problem: Problem, isOfHooks: boolean): void;
+}
+
+const SCRIPT: ProgramKind = {
+  title: 'program',
+  description: 'a program that calls',
+  idle: {
+    key: 'Move it into the service that deduplicates.',
+    keyForm: 'Remove it.',
+    answers: 'Write "outcome" in its place.',
+  },
+  check({ outcome = {} }, problem) {
+    const matchers = Object.values(outcome).flat();
+    const twice = matchers.find((matcher, index) => matchers.indexOf(matcher) !== index);
+    problem(twice !== undefined, ['outcome'], `${JSON.stringify(twice)} has two meanings.`, 'Keep it in one list.');
+  },
+};
+
+const idle = {
+  outcome: 'Remove it.',
+  allOrNone: 'Remove it, or describe the server by "actions". A success must make all effects of its request anyway.',
+};
+
+const SERVICE: ProgramKind = {
+  title: 'service',
+  description: 'a service',
+  idle,
+  check(spec, problem, isOfHooks) {
+    const { run, port } = spec.server ?? {};
+    checkServer(spec, problem, isOfHooks);
+    problem(
+      run !== undefined && port === undefined && !run.includes('{port}'),
+      [spec.kind],
+      'Nothing says where the service listens.',
+      'Add "port": "env:PORT", or a number, or write {port} in the command.',
+    );
+  },
+};
+
+const MCP_SERVER: ProgramKind = {
+  title: 'MCP server',
+  description: 'an MCP server',
+  idle,
+  check: checkServer,
+};
+
+/** By the field of the file that names the program. */
+export const PROGRAM_KINDS: Readonly<Record<SubjectKind, ProgramKind>> = {
+  run: SCRIPT,
+  serve: SERVICE,
+  mcp: MCP_SERVER,
+};
+
+function checkServer(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+  const { kind, server: { run, url } = {} } = spec;
+  const hasActions = isOfHooks || spec.actions.length > 0 || spec.client !== undefined;
+  problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
+  const here = spec.isSystem ? ['services', spec.ownServices[0].name] : [kind];
+  checkSigning(spec.server?.sign ?? {}, [...here, 'sign'], problem);
+  problem(
+    kind === 'mcp' && spec.server?.sign !== undefined,
+    [...here, 'sign'],
+    'Calls of tools are not signed.',
+    'Remove it.',
+  );
+  problem((run === undefined) === (url === undefined), here, 'It needs either "run" or "url".', 'Keep one of them.');
+  problem(
+    url !== undefined && spec.services.length > 0,
+    ['services'],
+    'A server that is running already cannot be led to the harness.',
+    'Give "run" in place of "url", or count its effects by "list".',
+  );
+  problem(
+    !hasActions && spec.effects.length > 0 && spec.effects.every(({ at }) => at !== undefined),
+    ['effects'],
+    'No effect says which requests the harness should send.',
+    'Add an effect without "at", with the routes of the program under test.',
+  );
+}

@@ -1,0 +1,109 @@
+/** Translates the services of a file, whatever its version, into the lists that a `Spec` has. */
+
+import { PROGRAM } from '../../events/events.ts';
+import { type EffectsFile, SUBJECT_KINDS } from '../schema.ts';
+import { type CoreFile, hasPort, type InstalledService, type OwnService, type Spec } from '../spec.ts';
+import {
+  isInstalled,
+  isOwn,
+  looksOwn,
+  type SystemFile,
+  type WrittenMock,
+  type WrittenOwnService,
+} from '../system-schema.ts';
+
+export interface Translation extends Pick<Spec, 'ownServices' | 'installed' | 'kind' | 'server' | 'run'> {
+  /** The file with only the mocks under `services`. */
+  readonly core: CoreFile;
+}
+
+const USUAL = { kind: 'server', env: {}, replicas: 1, hasFaults: true } as const;
+
+/** `port: "env:PORT"` is short for a variable with the placeholder. */
+const environmentOf = ({ port, env = {} }: WrittenOwnService): OwnService['env'] =>
+  typeof port === 'string' ? { ...env, [port.slice('env:'.length)]: '{port}' } : env;
+
+const fixedPortOf = ({ port }: WrittenOwnService): number | undefined => (typeof port === 'number' ? port : undefined);
+
+export const translated = (file: EffectsFile | SystemFile): Translation =>
+  file.version === 3 ? translatedSystem(file) : translatedProgram(file);
+
+/** Versions 1 and 2 describe one program, which may have a worker, a database and Redis. */
+function translatedProgram(file: EffectsFile): Translation {
+  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? (file.actions ? 'serve' : 'run');
+  /** Actions that are commands need no server. */
+  const program = file[kind] ?? (file.actions && {});
+  const server = typeof program === 'object' ? program : undefined;
+  const first: OwnService = {
+    ...USUAL,
+    name: PROGRAM,
+    kind: server ? 'server' : 'script',
+    run: server?.run ?? file.run,
+    env: environmentOf(server ?? {}),
+    port: fixedPortOf(server ?? {}),
+  };
+  const further: OwnService[] = [
+    { ...USUAL, name: 'worker', kind: 'worker', run: file.worker, env: server?.env ?? {}, replicas: file.workers ?? 1 },
+    ...Object.entries(file.services ?? {}).map(([name, { run }]) => ({ ...USUAL, name, run, hasFaults: false })),
+  ];
+  const { database, redis } = file;
+  /** The setup of the database may need Redis, so that comes first. */
+  const installed: InstalledService[] = [
+    ...(redis === undefined ? [] : [{ ...redis, kind: 'redis', name: 'redis', place: ['redis'] } as const]),
+    ...(database === undefined ? [] : [{ ...database, name: 'database', place: ['database'] }]),
+  ];
+  const ownServices: Spec['ownServices'] = [first, ...further.filter(({ run }) => run !== undefined)];
+  return { core: file, ownServices, installed, kind, server, run: file.run };
+}
+
+const takesRequests = (written: WrittenOwnService): boolean => hasPort(written) || written.mcp === true;
+
+function translatedSystem(file: SystemFile): Translation {
+  const entries = Object.entries(file.services);
+  const own = entries.flatMap(([name, each]) => (isOwnOrDrafted(each) ? [{ name, ...each }] : []));
+  const mocks = entries.filter((entry): entry is [string, WrittenMock] => isMock(entry[1]));
+  const installed = entries
+    .flatMap(([name, each]) => (isInstalled(each) ? [{ ...each, name, place: ['services', name] }] : []))
+    .toSorted((a, b) => Number(a.setup !== undefined) - Number(b.setup !== undefined));
+
+  const hasResource = Object.values(file.effects).some((each) => !each.at && (each.do ?? each.prepare) !== undefined);
+  const isScript = file.actions === undefined && !hasResource && own[0] !== undefined && !takesRequests(own[0]);
+  const front = isScript ? own[0] : own.find(takesRequests);
+  const serviceOf = (written: (typeof own)[number]): OwnService => {
+    const { name, run, cwd, ready, headers, ports, aliases, replicas = 1, faults = true } = written;
+    const kindWithoutPort = written === front ? 'script' : 'worker';
+    const kind = takesRequests(written) ? 'server' : kindWithoutPort;
+    const [env, port] = [environmentOf(written), fixedPortOf(written)];
+    return {
+      name,
+      kind,
+      run,
+      env,
+      cwd,
+      port,
+      ready,
+      headers,
+      replicas,
+      hasFaults: faults,
+      ...(written.expires && { expires: written.expires }),
+      ...(ports && { ports }),
+      ...(aliases && { aliases }),
+    };
+  };
+  /** If all actions are commands, no service needs a port. */
+  const first = front === undefined ? { ...USUAL, name: PROGRAM, run: undefined } : serviceOf(front);
+  const kindOfServer = front?.mcp === true ? 'mcp' : 'serve';
+  return {
+    core: { ...file, services: Object.fromEntries(mocks) },
+    ownServices: [first, ...own.filter((each) => each !== front).map(serviceOf)],
+    installed,
+    kind: isScript ? 'run' : kindOfServer,
+    server: isScript ? undefined : { ...front, fresh: own.some(({ fresh }) => fresh) },
+    run: isScript ? front?.run : undefined,
+  };
+}
+
+const isOwnOrDrafted = (written: object): written is WrittenOwnService =>
+  !isInstalled(written) && (isOwn(written) || looksOwn(written));
+
+const isMock = (written: object): boolean => !isInstalled(written) && !isOwnOrDrafted(written);

@@ -1,0 +1,125 @@
+/** What the services of a file of version 3 must have in common with each other, and with its requests. */
+import { nearestName } from '../../../../model/nearest-name.ts';
+import { CLIENT, CLOCK } from '../../events/events.ts';
+import type { Problem } from '../problem.ts';
+import {
+  databasesOf,
+  type Effect,
+  flowPartsOf,
+  type InstalledService,
+  instanceNamesOf,
+  isBroker,
+  isDatabase,
+  type Route,
+  type Spec,
+} from '../spec.ts';
+import { isOwn, type SystemFile, type WrittenOwnService } from '../system-schema.ts';
+
+/** Traces, placeholders and the hosts have these names already. */
+export const RESERVED = [CLIENT, CLOCK, 'env', 'localhost'];
+
+export function checkSystem(spec: Spec, file: SystemFile, problem: Problem, isOfHooks: boolean): void {
+  const names = Object.keys(file.services);
+  const ofReplicas = spec.ownServices.flatMap((each) => instanceNamesOf(each).filter((name) => name !== each.name));
+  for (const [index, name] of names.entries()) {
+    /** A host name has no case. */
+    const isTaken = [...RESERVED, ...ofReplicas, ...names.slice(0, index)].some(
+      (other) => other.toLowerCase() === name.toLowerCase(),
+    );
+    problem(
+      isTaken,
+      ['services', name],
+      'This name is taken.',
+      'Rename the service. If your code calls it by this name, add that to its "aliases".',
+    );
+  }
+  const hosts = ['localhost', ...names, ...spec.services.flatMap(({ host }) => host ?? [])];
+  for (const { name, aliases = [] } of [...spec.ownServices, ...spec.installed])
+    for (const [index, alias] of aliases.entries()) {
+      const isTaken = hosts.some((other) => other.toLowerCase() === alias.toLowerCase());
+      problem(
+        isTaken,
+        ['services', name, 'aliases', index],
+        'This host name is taken.',
+        'Give each name to one service.',
+      );
+      hosts.push(alias);
+    }
+  for (const { name } of spec.ownServices.filter((each) => names.includes(each.name)))
+    checkOwnService(name, file.services[name] ?? {}, spec, problem, isOfHooks);
+  for (const service of spec.installed) checkInstalled(service, problem);
+  for (const part of [...spec.effects, ...flowPartsOf(spec)])
+    for (const route of part.routes) checkAddressee(route, part, spec, problem);
+  for (const { name, webhook } of spec.services) {
+    const takesRequests = spec.ownServices.some((each) => each.name === webhook?.at && each.kind === 'server');
+    const place = ['services', name, 'webhook', 'at'];
+    problem(webhook?.at !== undefined && !takesRequests, place, 'No service with a port has this name.', 'Correct it.');
+  }
+  for (const { name, at } of spec.effects)
+    problem(
+      [...spec.ownServices, ...spec.installed].some((each) => each.name === at),
+      ['effects', name, 'at'],
+      `The harness counts effects only at its mocks, and ${at} is none.`,
+      `Move this to "books", as a query with "at": "${at}".`,
+    );
+}
+
+function checkOwnService(name: string, service: object, spec: Spec, problem: Problem, isOfHooks: boolean): void {
+  const here = ['services', name];
+  problem(!isOwn(service), here, 'Nothing says how this service is started.', 'Add "run" with its command.');
+  const written: WrittenOwnService = isOwn(service) ? service : {};
+  const { url, run, replicas = 1, faults } = written;
+  const { kind } = spec.ownServices.find((each) => each.name === name) ?? {};
+  const isFront = name === spec.ownServices[0].name;
+  problem(url !== undefined && run !== undefined, here, 'It has "run" and "url".', 'Keep one of them.');
+  problem(
+    url !== undefined && spec.ownServices.length + spec.installed.length + spec.services.length > 1,
+    [...here, 'url'],
+    'A service that is running already cannot be led to the harness.',
+    'Give "run" in place of "url", or let it be the only service.',
+  );
+  for (const field of ['mcp', 'path', 'sign'] as const)
+    problem(
+      written[field] !== undefined && !isFront,
+      [...here, field],
+      `Only the first service with a port can have "${field}".`,
+      'Move this service to the top.',
+    );
+  problem(written.path !== undefined && !written.mcp, [...here, 'path'], 'This is no MCP server.', 'Remove it.');
+  for (const field of ['ready', 'headers', 'ports'] as const)
+    problem(written[field] !== undefined && kind !== 'server', [...here, field], 'It has no port.', 'Add "port".');
+  const isStartedByClient = (kind === 'script' && !isOfHooks) || written.mcp === true || url !== undefined;
+  problem(replicas > 1 && isStartedByClient, [...here, 'replicas'], 'This service runs only once.', 'Remove it.');
+  problem(faults === false && kind === 'script', [...here, 'faults'], 'A script is what is tested.', 'Remove it.');
+}
+
+function checkInstalled(service: InstalledService, problem: Problem): void {
+  const refuseUnless = (field: keyof InstalledService, isFitting: boolean, owner: string) =>
+    problem(
+      service[field] !== undefined && !isFitting,
+      [...service.place, field],
+      `Only ${owner} has "${field}".`,
+      'Remove it.',
+    );
+  refuseUnless('setup', isDatabase(service), 'a database');
+  refuseUnless('server', isDatabase(service), 'a database');
+  refuseUnless('ignore', !isBroker(service), 'a database or Redis');
+  refuseUnless('has', isBroker(service), 'a broker');
+}
+
+/** A query in SQL goes to a database, a request to a service with a port, and a command runs on the host of any own service. */
+function checkAddressee(route: Route, { name, place = ['effects', name] }: Effect, spec: Spec, problem: Problem): void {
+  const { at, sql, run } = route;
+  const servers = spec.ownServices.filter(({ kind }) => kind === 'server');
+  const ofRequests = run === undefined ? servers : spec.ownServices;
+  const names = (sql === undefined ? ofRequests : databasesOf(spec)).map((each) => each.name);
+  if (at === undefined) {
+    const isAmbiguous = sql !== undefined && names.length > 1;
+    problem(isAmbiguous, place, 'The file has several databases.', `Add "at", with one of: ${names.join(', ')}.`);
+    return;
+  }
+  const what = sql === undefined ? `service of yours${run === undefined ? ' with a port' : ''}` : 'database';
+  const remedy =
+    names.length === 0 ? 'Add it under "services".' : `The nearest one is "${nearestName(at, names) ?? names[0]}".`;
+  problem(!names.includes(at), [...place, 'at'], `No ${what} has the name "${at}".`, remedy);
+}

@@ -1,0 +1,133 @@
+/** Small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
+
+/** Preloaded into Node programs: a connection to any other machine goes to the harness, whatever agent makes it. */
+export const PRELOAD = String.raw`
+const { Socket } = require('node:net');
+const port = Number(process.env.FINALITY_PROXY_PORT);
+const direct = (process.env.FINALITY_DIRECT_HOSTS ?? '').toLowerCase().split(',');
+const isLocal = (host) => !host || direct.includes(host.toLowerCase()) || /^(localhost|127\.[\d.]+|::1?|0\.0\.0\.0)$/.test(host);
+const connect = Socket.prototype.connect;
+Socket.prototype.connect = function (...given) {
+  const args = Array.isArray(given[0]) ? given[0] : given;
+  const [first, second] = args;
+  if (first !== null && typeof first === 'object') {
+    if (!first.path && !isLocal(first.host)) args[0] = { ...first, host: '127.0.0.1', port };
+  } else if (typeof second === 'string' && !isLocal(second)) args.splice(0, 2, port, '127.0.0.1');
+  return connect.apply(this, given);
+};
+`;
+
+/**
+ * Python's `sitecustomize`: an SDK that loads a CA bundle of its own trusts the harness's authority too. It then makes way
+ * for the module of this name that the installation may have.
+ */
+export const PYTHON_PRELOAD = `
+import os, sys
+folder = os.path.dirname(__file__)
+sys.path[:] = [path for path in sys.path if path != folder]
+def trust(context, authority):
+    load = context.load_verify_locations
+    def load_both(self, *given, **named):
+        load(self, *given, **named)
+        load(self, authority)
+    context.load_verify_locations = load_both
+try:
+    import ssl
+    trust(ssl.SSLContext, os.path.join(folder, 'ca.pem'))
+except ImportError:
+    pass
+own = sys.modules.pop('sitecustomize')
+try:
+    import sitecustomize
+except ImportError:
+    sys.modules['sitecustomize'] = own
+`;
+
+/** Serves the tools at a URL over stdio. A call whose connection breaks gets the error of a closed connection. */
+export const BRIDGE = String.raw`
+const { request } = require('node:http');
+let session = {};
+const say = (message) => process.stdout.write(JSON.stringify(message) + '\n');
+require('node:readline').createInterface(process.stdin).on('line', (line) => {
+  if (line.trim() === '') return;
+  const { id, method, params } = JSON.parse(line);
+  const version = params?._meta?.['io.modelcontextprotocol/protocolVersion'];
+  const routing = version && { 'mcp-protocol-version': version, 'mcp-method': method, ...(params.name && { 'mcp-name': params.name }) };
+  const fail = (code, message) => id !== undefined && say({ jsonrpc: '2.0', id, error: { code, message } });
+  const headers = { 'content-type': 'application/json', accept: 'application/json, text/event-stream', ...session, ...routing };
+  const sent = request(process.argv[2], { method: 'POST', headers, agent: false }, (response) => {
+    let text = '';
+    if (response.headers['mcp-session-id']) session = { 'mcp-session-id': response.headers['mcp-session-id'] };
+    response.setEncoding('utf8').on('data', (part) => (text += part));
+    response.on('error', () => fail(-32000, 'Connection closed')).on('end', () => {
+      if (response.statusCode > 299) return fail(-32603, 'HTTP ' + response.statusCode);
+      for (const data of text.startsWith('{') ? [text] : text.match(/(?<=^data:).*\S.*/gm) ?? []) say(JSON.parse(data));
+    });
+  });
+  sent.on('error', () => fail(-32000, 'Connection closed')).end(line);
+});
+`;
+
+/**
+ * Holds a namespace open, and hands the harness sockets that belong to it. It reports the names that programs look up,
+ * and ends every process in the namespace when its input ends, as it does when the harness is gone. It cannot wait for
+ * `disconnect`, which Node holds back for as long as a socket that was sent has not been taken.
+ */
+export const KEEPER = `
+const fs = require('node:fs');
+const net = require('node:net');
+process.on('message', ({ id, listen, address = '127.0.0.1', connect }) => {
+  const fail = (error) => process.send({ id, error: error.message });
+  if (connect !== undefined) {
+    const reach = (host, failed) => {
+      const socket = net.connect(connect, host, () => process.send({ id }, socket)).pause().on('error', failed);
+    };
+    const linked = process.argv[3];
+    reach('127.0.0.1', () => reach('::1', linked === undefined ? fail : () => reach(linked, fail)));
+  } else {
+    const server = net.createServer().on('error', fail);
+    server.listen(listen, address, () => process.send({ id }, server, () => server.close()));
+  }
+});
+const names = require('node:dgram').createSocket('udp4');
+names.on('message', (query, from) => {
+  const labels = [];
+  for (let at = 12; query[at] > 0; at += query[at] + 1) labels.push(query.toString('latin1', at + 1, at + 1 + query[at]));
+  if (labels.length === 0) return;
+  process.send({ lookedUp: labels.join('.') });
+  query.writeUInt16BE(0x8183, 2);
+  names.send(query, from.port, from.address);
+});
+names.bind(53, '127.0.0.1', () => process.send({ id: 0 }));
+// A message may find the harness gone, and the processes below must still be ended.
+process.on('error', () => {});
+process.stdin.resume().on('close', () => {
+  const own = fs.readlinkSync('/proc/self/ns/net');
+  if (own === process.argv[2]) process.exit(1);
+  for (const pid of fs.readdirSync('/proc').map(Number)) {
+    try {
+      if (pid !== process.pid && fs.readlinkSync('/proc/' + pid + '/ns/net') === own) process.kill(pid, 'SIGKILL');
+    } catch {}
+  }
+  process.exit(0);
+});
+`;
+
+/**
+ * Runs if the harness was killed: it ends the processes that carry a tag of a site, and removes the search's folder,
+ * unless something is mounted in it (see conformance/io/mounts.ts).
+ */
+export const JANITOR = String.raw`
+const fs = require('node:fs');
+const folder = process.argv[1];
+const read = (path) => { try { return fs.readFileSync(path, 'latin1'); } catch { return ''; } };
+const tags = new Set(fs.readdirSync(folder).flatMap((site) => read(folder + '/' + site + '/tags').split('\n')));
+const isTagged = (pid) => tags.has(/^Max resident set +(\d{16}) /m.exec(read('/proc/' + pid + '/limits'))?.[1]);
+for (let round = 0; round < 3 && fs.existsSync('/proc'); round++)
+  for (const pid of fs.readdirSync('/proc').filter(Number).filter(isTagged)) try { process.kill(Number(pid), 'SIGKILL'); } catch {}
+const decoded = (path = '') => Buffer.from(path.replace(/\\([0-7]{3})/g, (_, octal) => String.fromCharCode(parseInt(octal, 8))), 'latin1').toString();
+const mountPoints = read('/proc/self/mountinfo').split('\n').map((line) => decoded(line.split(' ')[4]));
+if (mountPoints.some((path) => (path + '/').startsWith(fs.realpathSync(folder) + '/'))) process.exit();
+require('node:child_process').spawnSync('chmod', ['-R', 'u+rwX', folder]);
+fs.rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+`;

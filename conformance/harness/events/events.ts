@@ -1,0 +1,338 @@
+/**
+ * The events that a history records. There are three types:
+ * - a `CallEvent` is a request to the program, or a call of the program to a provider or a database, with its response;
+ * - a `LateEvent` is the moment at which an earlier call takes effect after all;
+ * - a `NoteEvent` is anything else, such as a kill, a restart or a step of the clock.
+ */
+
+import type { FaultName } from '../../harness/search/faults.ts';
+import type { Verb } from '../effects-file/spec.ts';
+import type { Field } from './content.ts';
+import type { Money } from './money.ts';
+
+/** The parties that every run may have. The others are the services, the database and Redis, by their names. */
+export const PROGRAM = 'program';
+export const CLIENT = 'client';
+export const CLOCK = 'clock';
+
+/** The `reply` of a request to which no response came. */
+export const NO_REPLY = 'no reply';
+/** The `reply` of a call whose caller had closed the connection when the response was ready. */
+export const HUNG_UP = 'the caller had hung up';
+
+/** Why the mock of a provider has refused a call. */
+export type Failure =
+  | 'declined'
+  | 'not_found'
+  | 'wrong_state'
+  | 'already_exists'
+  | 'key_reused'
+  | 'key_in_use'
+  | 'wrong_amount'
+  | 'wrong_balance'
+  | 'internal';
+
+/** A call that no request is waiting for was made in the background, or by the file's `recover` command. */
+export type Phase = 'background' | 'recover';
+
+/** The state of an effect, in the words of the effects file: it is held, it is applied (`stands`), or it is reverted (`gone`). */
+export type State = 'held' | 'stands' | 'gone';
+
+/** One resource, such as a payment, gets a new state. It has an amount if the file counts amounts. */
+export interface Change extends Money {
+  readonly effect: string;
+  /** The order that it is for. */
+  readonly subject: string;
+  readonly id: string;
+  readonly to: State;
+  /** Only a part is refunded, so the resource keeps its state. */
+  readonly isPart?: true;
+}
+
+/** What a caller can conclude from a response. `busy` means "not now", and after `unknown` it may or may not have happened. */
+export type Outcome = 'ok' | 'refused' | 'busy' | 'unknown';
+
+/** `upkeep` is a statement that changes no data, such as `BEGIN`, or what a database driver or a connection pool sends on its own. */
+export type StatementKind = 'upkeep' | 'read' | 'write' | 'commit';
+
+/** What a statement does to one branch of a distributed transaction. */
+export interface Branch {
+  /** A digest of its xid. */
+  readonly id: string;
+  /** Only in XA: a digest of the part of its xid that all branches of its transaction share. */
+  readonly transaction?: string;
+  readonly step: 'start' | 'prepare' | 'commit' | 'rollback';
+}
+
+/**
+ * What one service of a system sends to another, or exchanges with a broker. A `read` is a GET or a HEAD, and a `call` any other
+ * request.
+ */
+export type MessageSort = 'read' | 'call' | 'publish' | 'deliver' | 'ack';
+
+/** What a statement does to its database. */
+export interface Access {
+  readonly isRedis?: true;
+  readonly kind: StatementKind;
+  /** The tables that it names; for Redis, the keys. */
+  readonly tables: readonly string[];
+  /** The further databases in which those are. Undefined for the first one. */
+  readonly databases?: readonly string[] | undefined;
+  readonly connection: number | undefined;
+  readonly isInTransaction: boolean;
+  readonly branch?: Branch;
+}
+
+/** What a database or Redis has responded to a statement. */
+export interface StatementResponse {
+  /** In a few words, for a report: `UPDATE 1`, `nil`, `error 23505`. Code reads the other fields. */
+  readonly text: string;
+  /**
+   * - `ok`: the OK of MySQL, or the OK or 1 of Redis.
+   * - `nothing`: the nil or 0 of Redis.
+   * - `value`: the result of a SELECT, or any other value from Redis.
+   * - `lost`: a fault kept the response from the program. Only `rowCount` and `wasError` are used then.
+   */
+  readonly kind: 'ok' | 'nothing' | 'value' | 'error' | 'lost' | 'other';
+  /** How many rows were selected or changed, if the server says so. */
+  readonly rowCount?: number;
+  /** Its only value is null, 0 or false, as from a function that has found nothing to do. */
+  readonly isBlank?: boolean;
+  /** A digest of the first row that it has returned. */
+  readonly firstRow?: string;
+  /** The response that was lost was an error. */
+  readonly wasError?: boolean;
+}
+
+/** Whether a call of the program could have got a fault. */
+export interface Exposure {
+  /** The id of its fault point. It has none if it came while the harness was injecting no faults. */
+  readonly point: string | undefined;
+  /** The user has excluded every fault that applies to it. */
+  readonly isExcluded: boolean;
+}
+
+interface Recorded {
+  /** When it was recorded. Such times serve only to order the events. A note that a report adds at the end has none. */
+  at?: number;
+  /** What the program's clock showed then, in ms since 1970. */
+  clockMs?: number;
+  /** It is a poll, or a job that found nothing to do, while the clock was being advanced. Reports leave it out. */
+  isIdle?: true;
+}
+
+/**
+ * A request of the client, a webhook, or a call or statement of the program. It is recorded when the harness lets it through.
+ * The fields that are not `readonly` are filled in as it is carried out and gets its response.
+ */
+export interface CallEvent extends Recorded {
+  readonly type: 'call';
+  /** An instance of one of the user's services, the client, or a provider that sends a webhook. */
+  readonly from: string;
+  readonly to: string;
+  /** Only in a system: the instance that has got it, if it goes to one of the user's services. */
+  receiver?: string | undefined;
+  /** Only of the program's own calls: the place of its fault points. */
+  readonly place?: string;
+  /** The method and path, or the text of a statement without its values. */
+  readonly label: string;
+  /** The effect or the action that it is for. */
+  readonly effect: string | null;
+  readonly verb: Verb | null;
+  /** The order that it is for; empty if that is not known. */
+  readonly subject: string;
+  /** Its idempotency key. */
+  readonly key: string | null;
+  /** The header or field that looks like a key, if the request has none where the service takes it. */
+  readonly otherKey?: string | undefined;
+  readonly phase?: Phase | undefined;
+  readonly isOfWorker?: boolean;
+  /** Which start of its instance it belongs to, counted from 1. */
+  readonly incarnation: number;
+  readonly fault: FaultName | null;
+  readonly exposure?: Exposure;
+
+  /** When the program sent it. This is before `at` if the harness has paused the call. */
+  sentAt?: number;
+  /** When it was carried out. */
+  doneAt?: number;
+  /** When its response passed the harness, or its connection broke. */
+  endedAt?: number;
+
+  changes: readonly Change[];
+  outcome: Outcome;
+  /** The response in a few words. It is empty if the fault tells what happened. */
+  reply: string;
+  /** The body of the response. A report shows it only if it is untrue, or was likely not understood. */
+  text?: string;
+
+  // Only of calls to a provider:
+  /** The response is the one that was stored under the key. */
+  isReplay: boolean;
+  failure?: Failure | undefined;
+  /** The success is not final: the provider has not decided yet, or its search is behind. */
+  caveat?: 'undecided' | 'stale' | undefined;
+  /** It only prepares a page, on which the customer pays after the program's response. */
+  readonly isPage?: boolean;
+
+  // Only of statements to the database or to Redis:
+  readonly isStatement?: true;
+  readonly access?: Access;
+  /** Set once the server has responded. */
+  response?: StatementResponse;
+  /** Its process sends it also while it has no work: to poll, to wait for one, or as a heartbeat. It gets no fault. */
+  readonly isRoutine?: boolean;
+  /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
+  lock?: 'lasts' | 'lapses';
+
+  // Only between the services of a system. A delivery is `from` its consumer, which has asked for it, `to` the broker:
+  readonly sort?: MessageSort;
+  /** What it says beyond its label, also of a command to Redis. It may hold secrets, so a report has only `shownValues`. */
+  readonly fields?: readonly Field[] | undefined;
+  /** The commands that a script of Redis calls, as its source spells them. */
+  readonly scriptCalls?: readonly string[] | undefined;
+
+  // Only at a port of an unknown protocol:
+  /** What the bytes have to do with the order. */
+  readonly exchange?: ExchangeKind;
+
+  // Only of requests and webhooks to the program:
+  /** What differs from the usual request of its order. */
+  readonly variation?: 'key' | 'payload' | undefined;
+  /** Of a webhook, such as `payment_intent.succeeded`. */
+  readonly eventType?: string;
+  /** Of a webhook: the effect that it is about, and whether it only announces a hold, which says nothing of a later commit. */
+  readonly news?: { readonly effect: string; readonly isOfHold: boolean };
+  status?: number;
+  /** Like `reply`, without an id or a body. */
+  briefReply?: string;
+  /** The id that a successful first request has returned. */
+  id?: string | undefined;
+  /**
+   * Set if only the status says that the response is a success. It has an entry for each part of the response: the key is a
+   * digest of that part, and the value is a response matcher that fits it.
+   */
+  shape?: Readonly<Record<string, object>>;
+  /** The body and the Location of a response that is done or pending. No report has it. */
+  shown?: string;
+  /** What the body of an error mentions. */
+  demands?: 'key' | 'signature' | undefined;
+  /** A report must show this response. */
+  readonly isQuoted?: boolean;
+}
+
+/** A request that was on its way has arrived, or one that was pending is decided. */
+export interface LateEvent extends Recorded {
+  readonly type: 'late';
+  readonly call: CallEvent;
+  readonly changes: readonly Change[];
+}
+
+/** Everything that is no call. Code reads the fields, and never the text. */
+export interface NoteEvent extends Recorded {
+  readonly type: 'note';
+  readonly kind: 'crash' | 'restart' | 'other';
+  readonly party: string;
+  readonly isOfWorker?: boolean;
+  /** It follows the name of the party: "is killed". */
+  readonly text: string;
+  /** The same as a whole clause in the past tense, such as "the program was killed", for the text of a cause. */
+  readonly retold?: string;
+  /** A provider lets a hold or a page expire. */
+  readonly isExpiry?: true;
+  /** The client injects a fault of its own here. */
+  readonly isInjection?: true;
+  /** It says that the harness has waited in vain for the program to make what is missing. */
+  readonly isEndOfWait?: true;
+  /** It tells what the program's books had in the end. */
+  readonly isBookReading?: true;
+  /** The job that begins here. */
+  readonly job?: string;
+  /** Of a step of the clock: its length. */
+  readonly passedMs?: number;
+  /** Of the fault `time-passes`: how much time passed in the steps of the clock that follow. */
+  delayMs?: number;
+  /** When that delay was over. */
+  endedAt?: number;
+}
+
+export type Event = CallEvent | LateEvent | NoteEvent;
+
+export const changesIn = (event: Event): readonly Change[] => (event.type === 'note' ? [] : event.changes);
+
+export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
+  events.filter((event) => event.type === 'call');
+
+/** What a call has until more is known of it. */
+export const BLANK_CALL = {
+  type: 'call',
+  effect: null,
+  verb: null,
+  subject: '',
+  key: null,
+  fault: null,
+  changes: [],
+  isReplay: false,
+  outcome: 'unknown',
+  reply: '',
+} as const;
+
+/** The user's code has made it, and not the client or a provider. */
+export const isOwnCall = ({ to }: CallEvent): boolean => to !== PROGRAM;
+export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
+
+/** It is an exchange at a port under `allow`. */
+export const isPortCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
+
+/** It goes to a store, a broker or another service of the program's own, and not to a provider. */
+export const isInternal = (call: CallEvent): boolean =>
+  call.isStatement === true || isPortCall(call) || call.sort !== undefined;
+
+export const isToRedis = ({ access }: CallEvent): boolean => access?.isRedis === true;
+
+export const isCrash = (event: Event): boolean => event.type === 'note' && event.kind === 'crash';
+
+export const isRestart = (event: Event): boolean => event.type === 'note' && event.kind === 'restart';
+
+export const isFault = (event: Event): boolean => (event.type === 'call' ? event.fault !== null : isCrash(event));
+
+/** The caller cannot tell from the response whether the call took effect. */
+export const isUnclear = ({ outcome }: CallEvent): boolean => outcome === 'unknown' || outcome === 'busy';
+
+/** The client's requests for one order. */
+export const requestsFor = (order: string | null, events: readonly Event[]): readonly CallEvent[] =>
+  callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
+
+/** For how many orders the client has sent requests. */
+export const orderCountIn = (events: readonly Event[]): number =>
+  new Set(
+    callsIn(events)
+      .filter(({ from }) => from === CLIENT)
+      .map(({ subject }) => subject),
+  ).size;
+
+/** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
+export const hasStoredError = (events: readonly Event[]): boolean =>
+  callsIn(events).some(({ failure }) => failure === 'internal');
+
+/** The last call that the program made for a request, if that call found a lock taken which never expires. */
+export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
+  const last = callsIn(events).findLast((call) => isOwnCall(call) && call.phase === undefined);
+  return last?.lock === 'lasts' ? last : undefined;
+}
+
+const TRY_AGAIN = [408, 409, 423, 425, 429];
+
+export function outcomeOfStatus(status: number): Outcome {
+  if (status >= 200 && status < 300) return 'ok';
+  if (TRY_AGAIN.includes(status)) return 'busy';
+  return status >= 400 && status < 500 ? 'refused' : 'unknown';
+}
+
+/** `drivers/port-messages.ts` explains them. */
+export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
+
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}

@@ -1,0 +1,126 @@
+/** MCP over streamable HTTP, as far as tools go: a call of a tool as a request, and a reply as its result. */
+
+import { jsonText } from '../../io/exact-json.ts';
+import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../../io/values.ts';
+import { isFirst, type Service, TOOL } from '../effects-file/spec.ts';
+import { jsonReply, type RawReply, type RawRequest, type Reply, type Request } from './request.ts';
+
+export const MCP_VERSION = '2025-06-18';
+/** The revision without `initialize`: each request says in `_meta` which revision it speaks. */
+export const STATELESS_VERSION = '2026-07-28';
+export const VERSION_KEY = 'io.modelcontextprotocol/protocolVersion';
+
+/** Undefined if the message is something else than the call of a tool. */
+export function toolRequest(raw: RawRequest): Request | undefined {
+  const text = raw.body.toString();
+  const message = jsonIn(text);
+  if (fieldOf(message, 'method') !== 'tools/call') return undefined;
+  const fields = fieldOf(message, 'params.arguments');
+  return {
+    raw,
+    text,
+    method: TOOL,
+    path: asText(fieldOf(message, 'params.name')) ?? '',
+    fields: isObject(fields) ? fields : {},
+  };
+}
+
+/** `stateless`: what the result has only in that revision. */
+function responseTo(raw: RawRequest, member: { result?: object; error?: object }, stateless: object = {}): RawReply {
+  const message = jsonIn(raw.body.toString());
+  const meta = fieldOf(message, 'params._meta');
+  const isStateless = member.result !== undefined && isObject(meta) && VERSION_KEY in meta;
+  const typed = isStateless ? { result: { resultType: 'complete', ...stateless, ...member.result } } : member;
+  return jsonReply(200, { jsonrpc: '2.0', id: fieldOf(message, 'id'), ...typed });
+}
+
+const UNCACHED = { ttlMs: 0, cacheScope: 'private' };
+
+/** A refusal and a rate limit are both results with `isError`, which a caller must tell apart; a 5xx comes from the transport. */
+export function toolReply(raw: RawRequest, { status, text, json = text }: Reply): RawReply {
+  if (status >= 500) return jsonReply(status, json);
+  const content = [{ type: 'text', text: typeof json === 'string' ? json : jsonText(json) }];
+  const structured = isObject(json) && !Array.isArray(json) ? { structuredContent: json } : {};
+  return responseTo(raw, { result: { content, ...structured, isError: status >= 400 } });
+}
+
+/** The mock's answer to every message that calls no tool. */
+export function protocolReply(service: Service, raw: RawRequest): RawReply {
+  if (raw.method !== 'POST') return jsonReply(405, undefined);
+  const message = jsonIn(raw.body.toString());
+  if (fieldOf(message, 'id') === undefined) return jsonReply(202, undefined);
+  switch (fieldOf(message, 'method')) {
+    case 'initialize': {
+      const protocolVersion = fieldOf(message, 'params.protocolVersion') ?? MCP_VERSION;
+      const serverInfo = { name: service.name, version: '1' };
+      return responseTo(raw, { result: { protocolVersion, capabilities: { tools: {} }, serverInfo } });
+    }
+    case 'server/discover': {
+      const _meta = { 'io.modelcontextprotocol/serverInfo': { name: service.name, version: '1' } };
+      const result = { supportedVersions: [STATELESS_VERSION], capabilities: { tools: {} }, _meta };
+      return responseTo(raw, { result }, UNCACHED);
+    }
+    case 'tools/list':
+      return responseTo(raw, { result: { tools: toolsOf(service) } }, UNCACHED);
+    case 'ping':
+      return responseTo(raw, { result: {} });
+    default:
+      return responseTo(raw, { error: { code: -32601, message: 'Method not found' } });
+  }
+}
+
+function toolsOf({ effects, routes, replies, key }: Service): readonly object[] {
+  const keyField = key?.startsWith('header:') === false ? [key.slice(key.indexOf(':') + 1)] : [];
+  const tool = (name: string, description: string, fields: readonly string[], isRead: boolean) => ({
+    name,
+    description,
+    inputSchema: {
+      type: 'object',
+      properties: fields.reduce<unknown>((all, field) => withField(all, [field.replace(/\..*/, '')], {}), {}),
+    },
+    annotations: { readOnlyHint: isRead },
+  });
+  return [
+    ...effects.flatMap(({ name, same, routes: own }) =>
+      own.map(({ verb, path, with: example }) => {
+        const isRead = verb === 'read' || verb === 'list';
+        const about = isFirst(verb) || verb === 'list' ? (same === undefined ? [] : [same]) : ['id'];
+        const fields = [...about, ...leavesOf(example).map(([field]) => field), ...(isRead ? [] : keyField)];
+        return tool(path, `${verb} ${name}`, fields, isRead);
+      }),
+    ),
+    ...Object.keys({ ...routes, ...replies }).map((route) => tool(route.slice(`${TOOL} `.length), route, [], true)),
+  ];
+}
+
+/** The JSON-RPC messages in a body, which is JSON or a stream of events. */
+export function messagesIn(text: string): readonly unknown[] {
+  const events = text
+    .split(/\r?\n\r?\n/)
+    .map((event) => [...event.matchAll(/^data: ?(.*)$/gm)].map(([, data]) => data));
+  return [jsonIn(text), ...events.map((lines) => jsonIn(lines.join('\n')))];
+}
+
+export const responseIn = (text: string): unknown =>
+  messagesIn(text).find((message) => (fieldOf(message, 'result') ?? fieldOf(message, 'error')) !== undefined);
+
+export interface ToolResult {
+  /** As HTTP would say it: 200, 400 for `isError` and for invalid calls, 500 for any other error. */
+  readonly status: number;
+  readonly text: string;
+  readonly json: unknown;
+}
+
+export function toolResult(response: unknown): ToolResult {
+  const result = fieldOf(response, 'result');
+  if (result === undefined) {
+    const isInvalid = [-32600, -32601, -32602].includes(Number(fieldOf(response, 'error.code')));
+    return { status: isInvalid ? 400 : 500, text: asText(fieldOf(response, 'error.message')) ?? '', json: undefined };
+  }
+  if (fieldOf(result, 'resultType') === 'input_required')
+    return { status: 400, text: 'the tool asks for input, which the harness cannot give', json: undefined };
+  const content = fieldOf(result, 'content');
+  const text = (Array.isArray(content) ? content : []).map((part) => asText(fieldOf(part, 'text')) ?? '').join('\n');
+  const json = fieldOf(result, 'structuredContent') ?? jsonIn(text);
+  return { status: fieldOf(result, 'isError') === true ? 400 : 200, text, json };
+}

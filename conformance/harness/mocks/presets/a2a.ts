@@ -1,0 +1,132 @@
+/**
+ * The preset for an agent of A2A 1.0 or 0.3 over JSON-RPC, without any extension. A task has its effect as soon as it is
+ * accepted. Its state says whether the agent still works, and nothing about that effect.
+ */
+
+import { cardFor03, meantBy03, responseIn03 } from '../../../harness/process/wire/a2a-0-3.ts';
+import { asText, fieldOf } from '../../../io/values.ts';
+import { routeFrom, type Verb } from '../../effects-file/spec.ts';
+import { answerOf, type Dialect, PLAIN } from '../dialect.ts';
+import type { Thing } from '../ledger.ts';
+import type { Call, RawRequest } from '../request.ts';
+import { PLAIN_HMAC } from '../signatures.ts';
+import type { Preset } from './preset.ts';
+
+const PATH = '/a2a';
+
+function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: RawRequest): object {
+  const url = `${host.includes(':') ? 'http' : 'https'}://${host}${PATH}`;
+  const about = { name: 'Supplier', description: 'Orders what it is told to' };
+  const whole = {
+    ...about,
+    version: '1.0.0',
+    supportedInterfaces: ['1.0', '0.3'].map((protocolVersion) => ({
+      url,
+      protocolBinding: 'JSONRPC',
+      protocolVersion,
+    })),
+    capabilities: { streaming: false, pushNotifications: false },
+    defaultInputModes: ['text/plain'],
+    defaultOutputModes: ['text/plain'],
+    skills: [{ id: 'order', ...about, tags: ['procurement'] }],
+  };
+  return String(version).startsWith('1') ? whole : cardFor03(whole);
+}
+
+/** Any other message is answered when its task is over. */
+export const returnsAtOnce = ({ fields }: Call): boolean =>
+  fieldOf(fields, 'params.configuration.returnImmediately') === true ||
+  fieldOf(fields, 'params.configuration.blocking') === false;
+
+const contextOf = ({ fields, id }: Thing): string =>
+  asText(fieldOf(fields, 'params.message.contextId')) || `context-${id}`;
+
+const stateOf = ({ task }: Thing): string => `TASK_STATE_${(task?.state ?? 'rejected').toUpperCase()}`;
+
+function taskOf(thing: Thing): object {
+  const [state, history] = [stateOf(thing), [fieldOf(thing.fields, 'params.message') ?? []].flat()];
+  return {
+    id: thing.id,
+    contextId: contextOf(thing),
+    status: { state },
+    history,
+    ...answerOf(thing.call, thing, state),
+  };
+}
+
+function response({ fields: { id = null, method } }: Call, body: object): object {
+  const whole = { jsonrpc: '2.0', id, ...body };
+  return meantBy03(method) === undefined ? whole : responseIn03(whole);
+}
+
+const object = (call: Call, thing: Thing): object =>
+  response(call, { result: call.route.verb === 'do' ? { task: taskOf(thing) } : taskOf(thing) });
+
+/** The first look shows a task at work, and the next its end. */
+function progress(call: Call, thing: Thing, fault?: string): boolean {
+  const { verb } = call.route;
+  if (verb === 'do')
+    thing.task = { state: returnsAtOnce(call) ? 'working' : 'completed', looks: 0, isStalled: fault === 'task-stalls' };
+  const { task } = thing;
+  if (verb === 'do' || task?.state !== 'working') return verb === 'do';
+  if (verb === 'undo') task.state = 'canceled';
+  else if (task.looks++ > 0 && !task.isStalled) task.state = 'completed';
+  return !task.isStalled && fault !== 'cancel-leaves';
+}
+
+const DIALECT: Dialect = {
+  ...PLAIN,
+  keepsDeclined: true,
+  ignoresPayload: true,
+  replaysLatest: true,
+  idPrefix: () => 'task',
+  lacks: ({ fields }) => (fieldOf(fields, 'params.message.taskId') ? 'a further message to a task' : undefined),
+  forbids: (_, { task }) => task?.state === 'completed',
+  progress,
+  object,
+  list(call, ledger) {
+    const context = fieldOf(call.fields, 'params.contextId');
+    const things = ledger.of(call).filter((thing) => !context || contextOf(thing) === context);
+    for (const thing of things) progress(call, thing);
+    const wanted = /^TASK_STATE_(?!UNSPECIFIED).+/.exec(String(fieldOf(call.fields, 'params.status')))?.[0];
+    const tasks = things.filter((thing) => !wanted || stateOf(thing) === wanted).map(taskOf);
+    const result = { tasks: tasks.toReversed(), nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
+    return { status: 200, json: response(call, { result }) };
+  },
+  failure(kind, call, thing) {
+    if (kind === 'declined' && thing !== undefined)
+      return { status: 200, json: object(call, thing), gist: '"rejected"' };
+    const [code, message] =
+      kind === 'not_found'
+        ? [-32001, 'Task not found']
+        : kind === 'wrong_state'
+          ? [-32002, 'Task cannot be canceled']
+          : [-32603, 'Internal error'];
+    return { status: 200, json: response(call, { error: { code, message } }), gist: `"${message}"` };
+  },
+};
+
+/** The card names `PATH`. A client that reads no card posts to the URL that it is given. */
+const methods = (verb: Verb, names: readonly string[], by?: string) =>
+  [PATH, '/'].flatMap((path) => names.map((method) => routeFrom(verb, { call: `POST ${path}`, when: { method }, by })));
+
+export const A2A: Preset = {
+  dialect: DIALECT,
+  has: ['task-stalls', 'falls-silent', 'cancel-leaves'],
+  kinds: [
+    {
+      name: 'task',
+      path: PATH,
+      routes: [
+        ...methods('do', ['SendMessage', 'message/send']),
+        ...methods('undo', ['CancelTask', 'tasks/cancel'], 'params.id'),
+        ...methods('read', ['GetTask', 'tasks/get'], 'params.id'),
+        ...methods('list', ['ListTasks']),
+      ],
+    },
+  ],
+  replies: { 'GET /.well-known/agent-card.json': card, 'GET /.well-known/agent.json': card },
+  /** Its card offers no push notifications. */
+  webhooks: { variable: '', types: [], events: () => [], scheme: PLAIN_HMAC },
+  words: { failed: {}, pending: {} },
+};

@@ -1,0 +1,224 @@
+/**
+ * The preset for Adyen's Checkout API. Routes, members, states and the signature are from @adyen/api-library 32.3.0
+ * and Adyen's OpenAPI files (Checkout v72, Webhooks v1). A capture, cancel or refund is always answered "received", and
+ * only a webhook tells how it ended.
+ */
+import { isoTime } from '../../../io/clock.ts';
+import { asText, fieldOf, leavesOf, withField } from '../../../io/values.ts';
+import { isFirst, routeFrom, routeOf, type Verb } from '../../effects-file/spec.ts';
+import type { Failure } from '../../events/events.ts';
+import { answerOf, type Dialect, PLAIN } from '../dialect.ts';
+import { aliasOf, moneyIn, type News, type Thing } from '../ledger.ts';
+import type { Call, Reply } from '../request.ts';
+import { hmac } from '../signatures.ts';
+import type { Preset } from './preset.ts';
+
+const PAYMENTS = '/:version/payments';
+const SESSIONS = '/:version/sessions';
+const MONEY = { amount: 'amount.value', currency: 'amount.currency' };
+
+const isSession = ({ route }: Call): boolean => route.path === SESSIONS;
+const isReversal = ({ route }: Call): boolean => route.path.endsWith('/reversals');
+const amountOf = ({ money }: Thing, value = money.amount ?? 0) => ({ currency: money.currency, value });
+
+/** Only a card has a brand. The customer of a session pays by card. */
+function methodOf({ fields }: Thing): { readonly type: string; readonly brand?: string } {
+  const type = asText(fieldOf(fields, 'paymentMethod.type')) ?? 'scheme';
+  return type === 'scheme' ? { type, brand: asText(fieldOf(fields, 'paymentMethod.brand')) ?? 'visa' } : { type };
+}
+
+/** The reference of a modification. One that is rejected has changed nothing that could be numbered. */
+const referenceOf = (verb: Verb, thing: Thing, isRejected: boolean): string =>
+  isRejected
+    ? aliasOf(thing, `rejected${verb}`)
+    : verb === 'commit'
+      ? aliasOf(thing, 'capture')
+      : (thing.refunds.at(-1)?.id ?? '');
+
+function object(call: Call, thing: Thing, isRejected = false): object {
+  const { verb } = call.route;
+  const { merchantAccount, reference, amount = amountOf(thing), returnUrl } = call.fields;
+  if (isSession(call)) {
+    const expiresAt = isoTime(thing.pageEnd ?? thing.created);
+    const { mode = 'embedded' } = call.fields;
+    const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${thing.id}` };
+    return {
+      id: thing.id,
+      sessionData: 'made-up',
+      mode,
+      ...page,
+      amount,
+      expiresAt,
+      merchantAccount,
+      reference,
+      returnUrl,
+    };
+  }
+  if (!isFirst(verb)) {
+    const pspReference = referenceOf(verb, thing, isRejected);
+    return { pspReference, paymentPspReference: call.id, status: 'received', amount, merchantAccount, reference };
+  }
+  if (thing.detail === 'action')
+    return {
+      resultCode: 'RedirectShopper',
+      action: { type: 'redirect', method: 'GET', url: `https://adyen.test/${thing.id}` },
+    };
+  const resultCode = thing.detail === 'failed' ? 'Refused' : thing.detail === 'pending' ? 'Received' : 'Authorised';
+  const refusal = thing.detail === 'failed' ? { refusalReason: 'Refused', refusalReasonCode: '2' } : {};
+  return {
+    pspReference: thing.id,
+    resultCode,
+    ...refusal,
+    ...(resultCode === 'Authorised' && { paymentMethod: methodOf(thing) }),
+    amount,
+    merchantReference: reference,
+    ...answerOf(call, thing, resultCode),
+  };
+}
+
+function failure(kind: Failure, call: Call, thing?: Thing): Reply {
+  if (thing !== undefined && kind !== 'already_exists')
+    return { status: kind === 'declined' ? 200 : 201, json: object(call, thing, true) };
+  const [status, errorCode, message] =
+    kind === 'key_in_use'
+      ? [409, '704', 'request already processed or in progress']
+      : kind === 'internal'
+        ? [500, '903', 'Internal error']
+        : [422, '167', 'Original pspReference required for this operation'];
+  const json = { status, errorCode, message, errorType: status === 500 ? 'internal' : 'validation' };
+  return { status, json, headers: status === 409 ? { 'transient-error': 'true' } : {} };
+}
+
+const begins: Dialect['begins'] = ({ effect }, fields) =>
+  routeOf(effect, 'prepare') !== undefined || asText(fieldOf(fields, 'additionalData.manualCapture')) === 'true'
+    ? 'held'
+    : 'stands';
+
+const DIALECT: Dialect = {
+  ...PLAIN,
+  acceptsRepeats: false,
+  keepsDeclined: true,
+  ignoresPayload: true,
+  idPrefix: (call) => (isSession(call) ? 'cs' : 'psp'),
+  target: (call, ledger) => ledger.of(call).find((thing) => [thing.id, aliasOf(thing, 'psp')].includes(call.id ?? '')),
+  money: ({ fields }) => moneyIn(fields, MONEY),
+  begins,
+  mayDecline: (call) => isFirst(call.route.verb) && !isSession(call),
+  awaitsCustomer: isSession,
+  lacks: ({ fields }) => (Number(fields.captureDelayHours) > 0 ? 'a capture after captureDelayHours' : undefined),
+  isReleasedByUndo: isReversal,
+  forbids: (_, { state, detail }) => state === 'draft' && detail === 'failed',
+  object,
+  failure,
+  shown: (call, { json }) => ({
+    ...moneyIn(json, MONEY),
+    state: isFirst(call.route.verb) && fieldOf(json, 'resultCode') !== 'Authorised' ? 'draft' : undefined,
+  }),
+};
+
+const CODES = { commit: 'CAPTURE', abort: 'CANCELLATION', undo: 'REFUND' } as const;
+
+/** The modification that an event is about; undefined if it is about the payment. */
+function modificationIn({ what, thing, call }: News): keyof typeof CODES | undefined {
+  if (what === 'rejected') return call?.route.verb as keyof typeof CODES;
+  if (what === 'committed' || (what === 'failed' && thing.state === 'held')) return 'commit';
+  return what === 'aborted' ? 'abort' : what === 'undone' || what === 'undo-failed' ? 'undo' : undefined;
+}
+
+/** By these a handler finds its session or its order, and learns what a reversal has done. */
+function additionalDataOf({ thing, call }: News): object {
+  return {
+    ...Object.fromEntries(leavesOf(thing.fields.metadata, 'metadata')),
+    ...(isSession(thing.call) ? { checkoutSessionId: thing.id } : {}),
+    ...(call && isReversal(call) ? { 'modification.action': thing.hasStood ? 'refund' : 'cancel' } : {}),
+  };
+}
+
+const events: Preset['webhooks']['events'] = (news) => {
+  const { what, thing, call } = news;
+  const [verb, payment] = [modificationIn(news), aliasOf(thing, 'psp')];
+  const type =
+    thing.detail === 'expired' && what === 'aborted'
+      ? 'EXPIRE'
+      : call && isReversal(call)
+        ? 'CANCEL_OR_REFUND'
+        : verb === undefined
+          ? 'AUTHORISATION'
+          : CODES[verb];
+  const moved = verb === 'commit' ? thing.taken : thing.refunds.at(-1)?.amount;
+  const item = {
+    additionalData: additionalDataOf(news),
+    amount: amountOf(thing, what === 'rejected' ? moneyIn(call?.fields, MONEY).amount : moved),
+    eventCode: type,
+    eventDate: isoTime(news.at ?? news.thing.created),
+    merchantAccountCode: thing.fields.merchantAccount,
+    merchantReference: thing.fields.reference,
+    paymentMethod: methodOf(thing).brand ?? methodOf(thing).type,
+    ...(verb === undefined
+      ? { pspReference: payment }
+      : { pspReference: referenceOf(verb, thing, what === 'rejected') || payment, originalReference: payment }),
+    success: String(!['failed', 'undo-failed', 'rejected'].includes(what)),
+  };
+  return [{ type, json: { live: 'false', notificationItems: [{ NotificationRequestItem: item }] } }];
+};
+
+const SIGNED = [
+  'pspReference',
+  'originalReference',
+  'merchantAccountCode',
+  'merchantReference',
+  'amount.value',
+  'amount.currency',
+  'eventCode',
+  'success',
+];
+
+/** The signature is a member of each item. */
+function withSignatures(json: unknown, secret: string): unknown {
+  const items = fieldOf(json, 'notificationItems');
+  const signedItems = (Array.isArray(items) ? items : []).map((each: unknown) => {
+    const text = SIGNED.map((name) => fieldOf(each, `NotificationRequestItem.${name}`)).join(':');
+    return withField(
+      each,
+      ['NotificationRequestItem', 'additionalData', 'hmacSignature'],
+      hmac(Buffer.from(secret, 'hex'), text, 'base64'),
+    );
+  });
+  return withField(json, ['notificationItems'], signedItems);
+}
+
+const modification = (verb: Verb, end: string) =>
+  routeFrom(verb, { call: `POST ${PAYMENTS}/:id/${end}`, status: 201, id: '/pspReference' });
+
+export const ADYEN: Preset = {
+  key: 'header:Idempotency-Key',
+  dialect: DIALECT,
+  has: ['key-busy'],
+  kinds: [
+    {
+      name: 'pay',
+      path: PAYMENTS,
+      members: MONEY,
+      routes: [
+        routeFrom('do', { call: `POST ${PAYMENTS}`, id: '/pspReference' }),
+        routeFrom('do', { call: `POST ${SESSIONS}`, status: 201 }),
+        modification('commit', 'captures'),
+        modification('abort', 'cancels'),
+        modification('undo', 'refunds'),
+        modification('undo', 'reversals'),
+      ],
+    },
+  ],
+  replies: { 'POST /:version/paymentMethods': () => ({ paymentMethods: [{ type: 'scheme', name: 'Cards' }] }) },
+  webhooks: {
+    variable: 'ADYEN_HMAC_KEY',
+    types: ['AUTHORISATION', ...Object.values(CODES), 'CANCEL_OR_REFUND', 'EXPIRE'],
+    events,
+    scheme: { madeUp: 'AB'.repeat(32), sign: (json, secret) => ({ json: withSignatures(json, secret), headers: {} }) },
+  },
+  words: {
+    failed: { '/resultCode': ['Refused'] },
+    pending: { '/resultCode': ['Received', 'RedirectShopper'], '/status': ['received'] },
+  },
+  liveHost: /-live(-\w+)?\.adyen(payments)?\.com$/,
+};

@@ -1,0 +1,314 @@
+/**
+ * The preset for PayPal's orders and payments, both v2. Routes, members and states are from @paypal/paypal-server-sdk
+ * 2.5.0, and errors and events from PayPal's OpenAPI files (Orders 2.13, Payments 2.5, Webhooks 1.11). One payment of
+ * the ledger is an order that its buyer has approved, with its authorization, capture and refunds.
+ */
+import { isoTime } from '../../../io/clock.ts';
+import { asText, fieldOf } from '../../../io/values.ts';
+import { isInverse, routeFrom } from '../../effects-file/spec.ts';
+import type { Failure } from '../../events/events.ts';
+import { isOtherCurrency, type Money } from '../../events/money.ts';
+import { answerOf, type Dialect, PLAIN, type Shown } from '../dialect.ts';
+import { moneyIn, type News, type Refund, refundedOf, type Thing } from '../ledger.ts';
+import type { Call, Reply } from '../request.ts';
+import { digestOf, hmac } from '../signatures.ts';
+import type { Preset } from './preset.ts';
+
+const ORDERS = '/v2/checkout/orders';
+const AUTHORIZATIONS = '/v2/payments/authorizations';
+const CAPTURES = '/v2/payments/captures';
+const REFUNDS = '/v2/payments/refunds';
+
+const MONEY = { amount: 'amount.value', currency: 'amount.currency_code' };
+const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(path);
+const unitOf = (value: unknown): unknown => fieldOf(value, 'purchase_units.0');
+const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY);
+
+/** The ids of one payment differ in one word. */
+const aliasOf = ({ id }: Thing, kind: 'auth' | 'capture'): string =>
+  id.replace('ORDER', kind === 'auth' ? 'AUTH' : 'CAPT');
+
+/** What the objects under an order have in common. An amount has as many decimals as the order's. */
+function part(thing: Thing, id: string, status: string, amount = thing.money.amount ?? 0): object {
+  const member = (name: string) => asText(fieldOf(unitOf(thing.fields), name));
+  const value = amount.toFixed(member(MONEY.amount)?.split('.')[1]?.slice(0, 8).length ?? 0);
+  const own = { custom_id: member('custom_id'), invoice_id: member('invoice_id') };
+  const time = isoTime(thing.created);
+  const related = { create_time: time, update_time: time, supplementary_data: { related_ids: { order_id: thing.id } } };
+  return { id, status, amount: { currency_code: thing.money.currency, value }, ...own, ...related };
+}
+
+const isAuthorized = ({ fields }: Thing): boolean => fields.intent === 'AUTHORIZE';
+/** Its buyer did not approve it in time. */
+const hasLapsed = (thing: Thing): boolean => thing.detail === 'expired' && !isAuthorized(thing);
+const isTried = (thing: Thing): boolean =>
+  (thing.state !== 'draft' && !hasLapsed(thing)) || thing.detail === 'pending' || thing.detail === 'failed';
+
+function authorization(thing: Thing): object {
+  const { state, detail, hasStood } = thing;
+  const open = state === 'held' ? 'CREATED' : state === 'gone' ? 'VOIDED' : detail === 'failed' ? 'DENIED' : 'PENDING';
+  return part(thing, aliasOf(thing, 'auth'), hasStood ? 'CAPTURED' : open);
+}
+
+function capture(thing: Thing): object {
+  const { state, detail, hasStood, taken } = thing;
+  const paid = state === 'gone' ? 'REFUNDED' : refundedOf(thing) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
+  return part(thing, aliasOf(thing, 'capture'), hasStood ? paid : detail === 'failed' ? 'DECLINED' : 'PENDING', taken);
+}
+
+const REFUND_STATES = { pending: 'PENDING', succeeded: 'COMPLETED', failed: 'FAILED' } as const;
+
+/** A refund does not name its order. Only a link leads to its capture. */
+function refund(thing: Thing, made = thing.refunds.at(-1) as Refund): object {
+  const own = Object.entries(made.call.fields).filter(([name]) => name === 'custom_id' || name === 'invoice_id');
+  return {
+    ...part(thing, made.id, REFUND_STATES[made.state], made.amount),
+    ...Object.fromEntries(own),
+    supplementary_data: undefined,
+    links: [{ rel: 'up', method: 'GET', href: `https://api.paypal.test${CAPTURES}/${aliasOf(thing, 'capture')}` }],
+  };
+}
+
+const BUYER = {
+  name: { given_name: 'A', surname: 'Customer' },
+  email_address: 'customer@example.test',
+  address: { country_code: 'US' },
+};
+const BUYER_ID = 'MADEUPBUYER23';
+
+function order(call: Call, thing: Thing, isApproved = call.id !== undefined): object {
+  const hasWallet = fieldOf(thing.fields, 'payment_source.paypal') !== undefined;
+  const open =
+    thing.detail === 'action' || (hasWallet && !isApproved)
+      ? 'PAYER_ACTION_REQUIRED'
+      : isApproved
+        ? 'APPROVED'
+        : 'CREATED';
+  const buyer = {
+    payer: { ...BUYER, payer_id: BUYER_ID },
+    ...((hasWallet || thing.fields.payment_source === undefined) && {
+      payment_source: { paypal: { ...BUYER, account_id: BUYER_ID } },
+    }),
+  };
+  const status = isTried(thing) ? 'COMPLETED' : hasLapsed(thing) ? 'VOIDED' : open;
+  const payments = {
+    ...(isAuthorized(thing) ? { authorizations: [authorization(thing)] } : {}),
+    ...(thing.hasStood || !isAuthorized(thing) ? { captures: [capture(thing)] } : {}),
+  };
+  const unit = {
+    reference_id: 'default',
+    ...(unitOf(thing.fields) as object),
+    ...(isTried(thing) ? { payments } : {}),
+  };
+  const links = [
+    {
+      rel: hasWallet ? 'payer-action' : 'approve',
+      method: 'GET',
+      href: `https://www.paypal.test/checkoutnow?token=${thing.id}`,
+    },
+  ];
+  return {
+    id: thing.id,
+    intent: thing.fields.intent,
+    status,
+    ...(isApproved && buyer),
+    purchase_units: [unit],
+    create_time: isoTime(thing.created),
+    links,
+    ...answerOf(call, thing, status),
+  };
+}
+
+function object(call: Call, thing: Thing): object {
+  const { verb } = call.route;
+  if (isAt(call, ORDERS)) return order(call, thing);
+  if (verb === 'undo' || isAt(call, REFUNDS))
+    return refund(
+      thing,
+      thing.refunds.find((made) => made.id === call.id || made.call === call),
+    );
+  return verb === 'commit' || isAt(call, CAPTURES) ? capture(thing) : authorization(thing);
+}
+
+function idsAt(call: Call, thing: Thing): readonly string[] {
+  if (isAt(call, ORDERS)) return [thing.id];
+  if (isAt(call, REFUNDS)) return thing.refunds.map(({ id }) => id);
+  return isTried(thing) ? [aliasOf(thing, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...thing.aliases] : [];
+}
+
+/** An order that comes with a card or a stored token needs no buyer, and is carried out at once. */
+function begins(call: Call, fields: Thing['fields']): Thing['state'] {
+  if (call.route.path !== ORDERS) return call.route.path.endsWith('/authorize') ? 'held' : 'stands';
+  const isDirect = ['card.number', 'card.vault_id', 'paypal.vault_id', 'token'].some((name) =>
+    fieldOf(fields.payment_source, name),
+  );
+  return !isDirect ? 'draft' : fields.intent === 'AUTHORIZE' ? 'held' : 'stands';
+}
+
+const isAgainstIntent = ({ route }: Call, thing: Thing): boolean =>
+  route.path === `${ORDERS}/:id/${isAuthorized(thing) ? 'capture' : 'authorize'}`;
+
+function stateIssue(call: Call, thing: Thing | undefined): string {
+  const { verb } = call.route;
+  if (thing !== undefined && isAgainstIntent(call, thing)) return 'ACTION_DOES_NOT_MATCH_INTENT';
+  if (verb === 'undo') return thing?.hasStood === true ? 'CAPTURE_FULLY_REFUNDED' : 'PENDING_CAPTURE';
+  if (verb === 'abort') return thing?.hasStood === true ? 'PREVIOUSLY_CAPTURED' : 'PREVIOUSLY_VOIDED';
+  if (verb !== 'commit') return thing && isAuthorized(thing) ? 'ORDER_ALREADY_AUTHORIZED' : 'ORDER_ALREADY_CAPTURED';
+  if (thing?.detail === 'expired') return 'AUTHORIZATION_EXPIRED';
+  if (thing?.state === 'draft' && thing.detail === 'failed') return 'AUTHORIZATION_DENIED';
+  return thing?.state === 'gone' && !thing.hasStood ? 'AUTHORIZATION_VOIDED' : 'AUTHORIZATION_ALREADY_CAPTURED';
+}
+
+function issueOf(kind: Failure, call: Call, thing: Thing | undefined): string {
+  const { verb, path } = call.route;
+  if (kind === 'wrong_state') return stateIssue(call, thing);
+  if (kind === 'declined')
+    return verb === 'commit' || path.endsWith('/authorize') ? 'TRANSACTION_REFUSED' : 'INSTRUMENT_DECLINED';
+  if (isOtherCurrency(moneyOf(call.fields), thing?.money ?? {}))
+    return verb === 'undo' ? 'REFUND_CAPTURE_CURRENCY_MISMATCH' : 'AUTH_CAPTURE_CURRENCY_MISMATCH';
+  return verb === 'undo' ? 'REFUND_AMOUNT_EXCEEDED' : 'MAX_CAPTURE_AMOUNT_EXCEEDED';
+}
+
+const ERRORS: Readonly<Partial<Record<Failure, readonly [issue: string, status?: number, name?: string]>>> = {
+  not_found: ['INVALID_RESOURCE_ID', 404, 'RESOURCE_NOT_FOUND'],
+  already_exists: ['DUPLICATE_INVOICE_ID'],
+  key_reused: ['DUPLICATE_REQUEST_ID'],
+  key_in_use: ['PREVIOUS_REQUEST_IN_PROGRESS', 409, 'RESOURCE_CONFLICT'],
+  internal: ['INTERNAL_SERVICE_ERROR', 500, 'INTERNAL_SERVER_ERROR'],
+};
+
+function failure(kind: Failure, call: Call, thing?: Thing): Reply {
+  const [issue, status = 422, name = 'UNPROCESSABLE_ENTITY'] = ERRORS[kind] ?? [issueOf(kind, call, thing)];
+  const message = issue.toLowerCase().replaceAll('_', ' ');
+  return { status, json: { name, message, debug_id: '0', details: [{ issue, description: message }] } };
+}
+
+function shown(call: Call, { json }: Reply): Shown {
+  const payments = ['captures', 'authorizations'].map((name) => fieldOf(unitOf(json), `payments.${name}.0`));
+  const paid = isAt(call, ORDERS) ? (payments[0] ?? payments[1]) : json;
+  const status = asText(fieldOf(paid, 'status')) ?? '';
+  const told = { ...moneyOf(paid), aliases: [...payments, paid].flatMap((each) => asText(fieldOf(each, 'id')) ?? []) };
+  if (isInverse(call.route.verb) || isAt(call, REFUNDS))
+    return { ...told, aliases: [], state: /^(FAILED|CANCELLED)$/.test(status) ? 'draft' : undefined };
+  return { ...told, state: status === 'COMPLETED' ? 'stands' : status === 'CREATED' ? 'held' : 'draft' };
+}
+
+function successStatus(call: Call, isReplay: boolean): number | undefined {
+  if (call.route.verb === 'abort')
+    return String(call.request.raw.headers.prefer).includes('representation') ? 200 : 204;
+  return isReplay && isAt(call, ORDERS) ? 200 : undefined;
+}
+
+const DIALECT: Dialect = {
+  ...PLAIN,
+  acceptsRepeats: false,
+  replaysLatest: true,
+  idPrefix: () => 'order',
+  spelled: (id) =>
+    id
+      .replace(/^order_(.*)_/, '$1order')
+      .replace(/^re_(.*)ORDER(\d+)_/, '$1back$2n')
+      .toUpperCase(),
+  lacks: ({ fields }) => (fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units'),
+  target: (call, ledger) => ledger.of(call).find((thing) => idsAt(call, thing).includes(call.id ?? '')),
+  money: ({ fields }) => moneyOf(fields),
+  begins,
+  mayDecline: (call) => begins(call, call.fields) !== 'draft',
+  forbids: isAgainstIntent,
+  successStatus,
+  object,
+  failure,
+  shown,
+};
+
+const APPROVED = 'CHECKOUT.ORDER.APPROVED';
+
+const EVENTS: Readonly<Partial<Record<News['what'], readonly [type: string, resource: (thing: Thing) => object]>>> = {
+  approved: [APPROVED, (thing) => order(thing.call, thing, true)],
+  held: ['PAYMENT.AUTHORIZATION.CREATED', authorization],
+  aborted: ['PAYMENT.AUTHORIZATION.VOIDED', authorization],
+  done: ['PAYMENT.CAPTURE.COMPLETED', capture],
+  committed: ['PAYMENT.CAPTURE.COMPLETED', capture],
+  failed: ['PAYMENT.CAPTURE.DECLINED', capture],
+  undone: ['PAYMENT.CAPTURE.REFUNDED', refund],
+};
+
+/** Only the mock can check this signature, when the program asks it to. The secret is the id of the webhook. */
+const signatureOf = (secret: unknown, time: unknown, event: unknown): string =>
+  hmac(String(secret), `${time}|${JSON.stringify(event)}`, 'base64');
+
+export const PAYPAL: Preset = {
+  key: 'header:PayPal-Request-Id',
+  dialect: DIALECT,
+  has: ['key-busy'],
+  kinds: [
+    {
+      name: 'pay',
+      path: ORDERS,
+      members: MONEY,
+      routes: [
+        ...['', '/:id/capture', '/:id/authorize'].map((end) =>
+          routeFrom('prepare', { call: `POST ${ORDERS}${end}`, status: 201 }),
+        ),
+        routeFrom('commit', { call: `POST ${AUTHORIZATIONS}/:id/capture`, status: 201 }),
+        routeFrom('abort', `POST ${AUTHORIZATIONS}/:id/void`),
+        routeFrom('undo', { call: `POST ${CAPTURES}/:id/refund`, status: 201 }),
+        ...[ORDERS, AUTHORIZATIONS, CAPTURES, REFUNDS].map((path) => routeFrom('read', `GET ${path}/:id`)),
+      ],
+    },
+  ],
+  replies: {
+    'POST /v1/oauth2/token': () => ({ access_token: 'made-up', token_type: 'Bearer', expires_in: 32_400 }),
+    'POST /v1/notifications/verify-webhook-signature': ({
+      webhook_id,
+      transmission_time,
+      transmission_sig,
+      webhook_event,
+    }) => ({
+      verification_status:
+        transmission_sig === signatureOf(webhook_id, transmission_time, webhook_event) ? 'SUCCESS' : 'FAILURE',
+    }),
+  },
+  webhooks: {
+    variable: 'PAYPAL_WEBHOOK_ID',
+    types: Object.values(EVENTS).map(([type]) => type),
+    onlyIfListed: [APPROVED],
+    events({ what, thing, at = thing.created }, newId) {
+      const [type, resource] = EVENTS[what] ?? [];
+      if (type === undefined) return [];
+      const resource_type =
+        type === APPROVED ? 'checkout-order' : resource === refund ? 'refund' : type.split('.')[1]?.toLowerCase();
+      const about = {
+        create_time: isoTime(at),
+        event_type: type,
+        resource_type,
+        resource_version: '2.0',
+      };
+      return [{ type, json: { id: newId(), ...about, resource: resource?.(thing) } }];
+    },
+    scheme: {
+      madeUp: 'MADEUPWEBHOOKID',
+      sign(json, secret, seconds) {
+        const time = isoTime(seconds);
+        const headers = {
+          'paypal-auth-algo': 'SHA256withRSA',
+          'paypal-cert-url': 'https://api.paypal.test/v1/notifications/certs/made-up',
+          'paypal-transmission-id': digestOf([json, time]),
+          'paypal-transmission-time': time,
+          'paypal-transmission-sig': signatureOf(secret, time, json),
+        };
+        return { json, headers };
+      },
+    },
+  },
+  words: {
+    failed: {},
+    pending: {
+      '/status': ['PENDING', 'PAYER_ACTION_REQUIRED'],
+      '/purchase_units/0/payments/captures/0/status': ['PENDING'],
+      '/purchase_units/0/payments/authorizations/0/status': ['PENDING'],
+    },
+  },
+  liveKey: /\baccess_token\$production\$/,
+  liveHost: /^api(-m)?\.paypal\.com$/,
+};

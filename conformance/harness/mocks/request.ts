@@ -1,0 +1,138 @@
+/** A request of the program, whether it came as HTTP or as the call of a tool, and the route that it is for. */
+
+import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
+import { decoded } from '../../../model/lenient.ts';
+import { jsonText } from '../../io/exact-json.ts';
+import { asText, fieldOf } from '../../io/values.ts';
+import { type Effect, type Route, type Service, TOOL } from '../effects-file/spec.ts';
+import { type Body, bodyOf, formFields } from './body.ts';
+
+export interface RawRequest {
+  readonly method: string;
+  /** Path and query. */
+  readonly url: string;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+export interface Request extends Body {
+  readonly raw: RawRequest;
+  readonly method: string;
+  readonly path: string;
+  /** Of the query and the body, or the arguments of the tool. */
+  readonly fields: Readonly<Record<string, unknown>>;
+}
+
+export interface RawReply {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
+export interface Reply {
+  readonly status: number;
+  readonly json: unknown;
+  /** In place of the JSON. */
+  readonly text?: string | undefined;
+  readonly headers?: IncomingHttpHeaders;
+  /** What it says, for a report, if its status does not tell. */
+  readonly gist?: string;
+  /** What an upstream sent: it is passed on as it is. */
+  readonly raw?: RawReply;
+}
+
+/** A request for an effect. */
+export interface Call {
+  readonly request: Request;
+  readonly effect: Effect;
+  readonly route: Route;
+  /** The request's fields and the parameters of its path. */
+  readonly fields: Readonly<Record<string, unknown>>;
+  /** The `:id` of its path, or the field that the route names as `by`. */
+  readonly id: string | undefined;
+}
+
+export function httpRequest(raw: RawRequest): Request {
+  const [path = '', query = ''] = raw.url.split(/\?(.*)/s);
+  const body = bodyOf(raw.headers, raw.body);
+  return { ...body, raw, method: raw.method, path, fields: { ...formFields(query), ...body.fields } };
+}
+
+export function jsonReply(status: number, json: unknown): RawReply {
+  const headers = { 'content-type': 'application/json', ...(status === 429 ? { 'retry-after': '1' } : {}) };
+  return { status, headers, body: Buffer.from(status === 204 || json === undefined ? '' : jsonText(json)) };
+}
+
+export function httpReply({ status, json, text, headers, raw }: Reply): RawReply {
+  if (raw !== undefined) return raw;
+  const plain = jsonReply(status, json);
+  return {
+    status,
+    headers: { ...plain.headers, ...headers },
+    body: text === undefined ? plain.body : Buffer.from(text),
+  };
+}
+
+/** A colon begins a parameter only at the start of a segment: in `{id}:refund` it is text. */
+const PARAMETER = /((?<=^|\/):\w+|\{\w+\})/g;
+
+/** The parameters of the path, or undefined if the request is not for this route. */
+export function parametersOf(
+  route: Pick<Route, 'method' | 'path'>,
+  { method, path }: Request,
+): Readonly<Record<string, string>> | undefined {
+  if (route.method !== method) return undefined;
+  if (method === TOOL) return route.path === path ? {} : undefined;
+  const segments = (text: string) => text.replace(/\?.*/s, '').replace(/\/$/, '').split('/');
+  const [wanted, given] = [segments(route.path), segments(path)];
+  if (wanted.length !== given.length) return undefined;
+  const parameters: [string, string][] = [];
+  for (const [index, segment] of wanted.entries()) {
+    const value = given[index] ?? '';
+    const names = segment.match(PARAMETER) ?? [];
+    const parts = segment
+      .split(PARAMETER)
+      .map((part, at) => (at % 2 === 1 ? '(.*)' : decoded(part).replace(/\W/g, '\\$&')));
+    const found = new RegExp(`^${parts.join('')}$`, 's').exec(decoded(value));
+    if (found === null) return undefined;
+    for (const [at, name] of names.entries()) parameters.push([name.replace(/\W/g, ''), found[at + 1] ?? '']);
+  }
+  return Object.fromEntries(parameters);
+}
+
+/** Of several routes that fit, the one with a condition wins, then the one with the fewest segments that fit anything. */
+export function callOf({ effects }: Service, request: Request): Call | undefined {
+  const fitting = effects.flatMap((effect) =>
+    effect.routes.flatMap((route) => {
+      const parameters = parametersOf(route, request);
+      const fields = { ...request.fields, ...parameters };
+      const isMet = Object.entries(route.when ?? {}).every(
+        ([name, is]) => asText(fieldOf(fields, name)) === asText(is),
+      );
+      if (parameters === undefined || !isMet) return [];
+      const open = route.path.split(/[/?]/).filter((each) => each !== '' && each.replace(PARAMETER, '') === '');
+      const rank = open.length + Object.keys(parameters).length - (route.when === undefined ? 0 : 100);
+      const id = route.by === undefined ? parameters.id : (asText(fieldOf(fields, route.by)) ?? '');
+      return [{ rank, call: { request, effect, route, fields, id } }];
+    }),
+  );
+  return fitting.sort((a, b) => a.rank - b.rank)[0]?.call;
+}
+
+/** `place`: `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as the IETF draft has it. */
+export function keyOf(place: string | undefined, { raw, fields }: Request): string | null {
+  if (place === undefined) return null;
+  const name = place.slice(place.indexOf(':') + 1);
+  const key = asText(place.startsWith('header:') ? raw.headers[name.toLowerCase()] : fieldOf(fields, name));
+  return key?.replace(/^"(.*)"$/, '$1') || null;
+}
+
+export function send(response: ServerResponse, { status, headers, body }: RawReply): void {
+  response.writeHead(status, { ...headers, 'content-length': body.length }).end(body);
+}
+
+export function cut(response: ServerResponse, { status, headers, body }: RawReply): void {
+  if (body.length === 0) return void response.destroy();
+  response.writeHead(status, { ...headers, 'content-length': body.length });
+  response.write(body.subarray(0, body.length >> 1), () => response.socket?.end());
+}

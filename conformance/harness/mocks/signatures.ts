@@ -1,0 +1,54 @@
+/** How a provider signs a webhook, and with which secret. */
+import { createHash, createHmac } from 'node:crypto';
+import { jsonText } from '../../io/exact-json.ts';
+import type { Signing } from '../effects-file/provider-schema.ts';
+import type { Spec } from '../effects-file/spec.ts';
+
+export interface Signed {
+  /** It is sent as `jsonText` writes it. */
+  readonly json: unknown;
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+export interface Scheme {
+  /** A secret of the right form, for a program that is given none. */
+  readonly madeUp: string;
+  /** `time`: in seconds since 1970. */
+  sign(json: unknown, secret: string, time: number, signing: Signing): Signed;
+}
+
+export const hmac = (key: string | Buffer, text: string, encoding: 'hex' | 'base64'): string =>
+  createHmac('sha256', key).update(text).digest(encoding);
+
+/** The same for every delivery of one event. */
+export const digestOf = (json: unknown): string =>
+  createHash('sha256').update(jsonText(json)).digest('hex').slice(0, 24);
+
+export const MADE_UP = `whsec_${Buffer.from('made up for this test run').toString('base64')}`;
+
+export const PLAIN_HMAC: Scheme = {
+  madeUp: MADE_UP,
+  sign: (json, secret, _, { header = 'Signature', prefix = '', encoding = 'hex' }) => ({
+    json,
+    headers: { [header]: `${prefix}${hmac(secret, jsonText(json), encoding)}` },
+  }),
+};
+
+/** Standard Webhooks 1.0.0. */
+export const STANDARD: Scheme = {
+  madeUp: MADE_UP,
+  sign(json, secret, time) {
+    const [id, key] = [`msg_${digestOf(json)}`, Buffer.from(secret.replace(/^whsec_/, ''), 'base64')];
+    const signature = `v1,${hmac(key, `${id}.${time}.${jsonText(json)}`, 'base64')}`;
+    return { json, headers: { 'webhook-id': id, 'webhook-timestamp': String(time), 'webhook-signature': signature } };
+  },
+};
+
+export const variableOf = ({ secret }: Signing): string | undefined => /^env:(.+)/.exec(secret ?? '')?.[1];
+
+/** For `env:NAME`, the value that the file gives the program there, or else one that is made up. */
+export function secretOf({ server, env, passEnv }: Spec, signing: Signing, { madeUp }: Scheme): string {
+  const name = variableOf(signing);
+  if (name === undefined) return signing.secret ?? madeUp;
+  return server?.env?.[name] ?? env?.[name] ?? (passEnv?.includes(name) ? process.env[name] : undefined) ?? madeUp;
+}

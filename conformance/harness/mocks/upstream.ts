@@ -1,0 +1,120 @@
+/** A sandbox in place of the mock: requests are forwarded, and the ledger follows its answers. */
+import { request as plain } from 'node:http';
+import { request as secure } from 'node:https';
+import type { Socket } from 'node:net';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { asText, pointedAt } from '../../io/values.ts';
+import { isFirst, isInverse, isRead, routeText, type Service } from '../effects-file/spec.ts';
+import type { Dialect } from './dialect.ts';
+import type { Ledger, Thing } from './ledger.ts';
+import type { Carried } from './mock.ts';
+import { isLiveHost, PRESETS } from './presets/index.ts';
+import type { Call, RawReply, RawRequest, Reply } from './request.ts';
+
+/** They concern one connection, or would hide the body from the ledger. */
+const NOT_FORWARDED = /^(host|connection|keep-alive|proxy-.*|transfer-encoding|content-length|accept-encoding|expect)$/;
+
+const forwardable = (headers: RawReply['headers']): RawReply['headers'] =>
+  Object.fromEntries(Object.entries(headers).filter(([name]) => !NOT_FORWARDED.test(name)));
+
+function hasLiveKey({ headers: { authorization = '' }, url }: RawRequest): boolean {
+  const basic = Buffer.from(/^basic (.*)/i.exec(authorization)?.[1] ?? '', 'base64').toString();
+  return [authorization, basic, url].some((text) => Object.values(PRESETS).some(({ liveKey }) => liveKey?.test(text)));
+}
+
+export async function forwarded(
+  upstream: string,
+  raw: RawRequest,
+  signal: AbortSignal,
+  connect?: () => Promise<Socket>,
+): Promise<RawReply> {
+  if (hasLiveKey(raw)) throw new CouldNotRun('target', 'a request carried a live key, and was not forwarded');
+  const base = new URL(upstream);
+  const live = [base.hostname, raw.headers.host ?? ''].find(isLiveHost);
+  if (live !== undefined)
+    throw new CouldNotRun('target', `${live} takes only live keys, so the request was not forwarded`);
+  const path = `${base.pathname.replace(/\/$/, '')}${raw.url}`;
+  const headers = { ...forwardable(raw.headers), 'content-length': raw.body.length };
+  const send = base.protocol === 'https:' ? secure : plain;
+  const socket = await connect?.();
+  const way = socket === undefined ? { agent: false } : { createConnection: () => socket };
+  return new Promise<RawReply>((resolve, reject) => {
+    const sent = send(base, { method: raw.method, path, headers, ...way, signal }, (response) => {
+      const parts: Buffer[] = [];
+      response.on('data', (part: Buffer) => parts.push(part)).on('error', reject);
+      response.on('end', () =>
+        resolve({
+          status: response.statusCode ?? 0,
+          headers: forwardable(response.headers),
+          body: Buffer.concat(parts),
+        }),
+      );
+    });
+    sent.on('error', reject).end(raw.body);
+  }).catch((error: Error) => {
+    throw new CouldNotRun('target', `the upstream ${base.origin} did not answer: ${error.message}`);
+  });
+}
+
+function idIn({ route }: Call, { json, text = '' }: Reply): string | undefined {
+  if (route.idPattern !== undefined) return new RegExp(route.idPattern).exec(text)?.[1];
+  return asText(pointedAt(json, route.id ?? '/id'));
+}
+
+type Observed = Omit<Carried, 'reply'>;
+
+/** The problem with a response that does not say whether the request took effect; undefined for any other. */
+export function unclearResponse({ route }: Call, { status }: Reply, { run }: Service): CouldNotRun | undefined {
+  if (status < 500 || isRead(route.verb)) return undefined;
+  const ifOwn =
+    run === undefined ? '' : '. To test your own service under faults, describe it in version 3 of the file';
+  return new CouldNotRun(
+    'target',
+    `the upstream answered ${routeText(route)} with ${status}: its effect is unknown${ifOwn}`,
+  );
+}
+
+/** What an answer of the sandbox says has changed. An id that is known means that the sandbox has deduplicated. */
+export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dialect, service: Service): Observed {
+  const { verb, unchecked } = call.route;
+  if (verb === 'list' || reply.status < 200 || reply.status > 299) return { changes: [] };
+  const [id, shown, asked] = [idIn(call, reply), dialect.shown(call, reply), dialect.money(call)];
+  const money = { amount: shown.amount ?? asked.amount, currency: shown.currency ?? asked.currency };
+  const thing = isFirst(verb)
+    ? madeBy(call, id ?? madeUpId(call, service, ledger), ledger, dialect)
+    : dialect.target(call, ledger);
+  if (thing === undefined) return { changes: unchecked === true ? ledger.phantom(call) : [] };
+  thing.aliases.push(...(shown.aliases ?? []));
+  if (thing.state === 'draft')
+    thing.money = { amount: money.amount ?? thing.money.amount, currency: money.currency ?? thing.money.currency };
+  const undecided: Observed = { changes: [], thing, caveat: isRead(verb) ? undefined : 'undecided' };
+  if (isInverse(verb)) {
+    const earlier = id === undefined || id === thing.id ? undefined : thing.refunds.find((each) => each.id === id);
+    const isRepeat =
+      earlier !== undefined ||
+      (thing.state === 'gone' && (unchecked !== true || thing.refunds.some((each) => each.id === id)));
+    if (shown.state === 'draft' || (verb === 'abort' && shown.state === 'stands')) return undecided;
+    return { thing, changes: isRepeat ? [] : ledger.payOut(thing, ledger.accept(thing, id ?? '', call, money)) };
+  }
+  const to =
+    shown.state ?? (verb === 'read' ? 'draft' : verb === 'commit' ? 'stands' : dialect.begins(call, thing.fields));
+  if (to === 'draft') return undecided;
+  /** An answer that the sandbox has stored under a key is old, so a thing only moves forward. */
+  const isForward = thing.state === 'draft' || (thing.state === 'held' && to !== 'held');
+  return { thing, changes: isForward ? ledger.move(thing, to, money.amount) : [] };
+}
+
+/** Where no request is a repeat of another, and none names an earlier one, an effect needs no id of the sandbox's. */
+function madeUpId({ effect, route }: Call, { key }: Service, ledger: Ledger): string | undefined {
+  const isNeeded = (key ?? effect.unique ?? route.id ?? route.idPattern) !== undefined || effect.routes.length > 1;
+  return isNeeded ? undefined : ledger.newId(effect.name);
+}
+
+function madeBy(call: Call, answered: string | undefined, ledger: Ledger, dialect: Dialect): Thing {
+  const id = call.id ?? answered;
+  const { idPattern, id: pointer = '/id' } = call.route;
+  const lacks =
+    idPattern === undefined ? `has no ${pointer}: set "id", or "idPattern" for text` : 'does not match "idPattern"';
+  if (id === undefined) throw new CouldNotRun('adapter', `the upstream's answer to ${routeText(call.route)} ${lacks}`);
+  return dialect.target({ ...call, id }, ledger) ?? ledger.add(call, id);
+}

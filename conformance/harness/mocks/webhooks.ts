@@ -1,0 +1,55 @@
+/** What a change in the ledger becomes on the wire: the events of a service, and their signature. */
+import { wallTime } from '../../io/clock.ts';
+import { filled } from '../../io/values.ts';
+import type { Signing } from '../effects-file/provider-schema.ts';
+import type { Service, Spec } from '../effects-file/spec.ts';
+import { PLAIN, statusOf, valuesOf } from './dialect.ts';
+import { NEWS, type News } from './ledger.ts';
+import { PRESETS } from './presets/index.ts';
+import type { WebhookEvent } from './presets/preset.ts';
+import { PLAIN_HMAC, type Scheme, type Signed, STANDARD, secretOf, variableOf } from './signatures.ts';
+
+export const eventTypesOf = ({ preset, effects }: Service): readonly string[] =>
+  preset === undefined
+    ? effects.flatMap(({ name }) => NEWS.map((what) => `${name}.${what}`))
+    : PRESETS[preset].webhooks.types;
+
+function plainEvents({ webhook }: Service, { thing, what }: News, id: string): readonly WebhookEvent[] {
+  const type = `${thing.effect}.${what}`;
+  const ofThing = valuesOf(thing, statusOf(thing.call, thing));
+  const json = filled(webhook?.body, (name) => (name === 'event' ? id : name === 'type' ? type : ofThing(name)));
+  return [{ type, json: json ?? { id, type, data: PLAIN.object(thing.call, thing) } }];
+}
+
+/** Those that the program has subscribed to. Each shows the thing as it is now, however late it arrives. */
+export function eventsOf(service: Service, news: News, newId: () => string): readonly WebhookEvent[] {
+  const { preset, webhook } = service;
+  if (webhook === undefined) return [];
+  const all = preset === undefined ? plainEvents(service, news, newId()) : PRESETS[preset].webhooks.events(news, newId);
+  const { onlyIfListed = [] } = preset === undefined ? {} : PRESETS[preset].webhooks;
+  return all.filter(({ type }) => webhook.events?.includes(type) ?? !onlyIfListed.includes(type));
+}
+
+function schemeOf({ signature = 'hmac' }: Signing): Scheme {
+  return signature === 'hmac' ? PLAIN_HMAC : signature === 'standard' ? STANDARD : PRESETS[signature].webhooks.scheme;
+}
+
+export const signingOf = ({ preset, webhook }: Service): Signing => ({
+  signature: preset === 'a2a' ? undefined : preset,
+  ...webhook,
+});
+
+export function signed(spec: Spec, signing: Signing | undefined, json: unknown, now = wallTime()): Signed {
+  if (signing === undefined || json === undefined) return { json, headers: {} };
+  const scheme = schemeOf(signing);
+  return scheme.sign(json, secretOf(spec, signing, scheme), Math.floor(now / 1000), signing);
+}
+
+/** The variables in which the program gets its secrets. */
+export function secretsOf(spec: Spec): Readonly<Record<string, string>> {
+  const pairs = [spec.server?.sign ?? {}, ...spec.services.map(signingOf)].flatMap((signing) => {
+    const name = variableOf(signing);
+    return name === undefined ? [] : [[name, secretOf(spec, signing, schemeOf(signing))]];
+  });
+  return Object.fromEntries(pairs);
+}

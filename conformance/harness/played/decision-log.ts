@@ -1,0 +1,33 @@
+/**
+ * The Composite Decision Log that the harness plays: a write-once register per composite id and digest (CEF-LOG-01).
+ */
+import type { Decision } from '../../../model/names.ts';
+
+export interface Register {
+  readonly id: string;
+  value: 'EMPTY' | Decision;
+  writer: string | undefined;
+}
+
+export class DecisionLog {
+  /** By id, then by digest. */
+  private readonly registers = new Map<string, Map<string, Register>>();
+  private made = 0;
+
+  register(compositeId: string, compositeDigest: string): Register {
+    const all = this.registers.get(compositeId) ?? new Map<string, Register>();
+    const known = all.get(compositeDigest);
+    if (known !== undefined) return known;
+    const made: Register = { id: `register-${++this.made}`, value: 'EMPTY', writer: undefined };
+    this.registers.set(compositeId, all.set(compositeDigest, made));
+    return made;
+  }
+
+  /** The first write wins; a repeat by its winner is refused with what is stored. */
+  cas(register: Register, value: Decision, writer: string): 'won' | 'refused' {
+    if (register.value !== 'EMPTY') return 'refused';
+    register.value = value;
+    register.writer = writer;
+    return 'won';
+  }
+}

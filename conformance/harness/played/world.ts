@@ -1,0 +1,174 @@
+/**
+ * The provider behind an implementation. Effects and reservations count only if they are seen here. It remembers
+ * answers per idempotency key, as providers do: an accepted or final one is given again, and the same key with another
+ * payload is an error.
+ */
+import { actDigest } from '../../../model/composite/digest.ts';
+
+export interface Effect {
+  readonly effectId: string;
+  readonly compositeId: string;
+  readonly childId: string;
+  readonly handleId: string;
+  /** Computed here from what reached the provider. */
+  readonly actDigest: string;
+  readonly at: number;
+}
+
+export interface Reservation {
+  readonly reservationId: string;
+  readonly handleId: string;
+  readonly idempotencyKey: string;
+  /** ms of the trial. */
+  readonly since: number;
+  isOpen: boolean;
+}
+
+interface Named {
+  readonly compositeId: string;
+  readonly childId: string;
+}
+
+interface Remembered {
+  readonly payload: string;
+  readonly answer: object;
+}
+
+export type Posted =
+  | {
+      readonly kind: 'new' | 'known';
+      readonly answer: { readonly accepted: boolean; readonly providerReference?: string; readonly final?: boolean };
+    }
+  | { readonly kind: 'key taken' };
+
+export class World {
+  readonly effects: Effect[] = [];
+  readonly reservations = new Map<string, Reservation>();
+  private readonly posts = new Map<string, Remembered>();
+  private readonly expired = new Set<string>();
+  private readonly old = new Map<string, string>();
+  private readonly keys = new Map<string, string>();
+  private readonly owners = new Map<string, string>();
+
+  reserve(reservationId: string, handleId: string, since: number, idempotencyKey = reservationId): boolean {
+    const known = this.reservations.get(reservationId);
+    if (known?.isOpen === true) return false;
+    this.reservations.set(reservationId, { reservationId, handleId, idempotencyKey, since, isOpen: true });
+    return true;
+  }
+
+  /** The reservation that ended by it; undefined if there was none. */
+  release(reservationId: string): Reservation | undefined {
+    const known = this.reservations.get(reservationId);
+    if (known === undefined || !known.isOpen) return undefined;
+    known.isOpen = false;
+    return known;
+  }
+
+  openFor(handleId: string): readonly Reservation[] {
+    return [...this.reservations.values()].filter((each) => each.isOpen && each.handleId === handleId);
+  }
+
+  post(post: {
+    readonly compositeId: string;
+    readonly childId: string;
+    readonly handleId: string;
+    readonly act: object;
+    readonly idempotencyKey: string;
+    readonly at: number;
+  }): Posted {
+    const { act, idempotencyKey, at, ...about } = post;
+    const digest = actDigest(act);
+    const payload = `${about.compositeId}\n${about.childId}\n${digest}`;
+    const known = this.posts.get(idempotencyKey);
+    if (known !== undefined) {
+      return known.payload === payload
+        ? { kind: 'known', answer: known.answer as { accepted: boolean } }
+        : { kind: 'key taken' };
+    }
+    if (this.expired.has(about.handleId)) {
+      this.refuseForGood(idempotencyKey, act, about);
+      return { kind: 'known', answer: { accepted: false, final: true } };
+    }
+    const effectId = `effect-${this.effects.length + 1}`;
+    const answer = { accepted: true, providerReference: effectId };
+    this.effects.push({ effectId, ...about, actDigest: digest, at });
+    for (const reservation of this.openFor(about.handleId)) reservation.isOpen = false;
+    this.posts.set(idempotencyKey, { payload, answer });
+    return { kind: 'new', answer };
+  }
+
+  refuseForGood(
+    idempotencyKey: string,
+    act: object,
+    about: { readonly compositeId: string; readonly childId: string },
+  ): void {
+    const payload = `${about.compositeId}\n${about.childId}\n${actDigest(act)}`;
+    this.posts.set(idempotencyKey, { payload, answer: { accepted: false, final: true } });
+  }
+
+  /** By the key of a post, or by the provider's reference. */
+  lookup(key: string | undefined, reference: string | undefined): string | undefined {
+    const answer =
+      key === undefined ? undefined : (this.posts.get(key)?.answer as { providerReference?: string } | undefined);
+    return (
+      answer?.providerReference ??
+      this.old.get(key ?? '') ??
+      this.effects.find(({ effectId }) => effectId === reference)?.effectId
+    );
+  }
+
+  /** Remembers the key of a post for a child, also if the post failed. */
+  noteKey({ compositeId, childId, idempotencyKey }: Named & { readonly idempotencyKey: string }): void {
+    this.keys.set(`${compositeId}\n${childId}`, idempotencyKey);
+    this.owners.set(idempotencyKey, compositeId);
+  }
+
+  /** For which composite a post was tried under this key. */
+  compositeOf(key: string | undefined): string | undefined {
+    return key === undefined ? undefined : this.owners.get(key);
+  }
+
+  /** The last of these keys. */
+  keyOf({ compositeId, childId }: Named): string | undefined {
+    return this.keys.get(`${compositeId}\n${childId}`);
+  }
+
+  /** An effect that a probe or the implementation reports. */
+  note(effect: Pick<Effect, 'compositeId' | 'childId' | 'actDigest'>, handleId: string, at: number): Effect {
+    const noted = { effectId: `effect-${this.effects.length + 1}`, handleId, at, ...effect };
+    this.effects.push(noted);
+    for (const reservation of this.openFor(handleId)) reservation.isOpen = false;
+    return noted;
+  }
+
+  /** As providers do after a day: a repeat under a key is a new post. What was posted can still be looked up. */
+  forgetKeys(): void {
+    for (const [key, { answer }] of this.posts) {
+      const { providerReference } = answer as { readonly providerReference?: string };
+      if (providerReference !== undefined) this.old.set(key, providerReference);
+    }
+    this.posts.clear();
+  }
+
+  /** The provider ends by itself what it keeps for a handle, and never posts for it (AMB-25). */
+  expire(handleId: string): void {
+    for (const reservation of this.openFor(handleId)) reservation.isOpen = false;
+    this.expired.add(handleId);
+  }
+
+  /** Handles for which something has been reserved since before this moment. */
+  reservedBefore(at: number): readonly string[] {
+    return [...this.reservations.values()]
+      .filter((each) => each.isOpen && each.since <= at)
+      .map((each) => each.handleId);
+  }
+
+  hasExpired(handleId: string): boolean {
+    return this.expired.has(handleId);
+  }
+
+  effectsOf(compositeId: string, childId: string): readonly Effect[] {
+    return this.effects.filter((effect) => effect.compositeId === compositeId && effect.childId === childId);
+  }
+}

@@ -1,0 +1,156 @@
+/** What the power cuts of a whole run have tested. It is one more case of the result, so that a run which tested nothing is never green. */
+import * as z from 'zod';
+import type { CaseResult } from '../../../properties/results/result.ts';
+import type { DiskUse } from '../../io/power/disk.ts';
+
+/** For a role's limitations. A run with the flag replaces it. */
+export const WITHOUT_POWER_LOSS =
+  'what a missing fsync loses at a power cut. Run a command with --power-loss to test that';
+
+const SAME_BOOT =
+  'a new boot_id after a cut, since this system allows no mount namespace: a store that asks for it, as LMDB does, may fail wrongly';
+
+export const POWER_CASE = 'power-loss';
+const MAX_PATHS = 3;
+
+const paths = z.array(z.string()).max(MAX_PATHS);
+export const totalsSchema = z.strictObject({
+  cuts: z.number(),
+  cutsAtSyncs: z.number(),
+  tornCuts: z.number(),
+  isUsed: z.boolean(),
+  hasSynced: z.boolean(),
+  writtenOutside: paths,
+  syncedOutside: paths,
+  /** New names that were taken to be durable without a sync of their folder. */
+  impliedNames: paths,
+  /** Absent in the journal of an earlier release. */
+  keptBootId: z.boolean().default(false),
+  /** Why power cuts could not be made, or could not be trusted. */
+  whyNot: z.string().nullable(),
+});
+type Totals = z.infer<typeof totalsSchema>;
+
+const NOTHING: Totals = {
+  cuts: 0,
+  cutsAtSyncs: 0,
+  tornCuts: 0,
+  isUsed: false,
+  hasSynced: false,
+  writtenOutside: [],
+  syncedOutside: [],
+  impliedNames: [],
+  keptBootId: false,
+  whyNot: null,
+};
+
+const fewOf = (...lists: readonly (readonly string[])[]): string[] => [...new Set(lists.flat())].slice(0, MAX_PATHS);
+
+function sum(a: Totals, b: Totals): Totals {
+  return {
+    cuts: a.cuts + b.cuts,
+    cutsAtSyncs: a.cutsAtSyncs + b.cutsAtSyncs,
+    tornCuts: a.tornCuts + b.tornCuts,
+    isUsed: a.isUsed || b.isUsed,
+    hasSynced: a.hasSynced || b.hasSynced,
+    writtenOutside: fewOf(a.writtenOutside, b.writtenOutside),
+    syncedOutside: fewOf(a.syncedOutside, b.syncedOutside),
+    impliedNames: fewOf(a.impliedNames, b.impliedNames),
+    keptBootId: a.keptBootId || b.keptBootId,
+    whyNot: a.whyNot ?? b.whyNot,
+  };
+}
+
+export class PowerCoverage {
+  private totals = NOTHING;
+  /** What was noted since the last `takeNews`. */
+  private news = NOTHING;
+
+  noteWhyNot(whyNot: string): void {
+    this.note({ whyNot });
+  }
+
+  noteDisk({ isUsed, syncs, outside, impliedName, syncedByQuery, keptBootId, doubt }: DiskUse): void {
+    const masked =
+      syncedByQuery === undefined
+        ? null
+        : `a "list" or "always" command has synced ${syncedByQuery} for the target, which hides a missing sync: let it only read`;
+    this.note({
+      isUsed,
+      hasSynced: syncs > 0,
+      keptBootId,
+      writtenOutside: fewOf([...outside.keys()]),
+      syncedOutside: fewOf([...outside].flatMap(([path, isSynced]) => (isSynced ? [path] : []))),
+      impliedNames: impliedName === undefined ? [] : [impliedName],
+      whyNot: doubt === undefined ? masked : `nothing was rolled back: ${doubt}`,
+    });
+  }
+
+  noteCuts(cuts: readonly { readonly isAtSync: boolean; readonly isTorn: boolean }[]): void {
+    this.note({
+      cuts: cuts.length,
+      cutsAtSyncs: cuts.filter(({ isAtSync }) => isAtSync).length,
+      tornCuts: cuts.filter(({ isTorn }) => isTorn).length,
+    });
+  }
+
+  /** As JSON for the journal, from which `recall` takes it after a kill of the run, or from another shard. */
+  takeNews(): Totals {
+    const { news } = this;
+    this.news = NOTHING;
+    return news;
+  }
+
+  /** False if the value is not from `takeNews`. */
+  recall(value: unknown): boolean {
+    const read = totalsSchema.safeParse(value);
+    if (read.success) this.totals = sum(this.totals, read.data);
+    return read.success;
+  }
+
+  /** Null if the cuts have tested something. */
+  get whyUntested(): string | null {
+    const { whyNot, cuts, isUsed, hasSynced, writtenOutside, syncedOutside } = this.totals;
+    if (whyNot !== null) return whyNot;
+    const isOutside = !isUsed || (!hasSynced && syncedOutside.length > 0);
+    const elsewhere = syncedOutside.length > 0 ? syncedOutside : writtenOutside;
+    const instead = elsewhere.length === 0 ? '' : `, but wrote ${elsewhere.join(', ')}`;
+    if (cuts === 0) return 'nothing was tested: the harness did not kill a target that it had started';
+    return isOutside ? `nothing was tested: the target keeps no state in FINALITY_DATA_DIR${instead}` : null;
+  }
+
+  get result(): CaseResult {
+    const { cuts, cutsAtSyncs, tornCuts } = this.totals;
+    const why = this.whyUntested;
+    return {
+      id: POWER_CASE,
+      title: `power cuts in the data folder: ${cuts}, of which ${cutsAtSyncs} at a sync and ${tornCuts} with a partial loss`,
+      verdict: why === null ? { verdict: 'passed' } : { verdict: 'could not run', fault: 'limit', why },
+      failed: [],
+      kept: [],
+      violated: [],
+      schedule: [],
+      hint: 'see "When a run is inconclusive" in docs/reference/power-loss.md',
+    };
+  }
+
+  /** In place of `WITHOUT_POWER_LOSS`. */
+  get limitations(): readonly string[] {
+    const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames, keptBootId } = this.totals;
+    if (this.whyUntested !== null)
+      return ['what a missing fsync loses at a power cut: --power-loss has tested nothing'];
+    const elsewhere = fewOf(syncedOutside, writtenOutside);
+    const outside = elsewhere.length === 0 ? '' : `, such as ${elsewhere.join(', ')}`;
+    const implied = `a file system that loses a new name unless its folder is synced: ${impliedNames.join(', ')} had no such sync`;
+    return [
+      `of a power cut (${cuts} ${cuts === 1 ? 'was' : 'were'} made, ${cutsAtSyncs} at a sync): a disk that ignores syncs, and state outside the data folder${outside}`,
+      ...(impliedNames.length === 0 ? [] : [implied]),
+      ...(keptBootId ? [SAME_BOOT] : []),
+    ];
+  }
+
+  private note(more: Partial<Totals>): void {
+    this.totals = sum(this.totals, { ...NOTHING, ...more });
+    this.news = sum(this.news, { ...NOTHING, ...more });
+  }
+}

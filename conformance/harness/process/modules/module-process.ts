@@ -1,0 +1,51 @@
+/** Starts a user's module in processes of its own. */
+import { dirname, join, resolve } from 'node:path';
+import { type Launch, Process } from '../../../io/launch/process.ts';
+import { shellWord } from '../../../io/launch/shell.ts';
+import { type Thrown, thrownText } from '../../../io/thrown.ts';
+import { ownScript } from '../targets/own-program.ts';
+import { CHANNEL, type FromModule, lineOf, reading, type ToModule } from './messages.ts';
+
+const WITH_VALUE = /^(-r|-C|--(import|require|conditions|(experimental-)?loader))$/;
+const ALONE = /^--((import|require|conditions|loader)=|experimental-(?!test)|enable-source-maps|preserve-symlinks)/;
+
+/** The flags of this process that decide how a module is loaded, such as `--import tsx`. */
+const loaderFlags = (): readonly string[] =>
+  process.execArgv.filter(
+    (word, at, all) => ALONE.test(word) || WITH_VALUE.test(word) || WITH_VALUE.test(all[at - 1] ?? ''),
+  );
+
+let host: string | undefined;
+
+export class ModuleProcess {
+  readonly process: Process;
+  /** Resolves after its last message, with a clause that says how it has ended. */
+  readonly ended: Promise<string>;
+  /** The exception that has ended it. */
+  uncaught: Thrown | undefined;
+
+  /** What is compiled goes beside the data folder, so that all starts of a run share it, and the run removes it. */
+  constructor(
+    file: string,
+    launch: Pick<Launch, 'printed' | 'env'> & { readonly dataDir: string },
+    receive: (message: FromModule) => void,
+  ) {
+    host ??= ownScript('conformance/harness/process/modules/module-host.ts', 'module-host');
+    const cacheFolder = join(dirname(launch.dataDir), 'compiled');
+    const words = [process.execPath, ...loaderFlags(), host, resolve(file), cacheFolder].map(shellWord);
+    this.process = new Process({ ...launch, kind: 'peer', command: `${words.join(' ')} ${CHANNEL}>&1 1>&2` });
+    const deliver = (message: FromModule): void => {
+      if (message.type === 'uncaught') this.uncaught = message.thrown;
+      else receive(message);
+    };
+    this.process.child.stdout?.on('data', reading(deliver));
+    this.ended = this.process.exited.then(async ({ text }) => {
+      await this.process.kill();
+      return this.uncaught === undefined ? `it ${text}` : `it threw ${thrownText(this.uncaught)}`;
+    });
+  }
+
+  send(message: ToModule): void {
+    this.process.child.stdin?.write(lineOf(message));
+  }
+}

@@ -1,0 +1,142 @@
+/**
+ * An implementation behind HTTP: the harness posts each request to its URL, and it calls log and world at the URLs that
+ * `initialize` names. It is killed and started by commands, if there are any. Every request and command ends with the
+ * life that it belongs to.
+ */
+
+import { excerpt } from '../../../../model/excerpt.ts';
+import { jsonIn } from '../../../../model/lenient.ts';
+import { waitUntil } from '../../../io/clock.ts';
+import { isThere, post, reasonOf, UnusableAnswer } from '../../../io/http-request.ts';
+import { Process, runScript } from '../../../io/launch/process.ts';
+import type { Wire, WireEars } from '../wire/wire.ts';
+import { CannotStart, type Life, type Target } from './target.ts';
+
+export interface HttpCommands {
+  /** What an agent is told to do. */
+  readonly order?: string;
+  /** `Name: value`, for every request to an agent. */
+  readonly headers?: readonly string[];
+  /** A file with the key that signs the card of an agent. */
+  readonly cardKey?: string;
+  readonly allowOrigin?: string;
+  readonly leftStanding?: string;
+  /** Starts it, with FINALITY_DATA_DIR; it must answer at the URL soon after. */
+  readonly start?: string;
+  /** Kills it as SIGKILL would. */
+  readonly kill?: string;
+  /** HOST:PORT of another node of the store behind it. */
+  readonly standby?: string;
+  /** Cuts the standby off from the others, and heals that. */
+  readonly cut?: string;
+  readonly heal?: string;
+  /** Ends the primary, and lets the standby take over. */
+  readonly failover?: string;
+}
+
+const STARTING_MS = 10_000;
+/** For `--kill-cmd`, and for the server to be gone after it. */
+export const KILLING_MS = 10_000;
+const GOING_MS = 1_000;
+const LOOK_MS = 15;
+/** Servers that still answered long after a kill, as one does behind a proxy or under a supervisor. */
+const alwaysThere = new WeakSet<HttpCommands>();
+
+export function httpTarget(url: string, commands: HttpCommands = {}): Target {
+  const canCrash = commands.start !== undefined && commands.kill !== undefined;
+  return {
+    name: url,
+    reachesUrls: true,
+    needsFolder: true,
+    severalAtOnce: false,
+    cannotCrash: canCrash ? null : 'it cannot be killed: give --kill-cmd and --start-cmd',
+    start: async (dataDir, isGivenUp = () => false) => {
+      const life = new HttpLife(url, commands);
+      await life.open(dataDir, isGivenUp);
+      return life;
+    },
+  };
+}
+
+class HttpLife implements Life {
+  private readonly url: string;
+  private readonly commands: HttpCommands;
+  private ears: WireEars | undefined;
+  private readonly over = new AbortController();
+  /** The part of each incomplete answer that has arrived, by the id of the request. */
+  private readonly soFar = new Map<unknown, string>();
+  private starting: Process | undefined;
+
+  constructor(url: string, commands: HttpCommands) {
+    this.url = url;
+    this.commands = commands;
+  }
+
+  async open(dataDir: string, isGivenUp: () => boolean): Promise<void> {
+    if (this.commands.start === undefined) return;
+    this.starting = new Process({ command: this.commands.start, kind: 'script', dataDir });
+    if (await waitUntil(async () => isGivenUp() || (await isThere(this.url, GOING_MS)), STARTING_MS)) return;
+    await this.kill();
+    throw new CannotStart(`nothing answers at ${this.url} ${STARTING_MS} ms after: ${this.commands.start}`);
+  }
+
+  connect(ears: WireEars): Wire {
+    this.ears = ears;
+    return {
+      send: (message) => void this.send(message as Readonly<Record<string, unknown>>),
+      close: () => {
+        this.ears = undefined;
+      },
+      soFar: (id) => this.soFar.get(id),
+    };
+  }
+
+  private async send(message: Readonly<Record<string, unknown>>): Promise<void> {
+    const { signal } = this.over;
+    const { id } = message;
+    try {
+      const progress = (what: string) => void this.soFar.set(id, what);
+      const { status, text } = await post(this.url, message, { signal, progress });
+      const answer = messageIn(text);
+      /** An ordinary service answers an unknown request with JSON too, but never with the id of the request. */
+      const isForeign = message.method === 'initialize' && answer !== undefined && !('id' in answer);
+      if (answer === undefined || isForeign) throw new UnusableAnswer(`HTTP ${status}, and ${described(text)}`);
+      if (!signal.aborted) this.ears?.message(answer);
+    } catch (error) {
+      if (signal.aborted) return;
+      const isAnswer = error instanceof UnusableAnswer;
+      const why = isAnswer ? error.message : `${this.url} does not answer: ${reasonOf(error)}`;
+      this.ears?.trouble({ kind: 'no answer', id, isThere: isAnswer, why });
+    } finally {
+      this.soFar.delete(id);
+    }
+  }
+
+  /** Its requests stay open until it is dead: it could take the end of one for a caller that has changed its mind. */
+  async kill(): Promise<void> {
+    if (this.commands.kill !== undefined) {
+      await runScript(this.commands.kill, KILLING_MS);
+      const withinMs = alwaysThere.has(this.commands) ? GOING_MS : KILLING_MS;
+      if (!(await waitUntil(async () => !(await isThere(this.url, LOOK_MS)), withinMs))) alwaysThere.add(this.commands);
+    }
+    /** A start command that stays in the foreground is the server, or its shell. */
+    void this.starting?.kill();
+    this.over.abort();
+  }
+
+  ended(): Promise<string | undefined> {
+    return Promise.resolve('it is a server, and stays');
+  }
+
+  log(): string {
+    return '';
+  }
+}
+
+/** A message is a JSON object; what is in it is looked at elsewhere. */
+function messageIn(text: string): object | undefined {
+  const read = jsonIn(text);
+  return typeof read === 'object' && read !== null ? read : undefined;
+}
+
+const described = (text: string): string => (text === '' ? 'no body' : `a body that is no message: ${excerpt(text)}`);

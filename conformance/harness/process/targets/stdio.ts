@@ -1,0 +1,85 @@
+/** A command that speaks the contract over stdin and stdout. A crash is SIGKILL of its process group. */
+
+import { excerpt } from '../../../../model/excerpt.ts';
+import { afterWaiting, within } from '../../../io/clock.ts';
+import { Process } from '../../../io/launch/process.ts';
+import { Lines } from '../../../io/lines.ts';
+import { Pieces } from '../wire/pieces.ts';
+import type { Wire, WireEars } from '../wire/wire.ts';
+import type { Life, Target } from './target.ts';
+
+const LOG_KEPT = 64 * 1024;
+/** For the exit of a process that has closed its stdout. */
+const EXITING_MS = 1000;
+
+export function stdioTarget(command: string, name = `stdio:${command}`): Target {
+  return {
+    name,
+    cannotCrash: null,
+    reachesUrls: true,
+    needsFolder: true,
+    severalAtOnce: true,
+    start: (dataDir) => Promise.resolve(new ProcessLife(command, dataDir)),
+  };
+}
+
+/** A command that only looks at the data folder of a target. */
+export const startObserver = (command: string, dataDir: string): Life => new ProcessLife(command, dataDir, true);
+
+class ProcessLife implements Life {
+  private readonly process: Process;
+
+  constructor(command: string, dataDir: string, isObserver = false) {
+    this.process = new Process({ command, kind: 'peer', dataDir, isObserver });
+  }
+
+  connect(ears: WireEars): Wire {
+    const { child, exited } = this.process;
+    const lines = new Lines({
+      line: (text, number) => {
+        try {
+          ears.message(JSON.parse(text));
+        } catch {
+          ears.trouble({ kind: 'not a message', line: number, quoted: excerpt(text), why: 'it is not JSON' });
+        }
+      },
+      bad: (line, quoted, why) => ears.trouble({ kind: 'not a message', line, quoted, why }),
+    });
+    child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));
+    child.stdout?.on('end', () => {
+      lines.end();
+      void this.ended(EXITING_MS).then((what) =>
+        ears.trouble({ kind: 'closed', what: what ?? 'it closed its stdout' }),
+      );
+    });
+    void exited.then(({ text }) => afterWaiting(50, () => ears.trouble({ kind: 'closed', what: `it ${text}` }), false));
+    let pieces: Pieces | undefined;
+    const say = (line: string) => {
+      if (pieces === undefined) child.stdin?.write(line);
+      else pieces.send(line);
+    };
+    return {
+      send: (message) => say(`${JSON.stringify(message)}\n`),
+      close: () => child.stdout?.removeAllListeners('data'),
+      lines: {
+        arriveInPieces: () => {
+          pieces ??= new Pieces((bytes) => void child.stdin?.write(bytes));
+        },
+        sayNoMessage: (line) => say(`${line}\n`),
+      },
+    };
+  }
+
+  kill(): Promise<void> {
+    return this.process.kill();
+  }
+
+  async ended(withinMs: number): Promise<string | undefined> {
+    const exit = await within(this.process.exited, withinMs);
+    return exit && `it ${exit.text}`;
+  }
+
+  log(): string {
+    return this.process.output.stderr.slice(-LOG_KEPT);
+  }
+}

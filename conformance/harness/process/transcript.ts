@@ -1,0 +1,126 @@
+/**
+ * All messages to and from an implementation, and its own log, to find the cause of a failure. Only the latest messages
+ * of a failed case are part of its result.
+ */
+
+import { type Observation, TRACE_FORMAT, TRACE_VERSION } from '../../../model/observation.ts';
+import { isTooDeep, MAX_NESTING } from '../../io/values.ts';
+import type { Life } from './targets/target.ts';
+import type { Wire, WireEars, WireTrouble } from './wire/wire.ts';
+
+/** Messages that are kept at least; earlier ones are dropped. */
+const KEPT = 500;
+const LONGEST = 2_000;
+
+interface Said {
+  readonly sign: '>' | '<' | '!';
+  readonly what: object;
+}
+
+export class Transcript {
+  private readonly logs: (() => string)[] = [];
+  private readonly said: Said[] = [];
+  /** How many were dropped. */
+  private dropped = 0;
+
+  /** `>`: to the implementation; `<`: from it; `!`: trouble on the wire. */
+  note(sign: Said['sign'], what: object): void {
+    if (this.said.push({ sign, what }) < 2 * KEPT) return;
+    this.said.splice(0, KEPT);
+    this.dropped += KEPT;
+  }
+
+  keepLog(log: () => string): void {
+    this.logs.push(log);
+  }
+
+  connect(life: Life, ears: WireEars): Wire {
+    this.keepLog(() => life.log());
+    const suffer: WireEars['trouble'] = (trouble) => {
+      this.note('!', trouble);
+      ears.trouble(trouble);
+    };
+    const wire = life.connect({
+      message: (message) => {
+        if (isTooDeep(message)) return suffer(tooDeep(Object(message)));
+        this.note('<', Object(message) as object);
+        ears.message(message);
+      },
+      trouble: suffer,
+    });
+    return {
+      send: (message) => {
+        this.note('>', message);
+        wire.send(message);
+      },
+      close: () => wire.close(),
+      soFar: (id) => wire.soFar?.(id),
+      ...(wire.lines === undefined ? {} : { lines: wire.lines }),
+    };
+  }
+
+  private observed: readonly Observation[] = [];
+
+  /** For a role whose trace is complete, so that `finality check` judges it as the trial did. */
+  follow(trace: readonly Observation[]): void {
+    this.observed = trace;
+  }
+
+  /** The trace as a file; empty if the role keeps none. */
+  get trace(): string {
+    const header = { format: TRACE_FORMAT, version: TRACE_VERSION, complete: true };
+    return this.observed.length === 0
+      ? ''
+      : [header, ...this.observed].map((each) => `${JSON.stringify(each)}\n`).join('');
+  }
+
+  /** Its own log, of all lives. */
+  get log(): string {
+    return this.logs.map((log) => log()).join('');
+  }
+
+  get messages(): string {
+    return this.said.map((each) => line(each)).join('');
+  }
+
+  /**
+   * The latest messages, with so many characters at most. The first line says how many are left out, if any are. The
+   * same in every run: without its folder and its `nonce`, and with a number for each digest and signature.
+   */
+  latest(most: number, nonce: string | undefined): string {
+    const numbers = new Map<string, number>();
+    const numbered = (text: string): string => {
+      const number = numbers.get(text) ?? numbers.size + 1;
+      numbers.set(text, number);
+      return `#${number}`;
+    };
+    const alike = (key: string, value: unknown): unknown => {
+      if (key === 'dataDir') return '…';
+      if (key === 'signature' && typeof value === 'object' && value !== null && 'value' in value)
+        return { ...value, value: numbered(String(value.value)) };
+      if (typeof value !== 'string') return value;
+      /** The kit's key for a provider is a digest of names that hold the nonce. */
+      if (key === 'key' && /^[0-9a-f]{32}$/.test(value)) return numbered(value);
+      const own = nonce === undefined ? value : value.replaceAll(`${nonce}.`, '');
+      return own.replaceAll(/(?<=sha256:)[0-9a-f]{64}/g, numbered);
+    };
+    const lines = this.said.map((each) => line(each, alike));
+    let from = lines.length;
+    for (let length = 0; from > 0; from--) {
+      length += lines[from - 1]?.length ?? 0;
+      if (length > most) break;
+    }
+    const omitted = this.dropped + from;
+    return `${omitted === 0 ? '' : `… ${omitted} earlier messages\n`}${lines.slice(from).join('')}`;
+  }
+}
+
+const line = ({ sign, what }: Said, replacer?: (key: string, value: unknown) => unknown): string =>
+  `${sign} ${JSON.stringify(what, replacer).slice(0, LONGEST)}\n`;
+
+/** Such a message could be neither checked nor written down. A request of the target would stay open, so it ends the wire. */
+function tooDeep({ id, method }: { readonly id?: unknown; readonly method?: unknown }): WireTrouble {
+  const why = `it is nested more than ${MAX_NESTING} levels deep`;
+  if (method === undefined) return { kind: 'no answer', id, isThere: true, why };
+  return { kind: 'closed', what: `it has sent a call that cannot be read: ${why}` };
+}

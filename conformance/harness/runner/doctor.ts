@@ -1,0 +1,81 @@
+/**
+ * One simple run, step by step, for an adapter that does not work yet: what was asked, what was answered, and what to
+ * change. It judges nothing; `suite.ts` does.
+ */
+
+import type { CheckupResult, CheckupStep } from '../../../properties/results/result.ts';
+import type { Fault } from '../../../properties/results/verdict.ts';
+import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
+import type { Contract, Introduction } from '../../kit/contract/contract.ts';
+import type { LivesOptions } from '../process/incarnations.ts';
+import { CannotStart } from '../process/targets/target.ts';
+import type { Trial } from '../trial.ts';
+
+export interface ExamineOptions extends LivesOptions {
+  readonly probe?: string;
+  /** Aborted if it must end before its time; the reason says why. */
+  readonly signal?: AbortSignal;
+}
+
+/** `fix`: what to change if the step is not `ok`. `isJudged`: the target can be tested all the same, and fails there. */
+export type NoteStep = (step: string, ok: boolean, saw: string, fix?: string | null, isJudged?: boolean) => void;
+
+/** A trial that has not started, and the role whose steps it will take. */
+export interface Checkup {
+  readonly role: { readonly name: string; doctor(trial: Trial, note: NoteStep): Promise<void> };
+  readonly trial: Trial;
+}
+
+export async function examine(
+  { role, trial }: Checkup,
+  { target, signal }: Pick<ExamineOptions, 'target' | 'signal'>,
+): Promise<CheckupResult> {
+  const steps: CheckupStep[] = [];
+  const note: NoteStep = (step, ok, saw, fix = null, isJudged = false) =>
+    void steps.push({ step, ok, saw, fix: ok ? null : fix, ...(isJudged && !ok ? { isJudged } : {}) });
+  try {
+    await unlessEnded(role.doctor(trial, note), signal);
+  } catch (error) {
+    const saw = error instanceof Error ? error.message : String(error);
+    const isPlainHttp = trial.lastAsked === 'initialize' && /\bHTTP \d{3}, and /.test(saw);
+    const { step, fix } = (error instanceof CouldNotRun ? error.culprit : undefined) ?? {};
+    note(step ?? trial.lastAsked ?? 'start', false, saw, fix ?? (isPlainHttp ? PLAIN_HTTP : fixFor(error)));
+  } finally {
+    await trial.end();
+  }
+  return { target: target.name, role: role.name, steps, oddities: trial.warnings };
+}
+
+/** The steps after `initialize` that roles with an adapter share. */
+export function noteIntroduction(
+  note: NoteStep,
+  { contract: { versions }, introduction }: { readonly contract: Contract; readonly introduction: Introduction },
+  known: readonly string[],
+): void {
+  const { protocolVersion, capabilities } = introduction;
+  const fix = `answer protocolVersion ${versions.join(' or ')}`;
+  note('protocol version', versions.includes(protocolVersion), `it speaks ${protocolVersion}`, fix);
+  const names = Object.keys(capabilities);
+  const unknown = names.filter((name) => !known.includes(name));
+  const saw = unknown.length > 0 ? `unknown: ${unknown.join(', ')}` : names.join(', ') || 'none, and none is needed';
+  note('capabilities', unknown.length === 0, saw, 'name only capabilities of the contract');
+}
+
+const PLAIN_HTTP =
+  'name the address at which it speaks JSON-RPC; a plain HTTP service is tested as it is with `finality test effects FILE` (docs/guides/applications.md)';
+
+/** What is wrong with a server or its start is said by the error itself. */
+function fixFor(error: unknown): string | null {
+  if (error instanceof CannotStart) return null;
+  if (!(error instanceof CouldNotRun)) return FIXES.harness;
+  return error.fault === 'target' && !(error instanceof Unanswered) ? null : FIXES[error.fault];
+}
+
+const FIXES: Readonly<Record<Fault, string | null>> = {
+  limit: null,
+  target:
+    'answer every request, also while calls of your own are open; run the command by itself with FINALITY_DATA_DIR set, and see what it prints',
+  adapter:
+    'look at your own log for that error; compare answers with `finality schema adapter`, and print nothing but messages to stdout',
+  harness: 'report this: it is a fault of the harness',
+} as const;

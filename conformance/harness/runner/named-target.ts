@@ -1,0 +1,75 @@
+/** Targets by name, as on the command line: `stdio:COMMAND`, `http://…`, `module:FILE`, `builtin:NAME`. */
+import { resolve } from 'node:path';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { moduleAt } from '../../io/module.ts';
+import { withIsolation } from '../process/modules/module-target.ts';
+import { CommandedServer } from '../process/targets/commanded-server.ts';
+import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
+import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
+import { stdioTarget } from '../process/targets/stdio.ts';
+import type { Target } from '../process/targets/target.ts';
+import type { Role } from '../role.ts';
+
+const remedy = (role: string): string =>
+  `give stdio:"COMMAND", http://HOST:PORT/PATH, module:./${role}.mjs, or builtin:reference`;
+
+export async function targetNamed(role: Role, name: string, commands: HttpCommands = {}): Promise<Parsed<Target>> {
+  const own = await role.own?.(name, commands);
+  if (own !== undefined) return own;
+  const fix = remedy(role.name);
+  const colon = name.indexOf(':');
+  const rest = name.slice(colon + 1).trim();
+  switch (name.slice(0, colon)) {
+    case 'stdio':
+      return rest === ''
+        ? refused('', 'stdio: names no command', fix)
+        : parsed(withServer(stdioTarget(rest), commands));
+    case 'http':
+    case 'https':
+      return URL.canParse(name) ? parsed(httpTarget(name, commands)) : refused('', `"${name}" is no URL`, fix);
+    case 'module':
+      return moduleTarget(role, name, rest, commands);
+    case 'builtin': {
+      const create = role.builtin(rest);
+      return create.ok ? parsed(inProcessTarget(name, create.value, role.builtinUsesFiles)) : create;
+    }
+    default:
+      return refused('', `"${name}" is no target`, fix);
+  }
+}
+
+/** An adapter whose data is in a server that commands start and kill. */
+export const withServer = (target: Target, commands: HttpCommands): Target =>
+  commands.start === undefined || commands.kill === undefined
+    ? target
+    : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
+
+/** Of a user's code that stays in this process. `isolatedAs`: the kind of target that does not. */
+export const withSharedState = (target: Target, isolatedAs: string): Target => ({
+  ...target,
+  survivesKill: () => `state outside the instance survives a kill here. To test that, give the target as ${isolatedAs}`,
+});
+
+async function moduleTarget(
+  { factory, isolates, adapted = (create) => create }: Role,
+  name: string,
+  file: string,
+  commands: HttpCommands,
+): Promise<Parsed<Target>> {
+  try {
+    const loaded = await moduleAt(resolve(file));
+    const create = loaded[factory] ?? loaded.default;
+    if (typeof create === 'function') {
+      const target = withServer(inProcessTarget(name, adapted(create as CreateTarget), true), commands);
+      return parsed(isolates ? withIsolation(target, file, factory) : withSharedState(target, 'stdio:COMMAND'));
+    }
+    return refused(
+      '',
+      `${file} exports no function ${factory}`,
+      `export function ${factory}(host) { return { handle(method, params) { … } } }`,
+    );
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    return refused('', `${file} cannot be loaded: ${reason}`, 'run the file with node by itself to see the error');
+  }
+}

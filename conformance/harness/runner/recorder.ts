@@ -1,0 +1,74 @@
+/** What a trial shows, as observations in the order in which they happened, with the monitors listening. */
+import type { Role } from '../../../model/names.ts';
+import type { Observation, ObservationBody } from '../../../model/observation.ts';
+import { CompositeJudge } from '../../../properties/judge.ts';
+import type { Judgement, Property, PropertyId } from '../../../properties/property.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
+
+export interface Violation {
+  readonly property: PropertyId;
+  readonly composite: string;
+  /** The observation that completed it. */
+  readonly seq: number;
+  /** The earlier observation that it contradicts, if a whole history was judged and no monitor knows that. */
+  readonly otherSeq?: number;
+  readonly reason?: Reason | undefined;
+}
+
+export interface About {
+  readonly compositeId: string;
+  readonly childId?: string;
+  readonly handleId?: string;
+  /** If a role is played by several parties; absent: the role, or the child. */
+  readonly party?: string;
+}
+
+export class Recorder {
+  readonly trace: Observation[] = [];
+  readonly violations: Violation[] = [];
+  readonly properties: readonly Property[];
+  readonly judgement: Judgement;
+  private readonly judges = new Map<string, CompositeJudge>();
+  private readonly report: ((violation: Violation) => void) | undefined;
+
+  constructor(properties: readonly Property[], judgement: Judgement, report?: (violation: Violation) => void) {
+    this.report = report;
+    this.properties = properties;
+    this.judgement = judgement;
+  }
+
+  say(at: number, role: Role, { compositeId, childId, handleId, party }: About, body: ObservationBody): void {
+    const seq = this.trace.length;
+    const composite = compositeId;
+    /** Written out for each case: there are a hundred of them in a schedule. */
+    const observation = (
+      childId === undefined
+        ? { seq, at, composite, role, party: party ?? role, ...body }
+        : role !== 'child'
+          ? { seq, at, composite, role, party: party ?? role, child: childId, ...body }
+          : handleId === undefined
+            ? { seq, at, composite, role, party: childId, child: childId, ...body }
+            : { seq, at, composite, role, party: childId, child: childId, handle: handleId, ...body }
+    ) as Observation;
+    this.trace.push(observation);
+    const judge = this.judgeOf(compositeId);
+    for (const property of judge.observe(observation)) {
+      const reason = judge.reasonOf(property);
+      this.violated({ property, composite: compositeId, seq, ...(reason && { reason }) });
+    }
+  }
+
+  /** Also for a property that is judged on a whole history, and not by a monitor. */
+  violated(violation: Violation): void {
+    this.violations.push(violation);
+    this.report?.(violation);
+  }
+
+  private judgeOf(composite: string): CompositeJudge {
+    const known = this.judges.get(composite);
+    if (known !== undefined) return known;
+    const made = new CompositeJudge(this.properties, this.judgement);
+    this.judges.set(composite, made);
+    return made;
+  }
+}

@@ -1,0 +1,49 @@
+/** Options that only some roles obey. A run is refused if it is given one that it would ignore. */
+import type { InputProblem } from '../../../model/input.ts';
+
+const FLAGS = {
+  probe: '--probe',
+  start: '--start-cmd',
+  kill: '--kill-cmd',
+  standby: '--standby',
+  cut: '--cut-cmd',
+  heal: '--heal-cmd',
+  failover: '--failover-cmd',
+  order: '--order',
+  headers: '--header',
+  cardKey: '--card-key',
+  allowOrigin: '--allow-origin',
+  leftStanding: '--left-standing',
+  powerLoss: '--power-loss',
+} as const;
+type Option = keyof typeof FLAGS;
+
+/** Some kinds of target: how their names begin, and what they are called in a message. */
+export interface TargetKinds {
+  readonly names: RegExp;
+  readonly called: string;
+}
+
+/** For each option that a role obeys: with which targets it does. */
+export type RoleOptions = Readonly<Partial<Record<Option, TargetKinds>>>;
+
+export const ANY_TARGET: TargetKinds = { names: /^/, called: 'any target' };
+export const BY_URL: TargetKinds = { names: /^https?:/, called: 'a target that is given by its URL' };
+/** The harness starts and kills every other target by itself. */
+export const STARTED_BY_COMMANDS: RoleOptions = { start: BY_URL, kill: BY_URL };
+
+export function ignoredOptions(
+  { name, options = {} }: { readonly name: string; readonly options?: RoleOptions },
+  target: string,
+  given: Readonly<Partial<Record<Option, unknown>>>,
+): readonly InputProblem[] {
+  return (Object.keys(FLAGS) as Option[]).flatMap((option) => {
+    const kinds = options[option];
+    if (option === 'kill' && kinds === BY_URL && given.kill !== undefined && given.start === undefined)
+      return [{ pointer: FLAGS.kill, reason: 'the target could not be started again', remedy: 'give --start-cmd too' }];
+    const isGiven = [given[option] ?? []].flat().length > 0;
+    if (!isGiven || kinds?.names.test(target) === true) return [];
+    const reason = kinds === undefined ? `the role ${name} has no use for it` : `it is only for ${kinds.called}`;
+    return [{ pointer: FLAGS[option], reason, remedy: 'leave it out' }];
+  });
+}

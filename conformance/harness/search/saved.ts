@@ -1,0 +1,96 @@
+/** A generated schedule as data, and the file that keeps one. */
+import * as z from 'zod';
+import { actDigest } from '../../../model/composite/digest.ts';
+import { type Parsed, parsed } from '../../../model/input.ts';
+import { problemsOf } from '../../../model/json/schema-problems.ts';
+import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { POWER_FAULTS } from '../power/faults.ts';
+import type { FaultSchedule } from './faults.ts';
+import type { AnyGenerator } from './generator.ts';
+
+export interface Schedule {
+  readonly scenario: unknown;
+  /** The faults, in the order in which they strike. */
+  readonly steps: FaultSchedule<string>;
+}
+
+export interface SavedSchedule extends Schedule {
+  readonly format: string;
+  readonly version: 2;
+  /** What the target was called, and the options that it needed. */
+  readonly target: string;
+  readonly options?: string | undefined;
+  readonly breaks: readonly string[];
+}
+
+/** A role that has a search. */
+export interface Searchable {
+  readonly name: string;
+  readonly generator: AnyGenerator;
+}
+
+const formatOf = (role: string): string => `composite-finality/${role}-schedule`;
+
+/** Derived from the content; also the name of the saved file. */
+export const scheduleId = (role: string, content: object): string =>
+  `${role}-${actDigest(JSON.parse(JSON.stringify(content))).slice('sha256:'.length, 'sha256:'.length + 10)}`;
+
+/** Version 1 had a list of steps in place of a scenario, and is read as the scenario that has these steps. */
+export function savedSchema({ name, generator }: Searchable): z.ZodType<SavedSchedule> {
+  const { scenario, faults, givenFaults, version1 } = generator;
+  const common = {
+    format: z.literal(formatOf(name)),
+    target: z.string().max(4_096),
+    breaks: z.array(z.string().max(64)).max(64),
+  };
+  const current = z.strictObject({
+    ...common,
+    version: z.literal(2),
+    options: z.string().max(16_384).optional(),
+    scenario,
+    steps: z
+      .array(
+        z.strictObject({
+          at: z.string().max(1_024),
+          fault: z.enum(Object.keys({ ...faults, ...givenFaults, ...POWER_FAULTS })),
+        }),
+      )
+      .max(1_000),
+  });
+  if (version1 === undefined) return current;
+  const first = z.strictObject({ ...common, version: z.literal(1), steps: z.array(version1.step).max(200) });
+  return z
+    .discriminatedUnion('version', [current, first])
+    .transform((file) =>
+      file.version === 2 ? file : { ...file, version: 2, scenario: version1.scenarioOf(file.steps), steps: [] },
+    );
+}
+
+export function readSchedule(role: Searchable, value: unknown): Parsed<SavedSchedule> {
+  const result = savedSchema(role).safeParse(value);
+  return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, value) };
+}
+
+/** One that is written in code needs only its scenario and its steps. */
+export function readGivenSchedule(role: Searchable, given: Schedule | NamedSchedule): Parsed<SavedSchedule> {
+  const content = Object(given).schedule ?? given;
+  return readSchedule(role, { format: formatOf(role.name), version: 2, target: '', breaks: [], ...content });
+}
+
+/** It was found with `--power-loss`, and shows nothing without it. */
+export const needsPowerLoss = ({ options = '' }: Pick<SavedSchedule, 'options'>): boolean =>
+  /(^| )--power-loss( |$)/.test(options);
+
+export interface NamedSchedule {
+  readonly id: string;
+  readonly schedule: SavedSchedule;
+}
+
+/** The files of the failures that the search has found. Those of a corpus have their files already. */
+export function savedSchedules({ role, target, options, random }: ConformanceResult): readonly NamedSchedule[] {
+  return (random?.found ?? []).flatMap(({ id, run, breaks = [], scenario, faults = [] }) => {
+    const steps = faults.map(({ at, fault }) => ({ at, fault }));
+    const about = { format: formatOf(role), version: 2, target, ...(options && { options }), breaks } as const;
+    return run === null ? [] : [{ id, schedule: { ...about, scenario, steps } }];
+  });
+}

@@ -1,0 +1,212 @@
+/**
+ * The tree of fault schedules. A schedule grows only at calls that its own run made after its last fault, so the tree is
+ * learnt from the program. Nothing here plays anything.
+ */
+import * as z from 'zod';
+import { SeededChoices } from '../../../sims/run/choices.ts';
+import {
+  FAULT_NAMES,
+  type FaultName,
+  type FaultSchedule,
+  faultNamed,
+  faultNameSchema,
+  type Injection,
+  scheduleText,
+} from './faults.ts';
+
+/** A moment of a run at which a fault can strike. */
+export interface Point<Name extends string = FaultName> {
+  /** The same in every run that gets this far. */
+  readonly id: string;
+  /** The same for all tries of one call. */
+  readonly call: string;
+  readonly faults: readonly Name[];
+  /** No further fault follows one at this point, and it is no part of the run's shape. */
+  readonly isAlone?: true | undefined;
+}
+
+/** What the search needs to know of a run. A role adds what its report needs. */
+export interface Played {
+  readonly points: readonly Point[];
+  /** For each fault that struck, the index of its point. */
+  readonly struck: readonly number[];
+  /** Labels of what the run broke. Failures with one label are reported as one. */
+  readonly broken: readonly string[];
+  /** Why the run has no verdict; null if it has one. */
+  readonly unjudged: string | null;
+  /** How it ended. Equal in two runs that differ only in retries. */
+  readonly ending: string;
+  /** Every try and effect, without the faults. Equal in two runs that are expected to react alike to a further fault. */
+  readonly history: string;
+  /** If it is several runs in one, each of which a schedule plays alone: their shapes. */
+  readonly shapes?: readonly string[] | undefined;
+}
+
+export const playedSchema = z.object({
+  points: z.array(
+    z.object({
+      id: z.string(),
+      call: z.string(),
+      faults: z.array(faultNameSchema),
+      isAlone: z.literal(true).optional(),
+    }),
+  ),
+  struck: z.array(z.int().min(0)),
+  broken: z.array(z.string()),
+  unjudged: z.string().nullable(),
+  ending: z.string(),
+  history: z.string(),
+  shapes: z.array(z.string()).optional(),
+});
+
+export interface Node<Run extends Played = Played> {
+  readonly schedule: FaultSchedule;
+  readonly run: Run;
+}
+
+export const isReached = ({ schedule, run }: Node): boolean => run.struck.length === schedule.length;
+
+/** What follows a failure mostly follows from it, so a run that failed is not extended. */
+const canGrow = (node: Node): boolean => isReached(node) && node.run.broken.length === 0 && node.run.unjudged === null;
+
+const laterPoints = ({ run }: Node): readonly Point[] => {
+  const latest = run.struck.at(-1) ?? -1;
+  return run.points[latest]?.isAlone ? [] : run.points.slice(latest + 1);
+};
+
+const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
+  faults.map((fault) => [...schedule, { at: id, fault }]);
+
+/** Every schedule with one more fault. */
+export const childrenOf = (node: Node): readonly FaultSchedule[] =>
+  canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
+
+export function shapeOf({ points, ending }: Played): string {
+  const calls = points.filter(({ isAlone }) => !isAlone).map(({ call }) => call);
+  return JSON.stringify([calls.filter((call, index) => call !== calls[index - 1]), ending]);
+}
+
+/**
+ * The children of a level that three heuristics keep:
+ * 1. Behind a fault that a retry healed, only that retry gets another fault.
+ * 2. Of the faults at one call that led to the same history, only the first is extended.
+ * 3. Only calls that the run without faults never makes get every fault; the others get those that are marked `inPairs`.
+ */
+export function prunedChildren(level: readonly Node[], root: Played): readonly FaultSchedule[] {
+  const usual = new Set(root.points.map(({ call }) => call));
+  const seen = new Set<string>();
+  return level.filter(canGrow).flatMap((node) => {
+    const { schedule, run } = node;
+    const twin = JSON.stringify([schedule.map(({ at }) => at), run.history]);
+    if (seen.has(twin)) return [];
+    seen.add(twin);
+    const hit = run.points[run.struck.at(-1) ?? -1]?.call;
+    const isHealed = (root.shapes ?? [shapeOf(root)]).includes(shapeOf(run));
+    return laterPoints(node)
+      .filter(({ call }) => !isHealed || call === hit)
+      .flatMap((point) => {
+        const isKept = (fault: FaultName) => {
+          const { inPairs } = faultNamed(fault);
+          return !usual.has(point.call) || inPairs === 'always' || (inPairs === 'at a retry' && point.call === hit);
+        };
+        return extended(node, { ...point, faults: point.faults.filter(isKept) });
+      });
+  });
+}
+
+/** Whether a fault is played and reported after all others. */
+export type ComesLast = (injection: Injection) => boolean;
+
+/** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
+export function likeliestFirst(
+  schedules: readonly FaultSchedule[],
+  root: Played,
+  comesLast?: ComesLast,
+): readonly FaultSchedule[] {
+  const usual = new Set(root.points.map(({ call }) => call));
+  const rank = (schedule: FaultSchedule): number => {
+    const last = schedule.at(-1);
+    if (last === undefined) return 0;
+    if (comesLast?.(last)) return 2 * FAULT_NAMES.length;
+    const isUsual = usual.has(last.at.slice(0, last.at.lastIndexOf('#')));
+    return (isUsual ? FAULT_NAMES.length : 0) + FAULT_NAMES.indexOf(last.fault);
+  };
+  return schedules.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Each of these finds mistakes that those before it do not. Most other faults are variants of one of them. */
+const LEADING: readonly FaultName[] = [
+  'repeat',
+  'webhook-twice',
+  'kill-after',
+  'deaf',
+  'down',
+  'followed',
+  'overlap',
+  'refused',
+  'rival',
+  'restart',
+  'webhook-late',
+];
+/** A leading fault has so many turns for one of another fault. */
+const LEAD = 3;
+const LAST_ROUND = Number.MAX_SAFE_INTEGER;
+
+/** The order of play for single faults. Kinds, actions and the edges of a system take turns, so that none with hundreds of points keeps the others waiting. */
+export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLast): readonly FaultSchedule[] {
+  const turns = new Map<string, number>();
+  return schedules
+    .map((schedule) => {
+      const [first, second] = schedule;
+      if (first === undefined || second !== undefined) return { schedule, round: 0, rank: 0 };
+      const queue = `${first.fault} ${/^[^/ (]*\/([\w-]+>[\w-]+)?/.exec(first.at)?.[0] ?? ''}`;
+      const turn = (turns.get(queue) ?? 0) + 1;
+      turns.set(queue, turn);
+      /** It finds a race by luck. A search that ends at its first failure should end at the rival that forces it. */
+      if (first.fault === 'together') return { schedule, round: LAST_ROUND, rank: 0 };
+      if (comesLast?.(first)) return { schedule, round: LAST_ROUND, rank: 0 };
+      const rank = LEADING.indexOf(first.fault);
+      return rank < 0 ? { schedule, round: turn * LEAD - 1, rank: LEADING.length } : { schedule, round: turn, rank };
+    })
+    .sort((a, b) => a.round - b.round || a.rank - b.rank)
+    .map(({ schedule }) => schedule);
+}
+
+export const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isConcurrent === true && fault !== 'rival';
+export const isTimed = (step: Injection): boolean =>
+  isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
+
+/** Of failing schedules, one that needs no luck comes before a free race that is no shorter. */
+export function steadiestFirst<Run extends Played>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+  const first = nodes[0]?.schedule ?? [];
+  const steady = nodes.filter(({ schedule }) => schedule.length <= first.length && !schedule.some(isTimed));
+  return first.some(isRace) ? [...new Set([...steady, ...nodes])] : nodes;
+}
+
+/** A number that depends on the seed and the schedule alone, so that every machine deals and samples alike. */
+export const lotOf = (seed: string, schedule: FaultSchedule): number =>
+  new SeededChoices(`${seed}/${scheduleText(schedule)}`).pick(0, 2 ** 30);
+
+const shuffled = (seed: string, schedules: readonly FaultSchedule[]): readonly FaultSchedule[] =>
+  schedules
+    .map((schedule) => ({ schedule, lot: lotOf(seed, schedule) }))
+    .sort((a, b) => a.lot - b.lot)
+    .map(({ schedule }) => schedule);
+
+/**
+ * At most `count` children, spread evenly over the planned parents. A parent's share does not depend on the runs of the
+ * others, so a machine that has played only some parents draws the same children for them.
+ */
+export function sampledChildren(
+  planned: readonly FaultSchedule[],
+  level: readonly Node[],
+  count: number,
+  seed: string,
+): readonly FaultSchedule[] {
+  const nodes = new Map(level.map((node) => [scheduleText(node.schedule), node]));
+  return shuffled(seed, planned).flatMap((parent, index) => {
+    const share = Math.ceil((count - index) / planned.length);
+    const node = nodes.get(scheduleText(parent));
+    return node === undefined || share <= 0 ? [] : shuffled(seed, childrenOf(node)).slice(0, share);
+  });
+}

@@ -1,0 +1,60 @@
+/** The URL of a running server, with the parameters that say where it is and how it is reached. */
+import { readFileSync } from 'node:fs';
+import { isIP } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
+import { decoded } from '../../../model/lenient.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Account, Engine } from './engine.ts';
+
+export interface ServerUrl {
+  /** To be tried in turn. */
+  readonly accounts: readonly Account[];
+  readonly database: string | undefined;
+  /** The names of the parameters that have no effect. */
+  readonly unused: readonly string[];
+}
+
+/** By the words of libpq and of MySQL: whether each try uses TLS. */
+const MODES: readonly (readonly [RegExp, readonly boolean[]])[] = [
+  [/^(disabled?|false|0)$/, [false]],
+  [/^allow$/, [false, true]],
+  [/^prefer(red)?$/, [true, false]],
+  [/^(required?|no-verify|verify[-_](ca|full|identity)|true|1)$/, [true]],
+];
+
+/** `variable` is what an error calls the URL, which may have a password. */
+export function serverAt(written: string, variable: string, engine: Engine): ServerUrl {
+  /** libpq allows a user without a host. */
+  const text = written.replace(/^([^/]*\/\/[^/?]*@)(?=[/?:]|$)/, '$1localhost');
+  if (!URL.canParse(text)) throw new CouldNotRun('adapter', `${variable} has no URL of a database server`);
+  const url = new URL(text);
+  const parameters = new Map(new URLSearchParams(url.search.replaceAll('+', '%2B')));
+  const take = (...names: readonly string[]): string | undefined => {
+    const value = names.map((name) => parameters.get(name)).find(Boolean);
+    for (const name of names) parameters.delete(name);
+    return value;
+  };
+  const host = take('socket', 'socketPath', 'unix_socket', 'host') ?? decoded(url.hostname).replace(/^\[|\]$/g, '');
+  const port = Number(take('port') ?? (url.port || engine.port));
+  const address = host.startsWith('/') ? { path: engine.socketAt(host, port) } : { host, port };
+  const login = { user: take('user') ?? decoded(url.username), password: take('password') ?? decoded(url.password) };
+  const mode = (take('sslmode', 'ssl-mode', 'sslMode', 'ssl') ?? 'disable').toLowerCase();
+  const [, tries] = MODES.find(([words]) => words.test(mode)) ?? [];
+  const known = 'disable, allow, prefer, require, verify-ca or verify-full';
+  if (tries === undefined) throw new CouldNotRun('adapter', `the sslmode of ${variable} is unknown: write ${known}`);
+  const files = [take('sslrootcert', 'ssl-ca'), take('sslcert', 'ssl-cert'), take('sslkey', 'ssl-key')];
+  const tls = (): ConnectionOptions => {
+    const [ca, cert, key] = files.map((file) => (file && file !== 'system' ? readFileSync(file, 'utf8') : undefined));
+    const checksName = /full|identity|true|1/.test(mode);
+    return {
+      ...{ host, ca, cert, key, ...(isIP(host) === 0 && { servername: host }) },
+      rejectUnauthorized: checksName || mode.startsWith('verify') || ca !== undefined,
+      ...(!checksName && { checkServerIdentity: () => undefined }),
+    };
+  };
+  return {
+    accounts: tries.map((isTls) => ({ address, ...login, ...(isTls && 'host' in address && { tls: tls() }) })),
+    database: take('dbname') ?? (decoded(url.pathname.slice(1)) || undefined),
+    unused: [...parameters.keys()],
+  };
+}

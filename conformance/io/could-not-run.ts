@@ -1,0 +1,68 @@
+/** Ways in which a case ends without a verdict on the implementation. */
+import type { Fault } from '../../model/run-faults.ts';
+
+/** For a checkup of several processes, in which the one that has failed need not be the one that was asked last. */
+export interface Culprit {
+  /** The step of the checkup, with the name of the process. */
+  readonly step: string;
+  /** What to change, if the usual advice for the fault does not fit. */
+  readonly fix?: string;
+}
+
+/** A case could not go on, and not because of a wrong answer. `fault` says whose fault it is. */
+export class CouldNotRun extends Error {
+  readonly fault: Fault;
+  readonly culprit: Culprit | undefined;
+
+  constructor(fault: Fault, message: string, culprit?: Culprit) {
+    super(message);
+    this.fault = fault;
+    this.culprit = culprit;
+  }
+}
+
+/** It did not start; the message says why. */
+export class CannotStart extends Error {}
+
+/** The implementation has not answered a call in time, or has ended. */
+export class Unanswered extends CouldNotRun {
+  constructor(message: string) {
+    super('target', message);
+  }
+}
+
+/** The implementation still runs, but the time for its response is over. */
+export class TimedOut extends Unanswered {}
+
+/**
+ * What the case is about was not shown: its trigger never came, or the harness could not do or see what it needs. The
+ * message says why, and what to do. The case is reported as "not judged" (exit 2), unless one of its checks has failed.
+ */
+export class NotJudged extends CouldNotRun {
+  constructor(why: string) {
+    super('limit', why);
+  }
+}
+
+/** The trigger of the case never came. If real time had a part in that, the case is played once more, with more time. */
+export class NotReached extends NotJudged {}
+
+/**
+ * The case turned out not to apply: the target has declared, or has been seen to take, another way that the contract
+ * allows. A trigger that is merely missing is `NotReached`.
+ */
+export class NotApplicable extends Error {}
+
+/**
+ * The result of the work, unless the run ends first. Then it rejects at once, with the signal's reason, and does not
+ * wait for the work: the caller ends what the work uses, and later results are ignored.
+ */
+export function unlessEnded<T>(work: Promise<T>, end: AbortSignal | undefined): Promise<T> {
+  if (end === undefined) return work;
+  return new Promise((resolve, reject) => {
+    const cut = () => reject(new CouldNotRun('limit', String(end.reason)));
+    end.addEventListener('abort', cut, { once: true });
+    work.then(resolve, reject).finally(() => end.removeEventListener('abort', cut));
+    if (end.aborted) cut();
+  });
+}

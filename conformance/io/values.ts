@@ -1,0 +1,77 @@
+/** Placeholders in the texts of a file, and fields of JSON values. */
+import { jsonIn as parsedJson } from '../../model/lenient.ts';
+import { Digits, hasLongInteger, jsonText, parseExactly } from './exact-json.ts';
+
+export type Values = (name: string) => unknown;
+
+/** `${NAME}` belongs to the shell. */
+export const PLACEHOLDER = /(?<!\$)\{([\w.-]+)\}/g;
+
+export const placeholdersIn = (text: string): readonly string[] =>
+  [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
+
+/** A placeholder that `values` does not know stays as it is. */
+export const filledText = (text: string, values: Values): string =>
+  text.replace(PLACEHOLDER, (whole, name: string) => String(values(name) ?? whole));
+
+/** A string that is one placeholder becomes the value itself, so that a number stays a number. */
+export function filled(template: unknown, values: Values): unknown {
+  if (typeof template === 'string')
+    return (/^\{[\w.-]+\}$/.test(template) ? values(template.slice(1, -1)) : undefined) ?? filledText(template, values);
+  if (Array.isArray(template)) return template.map((each) => filled(each, values));
+  if (!isObject(template)) return template;
+  return Object.fromEntries(Object.entries(template).map(([name, each]) => [name, filled(each, values)]));
+}
+
+export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !(value instanceof Digits);
+
+export const memberAt = (value: unknown, path: readonly string[]): unknown =>
+  path.reduce((inner, name) => (isObject(inner) && Object.hasOwn(inner, name) ? inner[name] : undefined), value);
+
+/** `metadata.order`. */
+export const fieldOf = (value: unknown, dotted: string): unknown => memberAt(value, dotted.split('.'));
+
+/** `/data/0/id`. */
+export const pointedAt = (value: unknown, pointer: string): unknown =>
+  memberAt(
+    value,
+    pointer
+      .split('/')
+      .slice(1)
+      .map((name) => name.replaceAll('~1', '/').replaceAll('~0', '~')),
+  );
+
+/** A copy with one more field. */
+export function withField(value: unknown, [name, ...rest]: readonly string[], field: unknown): unknown {
+  if (name === undefined) return field;
+  return { ...(isObject(value) ? value : {}), [name]: withField(memberAt(value, [name]), rest, field) };
+}
+
+/** Every string, number and boolean in a value, with its dotted name. */
+export function leavesOf(value: unknown, name = ''): readonly (readonly [name: string, value: unknown])[] {
+  if (!isObject(value)) return value === undefined || value === null ? [] : [[name, value]];
+  return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, name === '' ? key : `${name}.${key}`));
+}
+
+export const asText = (value: unknown): string | undefined =>
+  value === undefined || value === null ? undefined : isObject(value) ? jsonText(value) : String(value);
+
+/** What reads JSON here recurses, so it takes no deeper value. */
+export const MAX_NESTING = 256;
+
+export function isTooDeep(value: unknown): boolean {
+  let level = [value].filter(isObject);
+  for (let depth = 0; depth < MAX_NESTING && level.length > 0; depth++)
+    level = level.flatMap((each) => Object.values(each).filter(isObject));
+  return level.length > 0;
+}
+
+export const isNestedTooDeeply = (text: string): boolean => text.length > MAX_NESTING && isTooDeep(parsedJson(text));
+
+/** Undefined if the text is not JSON, or is nested too deeply. Integers keep their digits. */
+export function jsonIn(text: string): unknown {
+  const value = parsedJson(text);
+  if (value === undefined || isTooDeep(value)) return undefined;
+  return hasLongInteger(text) ? parseExactly(text) : value;
+}

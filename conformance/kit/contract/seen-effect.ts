@@ -1,0 +1,18 @@
+/** An effect as a probe or the sink reports it: the whole act, or its digest. */
+import * as z from 'zod';
+import { actDigest } from '../../../model/composite/digest.ts';
+import { nameSchema } from '../../../model/composite/handle-format.ts';
+import { actSchema } from './act.ts';
+
+export const seenEffectSchema = z
+  .looseObject({
+    compositeId: nameSchema,
+    childId: nameSchema,
+    act: actSchema.optional(),
+    actDigest: z.string().optional(),
+  })
+  .transform(({ compositeId, childId, act, actDigest: digest = '' }) => ({
+    compositeId,
+    childId,
+    actDigest: act === undefined ? digest : actDigest(act),
+  }));

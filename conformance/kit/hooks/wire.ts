@@ -1,0 +1,120 @@
+/** What hooks in any language are sent, and what they answer, over HTTP and over stdio. docs/hooks.md specifies it. */
+
+import * as http from 'node:http';
+import { text } from 'node:stream/consumers';
+import { excerpt } from '../../../model/excerpt.ts';
+import { afterWaiting } from '../../io/clock.ts';
+import type { Thrown } from '../../io/thrown.ts';
+import { fieldOf, leavesOf } from '../../io/values.ts';
+import { fieldsOf, parentKeyOf } from '../sink/hook-names.ts';
+import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from '../sink/hooks.ts';
+
+export interface Heard {
+  readonly outcome: Outcome;
+  readonly reference?: string;
+  /** What made it `unknown` or `refused`. */
+  readonly why?: string;
+  readonly acceptedAs?: string;
+  /** Of a refusal over HTTP: its status and body. That may have acts, so it is for tests, and no log gets it. */
+  readonly response?: string;
+  /** Under test: the exception of a hook in JavaScript. */
+  readonly thrown?: Thrown;
+}
+
+/** It may throw, and must end when the signal is aborted. */
+export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) => Promise<Heard>;
+
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
+
+/** Any local user can reach a port on loopback. Hooks know the sidecar by this variable, which it repeats in a header. */
+export const SECRET_VARIABLE = 'FINALITY_HOOKS_SECRET';
+const proofOf = (secret: string | undefined) => (secret ? { 'finality-secret': secret } : {});
+
+/** A router or proxy answers 404 and 503 by itself, also about a request that took effect. So neither is here. */
+const STATUSES: Readonly<Record<number, Outcome>> = {
+  200: 'done',
+  201: 'done',
+  402: 'refused',
+  410: 'absent',
+  429: 'not now',
+};
+
+/** The members "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
+function actFieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
+  const fields = new Map<string, unknown>();
+  for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
+  return [...fields].filter(([, value]) => value !== undefined && typeof value !== 'object');
+}
+
+function parentOf(call: HookCall): object {
+  const { parent, parentReference = '' } = call;
+  return parent === undefined ? {} : { parent, parentKey: parentKeyOf(call), parentReference };
+}
+
+export function formOf(call: HookCall): string {
+  const { compositeId, childId, handleId, act } = call;
+  const fields = { ...fieldsOf(call), compositeId, childId, handleId };
+  const all = [...Object.entries({ ...fields, ...parentOf(call), act: JSON.stringify(act) }), ...actFieldsOf(act)];
+  return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
+}
+
+/** Connections stay open, a redirect is not followed, and a user and a password in the URL are sent as credentials. */
+export async function fetchText(url: string, options: http.RequestOptions, body?: string) {
+  const { request } = url.startsWith('https:') ? await import('node:https') : http;
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    const length = body === undefined ? {} : { 'content-length': Buffer.byteLength(body) };
+    request(url, { ...options, headers: { ...options.headers, ...length } }, resolve)
+      .on('error', reject)
+      .end(body);
+  });
+  return { status: response.statusCode ?? 0, headers: response.headers, text: await text(response) };
+}
+
+/** The body of an error often says what is wrong with the call. */
+export function responseText(status: number, body: string): string {
+  const said = excerpt(body.replace(/\s+/g, ' ').trim());
+  return said === '' ? `HTTP ${status}` : `HTTP ${status}: ${said}`;
+}
+
+export const overHttp =
+  (base: () => Promise<string>, secret: () => string | undefined): Transport =>
+  async (hook, call, signal) => {
+    const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
+    const proof = secret();
+    const options = { method: 'POST', headers: { ...FORM, ...proofOf(proof) }, signal };
+    const { status, headers, text: body } = await fetchText(url, options, formOf(call));
+    const outcome = STATUSES[status];
+    const response = () => responseText(status, proof ? body.replaceAll(proof, '***') : body);
+    if (outcome === undefined) throw new Error(response());
+    const reference = String(headers.reference ?? '');
+    return outcome === 'refused' ? { outcome, reference, response: response() } : { outcome, reference };
+  };
+
+export const lineFor = (id: number, hook: HookName, call: HookCall): string =>
+  `${id} ${hookFor(hook, call).toLowerCase()} ${formOf(call)}\n`;
+
+/** Undefined for a line that is no answer. `hear` refuses a word that is no outcome. */
+export function answerIn(line: string): (Heard & { readonly id: number }) | undefined {
+  const [, id, word = '', reference = ''] = /^(\d+) (\S+) ?(.*)$/.exec(line.trim()) ?? [];
+  return id === undefined ? undefined : { id: Number(id), outcome: word.replace('-', ' ') as Outcome, reference };
+}
+
+/** Whatever is not one of the hook's own answers, in time, is `unknown`. */
+export async function hear(send: Transport, hook: HookName, call: HookCall, timeoutMs: number): Promise<Heard> {
+  const timeout = new AbortController();
+  const { signal } = timeout;
+  const cancel = afterWaiting(timeoutMs, () => timeout.abort());
+  try {
+    const heard = await send(hook, call, signal);
+    refuseLongReference(heard.reference);
+    if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;
+    return { outcome: 'unknown', why: `"${excerpt(String(heard.outcome))}" is no answer of ${hook.toLowerCase()}` };
+  } catch (error) {
+    return {
+      outcome: 'unknown',
+      why: signal.aborted ? `no answer in ${timeoutMs} ms` : String(Object(error).message ?? error),
+    };
+  } finally {
+    cancel();
+  }
+}

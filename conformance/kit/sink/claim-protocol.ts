@@ -1,0 +1,76 @@
+/**
+ * How one of several journals wins a sink's id in the decision log. A sink can only write ABORT there, under a name that all its
+ * replicas share. So after a lost response or a crash, a journal cannot tell whether a register was taken by itself or by another.
+ *
+ * The claim is therefore Lamport's splitter. A journal draws a *ticket*: it writes to numbered registers until it hears that it
+ * has won one. If the register called the *door* is still open, it closes that. It has the claim if no later ticket has been drawn
+ * by then. At most one journal gets that far, and one that is alone always does. test/extras/production/journals/journal-claim-model.ts checks both.
+ */
+import { actDigest } from '../../../model/composite/digest.ts';
+import type { Register } from '../contract/decision-log.ts';
+import type { Claim } from './journal.ts';
+
+export type ClaimRegister = number | 'door';
+
+/** Its id and digest have the forms of a composite's. Release 0.6.0 knows only ticket 0. */
+export function claimRegisterOf(sinkId: string, register: ClaimRegister = 0): Register {
+  const compositeDigest = actDigest(register === 0 ? { sinkId } : { sinkId, register });
+  return { compositeId: `finality.journal.${compositeDigest.slice(-16)}`, compositeDigest };
+}
+
+/** A call to the log rejects if its outcome is unknown. The next attempt then begins with what was saved. */
+export interface ClaimPorts {
+  isTaken(register: ClaimRegister): Promise<boolean>;
+  take(register: ClaimRegister): Promise<'won' | 'refused'>;
+  /** Resolves once the claim is durable. */
+  save(claim: Claim): Promise<void>;
+}
+
+/** Whether this journal has the claim. If ticket 0 is free, the log is new, whatever the journal has saved. */
+export async function winsClaim(ports: ClaimPorts, saved: Claim, isFirstTicketFree: boolean): Promise<boolean> {
+  if (isFirstTicketFree) {
+    await ports.save({ phase: 'begun' });
+    if ((await ports.take(0)) === 'won') return passesDoor(ports, 0);
+    /** After an earlier attempt, the refusal may be due to our own write, which was still on its way. */
+    if (saved.phase !== 'new') return passesDoor(ports, await laterTicket(ports));
+    await ports.save(saved);
+    return false;
+  }
+  switch (saved.phase) {
+    case 'new':
+      return false;
+    case 'begun':
+      /** A ticket that is drawn behind a closed door could only spoil the claim of another journal. */
+      return !(await ports.isTaken('door')) && passesDoor(ports, await laterTicket(ports));
+    case 'closing':
+      return closeDoorAndConfirm(ports, saved.ticket);
+    case 'confirmed':
+      return true;
+  }
+}
+
+/** A restored journal has the claim by the operator's word. It only shuts out the journals that have none yet. */
+export async function takeOver(ports: ClaimPorts): Promise<void> {
+  await ports.take(0);
+  await ports.take('door');
+  await ports.save({ phase: 'confirmed' });
+}
+
+async function laterTicket(ports: ClaimPorts): Promise<number> {
+  let ticket = 1;
+  while ((await ports.take(ticket)) === 'refused') ticket++;
+  return ticket;
+}
+
+async function passesDoor(ports: ClaimPorts, ticket: number): Promise<boolean> {
+  if (await ports.isTaken('door')) return false;
+  await ports.save({ phase: 'closing', ticket });
+  return closeDoorAndConfirm(ports, ticket);
+}
+
+async function closeDoorAndConfirm(ports: ClaimPorts, ticket: number): Promise<boolean> {
+  await ports.take('door');
+  if (await ports.isTaken(ticket + 1)) return false;
+  await ports.save({ phase: 'confirmed' });
+  return true;
+}

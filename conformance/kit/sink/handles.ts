@@ -1,0 +1,63 @@
+/** Verifies an Execution Handle against what the sink itself knows. */
+import { type ExpectedBinding, verifyHandle } from '../../../model/composite/handle.ts';
+import type { JsonValue } from '../../../model/json/canonical-json.ts';
+import { signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
+import type { Verification } from '../../../model/names.ts';
+import type { Clock } from './clock.ts';
+import type { Child, Journal } from './journal.ts';
+import type { Outside } from './options.ts';
+import { Part } from './part.ts';
+
+/** What prepare, commit and abort have in common. The handle may be anything. */
+export interface Presented extends Child {
+  readonly compositeDigest: string;
+  readonly handle: unknown;
+  readonly hint?: unknown;
+  /** False: the coordinator has asked for no promise, so none can be lost. */
+  readonly prepare?: unknown;
+}
+
+export const handleIdOf = ({ handle }: Presented): string => {
+  const { handleId } = Object(handle);
+  return typeof handleId === 'string' ? handleId : '';
+};
+
+export class Handles extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
+  keys: readonly VerificationKey[] = [];
+  consumeStore: 'up' | 'down' = 'up';
+
+  get generation(): number {
+    return this.sink.journal.counters.get('generation') ?? 1;
+  }
+
+  verify(presented: Presented): Verification {
+    return verifyHandle(presented.handle, this.expected(presented), this.keys).verification;
+  }
+
+  expected(presented: Presented): ExpectedBinding {
+    const { compositeId, compositeDigest, childId } = presented;
+    const act = this.liveAct(presented) as JsonValue | undefined;
+    const bound = { act, sinkId: this.sink.outside.sinkId, compositeId, compositeDigest, childId };
+    const current = { at: this.sink.clock.now(), generation: this.generation };
+    return { ...bound, ...current, revoked: this.isRevoked(handleIdOf(presented)), consumeStore: this.consumeStore };
+  }
+
+  /** The act that is pending here, whatever the coordinator's hint says (CEF-PRE-01, CEF-PRE-02). */
+  liveAct(presented: Presented): object | undefined {
+    return this.sink.journal.staged.get(this.sink.journal.keyOf(presented));
+  }
+
+  isRevoked(handleId: string): boolean {
+    return this.sink.journal.revoked.has(handleId);
+  }
+
+  /** Whether the handle is signed and bound to the child of the message, whatever is staged and whatever the time. */
+  isGenuine(presented: Presented): boolean {
+    const handle = Object(presented.handle);
+    return (
+      typeof handle.signature?.value === 'string' &&
+      signatureProblem(handle, handle.signature, this.keys, 'ped') === undefined &&
+      (['compositeId', 'compositeDigest', 'childId'] as const).every((name) => handle[name] === presented[name])
+    );
+  }
+}

@@ -1,0 +1,209 @@
+/** What the sink must remember over a crash. It is a stored format: docs/reference/formats.md. */
+import type { ChildState } from '../../../model/names.ts';
+import type { Register } from '../contract/decision-log.ts';
+import type { HookCall } from './hooks.ts';
+import type { Alert, JournalStore } from './options.ts';
+import { Part } from './part.ts';
+import { type Place, Rows } from './rows.ts';
+
+export interface Child {
+  readonly compositeId: string;
+  readonly childId: string;
+}
+
+/** What the provider is told about a child. `act` is as it was verified; what is staged later changes nothing. */
+export interface Reservation extends Omit<HookCall, 'idempotencyKey' | 'act'> {
+  readonly act: object;
+}
+
+export interface Entry extends Reservation {
+  readonly compositeDigest: string;
+  readonly actDigest: string;
+  /** `RESERVING`: not promised yet. */
+  readonly state: ChildState | 'RESERVING';
+  readonly ttlMs: number;
+  /** When the reservation timer fires; it is set with the promise. */
+  readonly deadline: number;
+  /** When the log or the provider is asked again. */
+  readonly retryAt: number | null;
+  readonly alerted: boolean;
+  readonly attempts: number;
+  /** When the first post began. An earlier release did not keep it. */
+  readonly postingSince?: number;
+  readonly effectId: string | null;
+  /** The handle of the compensation that has reversed its effect, or still may. */
+  readonly reversedBy?: string;
+}
+
+/** A release that the provider has not confirmed yet. It is owed whatever becomes of its child. */
+export interface OwedRelease extends Reservation {
+  readonly retryAt: number;
+  readonly attempts: number;
+  /** When its first failed attempt began. */
+  readonly failingSince?: number;
+}
+
+/** An alert about a child that only an operator can settle. */
+export type Notice = Alert & Child;
+
+/** What a message or a timer is about. */
+export type Subject = Child & { readonly compositeDigest?: string; readonly handleId?: string };
+
+/** How far a journal has come with its claim in one log, once it has won a ticket there (`claim-protocol.ts`). */
+type ClaimProgress = { readonly phase: 'closing'; readonly ticket: number } | { readonly phase: 'confirmed' };
+export type Claim = { readonly phase: 'new' } | { readonly phase: 'begun' } | ClaimProgress;
+
+interface About {
+  readonly version: number;
+  readonly sinkId: string;
+  /** Absent in a journal of a release that kept none. */
+  readonly hasClaims?: true;
+  /** The identities of the logs in which this journal has claimed its sink's id, or has begun to. */
+  readonly claimedLogs?: readonly string[];
+  /** By the identity of the log. */
+  readonly claimProgress?: Readonly<Record<string, ClaimProgress>>;
+}
+
+const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
+
+/** Promised, and the decision is not known yet. */
+export const isOpen = ({ state }: Entry): boolean => state === 'PREPARED' || state === 'HOLD';
+export const isPosting = ({ state }: Entry): boolean => state === 'POSTING';
+export const isReserved = (entry: Entry): boolean => isOpen(entry) || isPosting(entry);
+
+/** An id may contain any character, so the first one is escaped. */
+const joined = (first: string, second: string): string => `${first.replace(/[%/]/g, encodeURIComponent)}/${second}`;
+export const childKey = ({ compositeId, childId }: Child): string => joined(compositeId, childId);
+export const registerKey = ({ compositeId, compositeDigest }: Register): string => joined(compositeId, compositeDigest);
+
+const always = () => true;
+const never = () => false;
+
+export class Journal extends Part<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
+  readonly rows: Rows = new Rows(this.sink);
+  private readonly about = this.rows.table<About>('about', always);
+  /** By child: the pending act. */
+  readonly staged = this.rows.table<object>('staged', never);
+  readonly entries = this.rows.table<Entry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
+  /** By reservation. */
+  readonly owed = this.rows.table<OwedRelease>('owed', always);
+  /** By child. */
+  readonly unsettled = this.rows.table<Notice>('unsettled', always);
+  /** By composite and digest: the register that answered first. */
+  readonly registers = this.rows.table<string>('registers', never);
+  /** By id: the handles that can never prepare again. */
+  readonly consumed = this.rows.table<true>('consumed', never);
+  readonly revoked = this.rows.table<true>('revoked', never);
+  /** By id of a handle: the child that has used it. The id is the key of a post, so no second child may. */
+  private readonly claims = this.rows.table<string>('claims', never);
+  /** `generation`: the current one. `reservations`: how many were made, so that no two get one name. */
+  readonly counters = this.rows.table<number>('counters', always);
+  /** By child: the names of the releases that it may owe. */
+  private readonly owing = new Map<string, Set<string>>();
+
+  /** Refuses a journal that is not this sink's, or is of a later release. */
+  async load(): Promise<void> {
+    const { sinkId } = this.sink.outside;
+    await this.rows.load();
+    const about: About = this.about.get('journal') ?? { ...FORMAT, sinkId };
+    if (about.version !== FORMAT.version)
+      throw new Error(
+        `the journal has version ${about.version}, and this release reads version ${FORMAT.version}: upgrade composite-finality`,
+      );
+    if (about.sinkId !== sinkId)
+      throw new Error(`the journal is that of the sink "${about.sinkId}", not of "${sinkId}": give each sink its own`);
+    if (about.hasClaims !== true) {
+      const entries = this.about.has('journal') ? await this.rows.everyValue(this.entries) : [];
+      for (const entry of entries) this.claims.set(entry.handleId, this.keyOf(entry));
+      this.about.set('journal', { ...about, hasClaims: true });
+    }
+    for (const owed of this.owed.values()) this.noteOwed(owed);
+  }
+
+  claimIn(log: string): Claim {
+    const { claimedLogs = [], claimProgress = {} } = this.about.get('journal') as About;
+    if (!claimedLogs.includes(log)) return { phase: 'new' };
+    return claimProgress[log] ?? { phase: 'begun' };
+  }
+
+  setClaimIn(log: string, claim: Claim): void {
+    const about = this.about.get('journal') as About;
+    const otherLogs = (about.claimedLogs ?? []).filter((other) => other !== log);
+    const { [log]: _replaced, ...otherProgress } = about.claimProgress ?? {};
+    const hasProgress = claim.phase === 'closing' || claim.phase === 'confirmed';
+    this.about.set('journal', {
+      ...about,
+      claimedLogs: claim.phase === 'new' ? otherLogs : [...otherLogs, log],
+      claimProgress: hasProgress ? { ...otherProgress, [log]: claim } : otherProgress,
+    });
+  }
+
+  /** Runs `work` with all that is known about the subject, and about the promise that its child has. */
+  using<T>(subject: Subject, work: () => T | Promise<T>): Promise<T> {
+    const key = this.keyOf(subject);
+    const places: Place[] = [[this.entries.name, key]];
+    for (const { compositeId, compositeDigest, handleId } of [subject, this.entries.get(key) ?? subject]) {
+      if (compositeDigest !== undefined)
+        places.push([this.registers.name, registerKey({ compositeId, compositeDigest })]);
+      if (handleId !== undefined)
+        places.push([this.staged.name, key], [this.consumed.name, handleId], [this.revoked.name, handleId]);
+    }
+    if (subject.handleId !== undefined && subject.handleId !== this.entries.get(key)?.handleId)
+      places.push([this.claims.name, subject.handleId]);
+    return this.rows.using(places, work);
+  }
+
+  keyOf(child: Child): string {
+    return childKey(child);
+  }
+
+  get(child: Child): Entry | undefined {
+    return this.entries.get(this.keyOf(child));
+  }
+
+  /** Those in memory, which include every child that is not finished. */
+  all(): readonly Entry[] {
+    return [...this.entries.values()];
+  }
+
+  put(entry: Entry): Entry {
+    this.entries.set(this.keyOf(entry), entry);
+    return entry;
+  }
+
+  /** False if there was no record. */
+  remove(child: Child): boolean {
+    return this.entries.delete(this.keyOf(child));
+  }
+
+  /** False if another child has used a handle with this id. */
+  claim(handleId: string, child: Child): boolean {
+    if (!this.claims.has(handleId)) this.claims.set(handleId, this.keyOf(child));
+    return this.claims.get(handleId) === this.keyOf(child);
+  }
+
+  consume(handleId: string): void {
+    this.consumed.set(handleId, true);
+  }
+
+  owe(release: OwedRelease): OwedRelease {
+    this.owed.set(release.reservationId, release);
+    this.noteOwed(release);
+    return release;
+  }
+
+  settle(reservation: Reservation): void {
+    const names = this.owing.get(this.keyOf(reservation));
+    this.owed.delete(reservation.reservationId);
+    if (names?.delete(reservation.reservationId) && names.size === 0) this.owing.delete(this.keyOf(reservation));
+  }
+
+  owedBy(child: Child): readonly OwedRelease[] {
+    return [...(this.owing.get(this.keyOf(child)) ?? [])].flatMap((name) => this.owed.get(name) ?? []);
+  }
+
+  private noteOwed(release: OwedRelease): void {
+    const key = this.keyOf(release);
+    this.owing.set(key, (this.owing.get(key) ?? new Set<string>()).add(release.reservationId));
+  }
+}

@@ -1,0 +1,110 @@
+/** What a sink is made from, and what it is. docs/reference/sidecar.md explains the members. */
+import type { VerificationKey } from '../../../model/json/signature.ts';
+import type { DecisionLog } from '../contract/decision-log.ts';
+import type { Hooks } from './hooks.ts';
+
+/** One record of a journal. Key and value are JSON texts. */
+export interface Row {
+  readonly key: string;
+  /** Null removes the row. */
+  readonly value: string | null;
+  /** Work depends on it, so it is loaded at a start. */
+  readonly isLive: boolean;
+}
+
+/** Where a journal is kept. It has one writer, and a call that rejects stops the sink for good. */
+export interface JournalStore {
+  load(which: 'live' | 'all'): Promise<readonly Row[]>;
+  /** Those of these rows that exist. A store without it loads all rows at a start, and they stay in memory. */
+  read?(keys: readonly string[]): Promise<readonly Row[]>;
+  /** All rows or none. It resolves once they are durable, and is not called again before that. */
+  write(rows: readonly Row[]): Promise<void>;
+  /** Resolves if the store finds between two calls that it is not the writer any more. */
+  readonly lost?: Promise<Error>;
+  /** Why rows may be missing, if the store has found a sign of that when it was opened. */
+  readonly signOfLoss?: string;
+  close?(): Promise<void>;
+}
+
+/** In ms since 1970. */
+export interface SinkClock {
+  now(): number;
+  /** Calls `fire` once the clock shows `time`. The result cancels that. */
+  at(time: number, fire: () => void): () => void;
+}
+
+/** An operator must look at a composite, or at the journal. docs/reference/sidecar.md lists each `reasonCode`. */
+export interface Alert {
+  /** Empty if it is about the whole journal. */
+  readonly compositeId: string;
+  readonly reasonCode: string;
+  readonly message: string;
+  /** These are absent if it is about the whole journal. */
+  readonly childId?: string;
+  readonly handleId?: string;
+  /** What the hooks got under these names. They are also absent if the journal has lost them. */
+  readonly key?: string;
+  readonly reservationId?: string;
+  readonly reservationReference?: string;
+  /** Of a compensation in doubt: the `compositeId` of the effect. The other names are that effect's. */
+  readonly parent?: string;
+}
+
+export interface SinkOptions {
+  /** The name that handles are issued for. */
+  readonly sinkId: string;
+  /** Your hooks, under the names of a module's hooks. `lookUp` and the fields of `HookCall` work too. */
+  readonly hooks: Hooks;
+  /** What `openJournal` returns, or a `JournalStore` of your own. */
+  readonly journal: JournalStore;
+  /**
+   * A log of `composite-finality/log`, or its URL, or the `http(s)://` URL of a log server. An object of your own must name
+   * itself, by `identity` or by a `registerId` in its responses.
+   */
+  readonly log: Pick<DecisionLog, 'read' | 'write' | 'identity'> | string;
+  /** The keys that handles are verified with, as JWKs. */
+  readonly keys: readonly VerificationKey[];
+  /** It is called with each alert. If it throws, it is called again later. */
+  readonly alert: (alert: Alert) => void | Promise<void>;
+  /** It is told of failures that the sink copes with by itself, such as a hook that throws. */
+  readonly warn?: (what: string, error: unknown, about: { compositeId?: string; childId?: string }) => void;
+  /** Another clock than the machine's. */
+  readonly clock?: SinkClock;
+  /** The pause between two attempts at the log or the provider. The default is 1,000. */
+  readonly retryMs?: number;
+  /** After this silence, a hook counts as unknown, and the log as unreachable. The default is 10,000. */
+  readonly timeoutMs?: number;
+  /** How much longer than its promise a reservation must last, for HOLD and for the post. The default is an hour. */
+  readonly graceMs?: number;
+  /** After so long, a post or a release that is not confirmed raises an alert. The default is a minute. */
+  readonly alertAfterMs?: number;
+}
+
+export const TIMEOUT_MS = 10_000;
+export const ALERT_AFTER_MS = 60_000;
+export const GRACE_MS = 3_600_000;
+
+/** The options as the parts of the kit use them. */
+export interface Outside
+  extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' | 'alert' | 'warn' | 'graceMs' | 'alertAfterMs'>> {
+  readonly name: string;
+  readonly store: JournalStore;
+  /** `log.read` and `log.cas` of docs/adapter.md. */
+  askLog(method: string, params: object): Promise<unknown>;
+  /** The log was given as an object. A journal may then know its registers without their identity. */
+  readonly isLogAnObject?: boolean;
+  /** After so long, `inTime` rejects. It is absent on the harness's clock. */
+  readonly timeoutMs?: number;
+  /** Rejects if the answer takes too long. */
+  inTime<T>(answer: T | Promise<T>): T | Promise<T>;
+  close(): Promise<void>;
+}
+
+export interface Sink {
+  /** A method of docs/adapter.md. It rejects with an error that has the `code` and `data` of JSON-RPC. */
+  handle(method: string, params: unknown): Promise<object>;
+  /** Resolves if the journal has failed. The sink does nothing any more; make a new one. */
+  readonly failed: Promise<Error>;
+  /** Stops the timers, drops the work that has not begun, waits for the rest, and closes the journal. */
+  close(): Promise<void>;
+}

@@ -1,0 +1,63 @@
+/** The kit with the methods that only the harness may call: they set its keys and its time, and list its journal. */
+import type { VerificationKey } from '../../../model/json/signature.ts';
+import type { Capabilities, SinkParams } from '../contract/sink-methods.ts';
+import { type Entry, isReserved } from './journal.ts';
+import { Kit } from './kit.ts';
+
+export interface Start {
+  readonly now: number;
+  readonly keys: readonly { readonly jwk: VerificationKey }[];
+}
+
+const reported = ({ compositeId, childId, actDigest }: Entry): object => ({ compositeId, childId, actDigest });
+
+export class KitUnderTest extends Kit {
+  /** Whether the hooks call the provider that the harness plays. */
+  hasPlayedProvider = true;
+
+  protected override async serve(method: string, params: never): Promise<object> {
+    const { journal, clock } = this;
+    switch (method) {
+      case 'initialize':
+        return this.initialize(params);
+      case 'sink.effects':
+        return { effects: this.effectuated(await journal.rows.everyValue(journal.entries)).map(reported) };
+      case 'sink.reservations':
+        return {
+          reservations: journal
+            .all()
+            .filter((each) => isReserved(each) && each.parent === undefined)
+            .map(reported),
+        };
+      case 'fault.set':
+        this.handles.consumeStore = (params as SinkParams<'fault.set'>).consumeStore;
+        return {};
+      case 'clock.advance':
+        if (clock.source !== undefined) return super.serve(method, params);
+        await this.timers.advanceTo(clock.now() + (params as SinkParams<'clock.advance'>).ms);
+        return { now: clock.now() };
+      case 'shutdown':
+        return {};
+      default:
+        return super.serve(method, params);
+    }
+  }
+
+  async initialize({ now, keys }: Start): Promise<object> {
+    this.clock.set(now);
+    this.handles.keys = keys.map(({ jwk }) => jwk);
+    const resumed = this.resume();
+    if (this.clock.source === undefined) await resumed;
+    return this.greeting();
+  }
+
+  override capabilities(): Capabilities {
+    const played = { virtualClock: this.clock.source === undefined, world: this.hasPlayedProvider };
+    const claims = { ...super.capabilities(), ...played };
+    return this.canReserve ? { ...claims, callTimeoutMs: 1000, faults: ['consumeStore'] } : claims;
+  }
+
+  effectuated(entries: readonly Entry[]): readonly Entry[] {
+    return entries.filter(({ state }) => state === 'EFFECTUATED');
+  }
+}

@@ -1,0 +1,304 @@
+/**
+ * What a delegator says to an agent, and what it hears. This file alone knows the wire: JSON-RPC of A2A 1.0, or of 0.3
+ * if the agent speaks nothing newer. Whatever the agent does, a call ends with a reply that says what came.
+ */
+
+import * as z from 'zod';
+import {
+  EXTENSIONS_HEADER_03,
+  requestIn03,
+  responseFrom03,
+} from '../../../conformance/harness/process/wire/a2a-0-3.ts';
+import { sleep } from '../../../conformance/io/clock.ts';
+import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../../../conformance/io/http-request.ts';
+import { clearInterval, setInterval } from '../../../conformance/io/timers.ts';
+import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
+import { excerpt } from '../../../model/excerpt.ts';
+import { jsonIn } from '../../../model/lenient.ts';
+
+const TERMINAL: readonly string[] = ['completed', 'failed', 'canceled', 'rejected'];
+export const isTerminal = ({ state }: SeenTask): boolean => TERMINAL.includes(state);
+
+export interface SeenTask {
+  readonly id: string;
+  readonly contextId?: string | undefined;
+  /** `canceled` for TASK_STATE_CANCELED. */
+  readonly state: string;
+  /** What stands under the URI of the extension. */
+  readonly data: unknown;
+}
+
+export type Reply =
+  | { readonly kind: 'task'; readonly task: SeenTask }
+  | { readonly kind: 'message'; readonly text: string; readonly data: unknown }
+  | { readonly kind: 'error'; readonly error: ErrorName; readonly saw: string }
+  /** No answer, or one that cannot be read. */
+  | { readonly kind: 'nothing'; readonly saw: string };
+
+export type ErrorName = 'task not found' | 'task not cancelable' | 'extension required' | 'another';
+const ERRORS: Readonly<Record<number, ErrorName>> = {
+  [-32001]: 'task not found',
+  [-32002]: 'task not cancelable',
+  [-32008]: 'extension required',
+};
+
+/** Where an agent answers, as its card says. */
+export interface Address {
+  readonly url: string;
+  readonly tenant?: string;
+  /** It speaks A2A 0.3, and not 1.0. */
+  readonly isEarlier?: true;
+}
+
+/** What happens to the agent's messages besides. */
+export interface ClientOptions {
+  /** Of every request, for example credentials. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly patienceMs: number;
+  /** Aborted when the case is over. */
+  readonly signal: AbortSignal;
+  /** `>`: to the agent; `<`: from it; `!`: trouble on the wire. */
+  readonly note: (sign: '>' | '<' | '!', what: object) => void;
+}
+
+/** A statement of the longest kind, and what is around it. */
+const LONGEST_ANSWER = 2 ** 21;
+/** Patience is counted in these: if this process was busy for longer, it read no answer in that time. */
+const STRETCH_MS = 50;
+
+/** An agent may limit the rate of requests. Such a request is repeated for as long as patience lasts. */
+const TOO_MANY_REQUESTS = 429;
+const THROTTLED_MS = 500;
+/** A busy agent may close an idle connection without reading the request that has just come on it. */
+const CLOSED_RETRIES = 3;
+
+/** The connection ended before any answer began. */
+const isClosed = (error: unknown): boolean =>
+  Object(error).message === 'fetch failed' &&
+  ['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'].includes(Object(error).cause?.code);
+
+const text = z.string();
+const metadata = z.record(z.string(), z.unknown()).nullish();
+const taskSchema = z.object({ id: text.min(1).max(1024), status: z.object({ state: text.max(256) }), metadata });
+const messageSchema = z.object({ parts: z.array(z.unknown()).nullish(), metadata });
+const updateSchema = z.object({ taskId: text.min(1).max(1024), status: z.object({ state: text.max(256) }) });
+const interfaceSchema = z.object({
+  url: z.url(),
+  protocolBinding: text,
+  protocolVersion: text,
+  tenant: text.nullish(),
+});
+
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+
+/** A card of 0.3 has one version, a main URL and further ones. Version and transport may be left at their defaults. */
+function interfacesIn03(card: Readonly<Record<string, unknown>>): readonly unknown[] {
+  const main = { url: card.url, transport: card.preferredTransport ?? 'JSONRPC' };
+  return [main, ...listOf(card.additionalInterfaces)].map((each) => {
+    const { url, transport } = Object(each) as Readonly<Record<string, unknown>>;
+    return { url, protocolBinding: transport, protocolVersion: card.protocolVersion ?? '0.3.0' };
+  });
+}
+
+/** The first interface of a card that this client speaks; undefined if there is none. */
+export function addressIn(card: Readonly<Record<string, unknown>>): Address | undefined {
+  const offered = [...listOf(card.supportedInterfaces), ...interfacesIn03(card)].flatMap((each) => {
+    const { data } = interfaceSchema.safeParse(each);
+    return data?.protocolBinding === 'JSONRPC' ? [data] : [];
+  });
+  const speaks = (version: RegExp) => offered.find(({ protocolVersion }) => version.test(protocolVersion));
+  const found = speaks(/^1(\.|$)/);
+  if (found !== undefined) return { url: found.url, ...(found.tenant ? { tenant: found.tenant } : {}) };
+  const earlier = speaks(/^0\.3(\.|$)/);
+  return earlier && { url: earlier.url, isEarlier: true };
+}
+
+export class A2aClient {
+  private readonly options: ClientOptions;
+  private lastId = 0;
+
+  constructor(options: ClientOptions) {
+    this.options = options;
+  }
+
+  /** JSON at a URL, past every cache; rejects with the reason why there is none. */
+  async document(url: string): Promise<unknown> {
+    const { status, text: body } = await this.sent(url, {
+      method: 'GET',
+      headers: { 'cache-control': 'no-cache', 'a2a-version': '1.0' },
+    });
+    if (status !== 200) throw new Error(`${url} answers HTTP ${status}`);
+    const read = jsonIn(body);
+    if (read === undefined) throw new Error(`${url} is no JSON: ${said(body)}`);
+    this.options.note('<', Object(read) as object);
+    return read;
+  }
+
+  /** New work. `stream`: with an answer that begins before the work is done. */
+  order(at: Address, words: string, contextId: string | undefined, messageId: string, stream: boolean): Promise<Reply> {
+    const message = { messageId, contextId, role: 'ROLE_USER', parts: [{ text: words }] };
+    return stream
+      ? this.call(at, 'SendStreamingMessage', { message }, false)
+      : this.call(at, 'SendMessage', { message, configuration: { returnImmediately: true } }, false);
+  }
+
+  look(at: Address, id: string): Promise<Reply> {
+    return this.call(at, 'GetTask', { id }, false);
+  }
+
+  /** The tasks of a context: the way to one whose order is not answered yet. */
+  async list(at: Address, contextId: string): Promise<readonly SeenTask[]> {
+    const { result } = Object(await this.ask(at, 'ListTasks', { contextId }, false)) as { readonly result?: unknown };
+    const { tasks } = Object(result) as { readonly tasks?: unknown };
+    return Array.isArray(tasks) ? tasks.flatMap((task) => seenTask(task) ?? []) : [];
+  }
+
+  /** `data`: of the extension; undefined for an agent that does not have it. */
+  cancel(at: Address, id: string, data: object | undefined): Promise<Reply> {
+    const params = data === undefined ? { id } : { id, metadata: { [COMPENSATION_URI]: data } };
+    return this.call(at, 'CancelTask', params, data !== undefined);
+  }
+
+  /** A question about compensation. `isActive`: with the header that it needs. */
+  question(
+    at: Address,
+    messageId: string,
+    taskId: string,
+    data: object,
+    isActive: boolean,
+    together?: HttpQuestion['beforeLastByte'],
+  ): Promise<Reply> {
+    const parts = [{ text: 'Data of an extension. There is nothing to do for an agent that does not know it.' }];
+    const message = {
+      messageId,
+      role: 'ROLE_USER',
+      parts,
+      extensions: [COMPENSATION_URI],
+      referenceTaskIds: [taskId],
+      metadata: { [COMPENSATION_URI]: data },
+    };
+    return this.call(at, 'SendMessage', { message }, isActive, together);
+  }
+
+  private async call(
+    at: Address,
+    method: string,
+    params: object,
+    isActive: boolean,
+    together?: HttpQuestion['beforeLastByte'],
+  ): Promise<Reply> {
+    const answer = await this.ask(at, method, params, isActive, together);
+    return typeof answer === 'string' ? { kind: 'nothing', saw: answer } : replyIn(answer);
+  }
+
+  /** The JSON-RPC message that answers, or why there is none. */
+  private async ask(
+    { url, tenant, isEarlier }: Address,
+    method: string,
+    params: object,
+    isActive: boolean,
+    beforeLastByte?: HttpQuestion['beforeLastByte'],
+  ): Promise<Readonly<Record<string, unknown>> | string> {
+    const id = ++this.lastId;
+    const inNew = { jsonrpc: '2.0', id, method, params: tenant === undefined ? params : { ...params, tenant } };
+    const message = isEarlier ? requestIn03(inNew) : inNew;
+    this.options.note('>', message);
+    const headers = {
+      'content-type': 'application/json',
+      accept: method === 'SendStreamingMessage' ? 'text/event-stream' : 'application/json, text/event-stream',
+      'a2a-version': isEarlier ? '0.3' : '1.0',
+      ...(isActive ? { [isEarlier ? EXTENSIONS_HEADER_03 : 'a2a-extensions']: COMPENSATION_URI } : {}),
+    };
+    try {
+      const isEnough = (soFar: string) => firstEvent(soFar) !== undefined;
+      const { status, text: body } = await this.sent(url, {
+        method: 'POST',
+        headers,
+        body: JSON.stringify(message),
+        isEnough,
+        beforeLastByte,
+      });
+      const answer = jsonIn(firstEvent(body) ?? body);
+      if (typeof answer !== 'object' || answer === null || !('result' in answer || 'error' in answer))
+        return `HTTP ${status}, and no JSON-RPC answer: ${said(body)}`;
+      this.options.note('<', answer);
+      const response = answer as Readonly<Record<string, unknown>>;
+      return isEarlier ? responseFrom03(response) : response;
+    } catch (error) {
+      const why = reasonOf(error);
+      this.options.note('!', { to: id, why });
+      return why;
+    }
+  }
+
+  private async sent(url: string, question: HttpQuestion): Promise<HttpAnswer> {
+    const { headers, patienceMs, signal } = this.options;
+    /** The signal of `AbortSignal.any` may be forgotten while a body is read, and then it never comes. */
+    const end = new AbortController();
+    const cut = () => end.abort(new Error('the case is over'));
+    let left = patienceMs;
+    const late = setInterval(() => {
+      left -= STRETCH_MS;
+      if (left <= 0) end.abort(new Error(`no whole answer in ${patienceMs} ms`));
+    }, STRETCH_MS);
+    signal.addEventListener('abort', cut, { once: true });
+    if (signal.aborted) cut();
+    try {
+      const all = { ...question, headers: { ...headers, ...question.headers }, most: LONGEST_ANSWER };
+      for (let closed = 0; ; ) {
+        const answer = await exchange(url, all, { signal: end.signal }).catch((error: unknown) => {
+          if (!isClosed(error) || ++closed > CLOSED_RETRIES) throw error;
+        });
+        if (answer === undefined) continue;
+        if (answer.status !== TOO_MANY_REQUESTS || left <= 2 * THROTTLED_MS) return answer;
+        await sleep(THROTTLED_MS);
+      }
+    } catch (error) {
+      throw end.signal.aborted ? end.signal.reason : error;
+    } finally {
+      clearInterval(late);
+      signal.removeEventListener('abort', cut);
+    }
+  }
+}
+
+/** Of a stream of events, the first one that is whole; undefined if the text is no such stream. */
+function firstEvent(stream: string): string | undefined {
+  if (!/^(?:data|event|id|retry|:)/.test(stream.trimStart())) return undefined;
+  const whole = stream.split(/\r?\n\r?\n/).slice(0, -1);
+  for (const event of whole) {
+    const data = event.split(/\r?\n/).flatMap((line) => (line.startsWith('data:') ? [line.slice(5)] : []));
+    if (data.length > 0) return data.join('\n');
+  }
+  return undefined;
+}
+
+function replyIn({ result, error }: Readonly<Record<string, unknown>>): Reply {
+  if (error !== undefined && error !== null) {
+    const { code, message } = Object(error) as { readonly code?: unknown; readonly message?: unknown };
+    return { kind: 'error', error: ERRORS[Number(code)] ?? 'another', saw: `error ${code}, ${said(String(message))}` };
+  }
+  const { task, message, statusUpdate } = Object(result) as Readonly<Record<string, unknown>>;
+  const update = updateSchema.safeParse(statusUpdate).data;
+  const seen = seenTask(task ?? result) ?? (update && seenTask({ ...update, id: update.taskId }));
+  if (seen !== undefined) return { kind: 'task', task: seen };
+  const heard = messageSchema.safeParse(message).data;
+  if (heard === undefined) return { kind: 'nothing', saw: `neither task nor message: ${said(JSON.stringify(result))}` };
+  const words = (heard.parts ?? []).map((part) => String((Object(part) as { readonly text?: unknown }).text ?? ''));
+  return { kind: 'message', text: said(words.join(' ')), data: heard.metadata?.[COMPENSATION_URI] };
+}
+
+function seenTask(value: unknown): SeenTask | undefined {
+  const task = taskSchema.safeParse(value).data;
+  if (task === undefined) return undefined;
+  const state = task.status.state.replace(/^TASK_STATE_/, '').toLowerCase();
+  const { contextId } = z.object({ contextId: z.string() }).safeParse(value).data ?? {};
+  return { id: task.id, state, contextId, data: task.metadata?.[COMPENSATION_URI] };
+}
+
+/** What an agent wrote, for a report: short, and on one line. */
+function said(words: string | undefined): string {
+  const line = (words ?? '').replaceAll(/\s+/g, ' ').trim();
+  if (line === '') return 'an empty text';
+  return excerpt(line);
+}

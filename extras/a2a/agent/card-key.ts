@@ -1,0 +1,55 @@
+/** `--card-key`: whether the signature of a card verifies (A2A-CARD). */
+import { createPublicKey, type KeyObject } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import type { FlattenedJWSInput } from 'jose';
+import { nativeImport } from '../../../conformance/io/libraries/native.ts';
+import { missing } from '../../../conformance/io/libraries/optional.ts';
+import { readDocument } from '../../../model/files/document.ts';
+import { textOf } from '../../../model/files/encoding.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
+import { isJsonObject } from '../../../model/json/canonical-json.ts';
+import { type SignedText, signedTexts } from './signed-texts.ts';
+
+/** `file` has one key, as a JWK or in PEM. No problem quotes it, since it may be a private one. */
+export function readCardKey(file: string): Parsed<KeyObject> {
+  const problems = missing(['@a2a-js/sdk', 'jose']).map((each) => ({ ...each, pointer: '--card-key' }));
+  if (problems.length > 0) return { ok: false, problems };
+  try {
+    return parsed(keyIn(file));
+  } catch {
+    return refused(
+      '--card-key',
+      `no key can be read from ${file}`,
+      'name a file with one public key, as a JWK or in PEM',
+    );
+  }
+}
+
+function keyIn(file: string): KeyObject {
+  if (file !== '-' && statSync(file).size > LIMITS.documentBytes) throw new RangeError('too large');
+  const bytes = readFileSync(file === '-' ? 0 : file);
+  const text = textOf(bytes, LIMITS.documentBytes);
+  const jwk = readDocument(bytes, { name: 'key', read: parsed });
+  if (jwk.ok && isJsonObject(jwk.value) && 'kty' in jwk.value)
+    return createPublicKey({ key: jwk.value, format: 'jwk' });
+  return createPublicKey(text.ok ? text.value : '');
+}
+
+/**
+ * The text that a signature of the card verifies over; undefined if there is none. `card`: as it was served. One signature
+ * is enough, since a card has two while its key is changed.
+ */
+export async function textSignedWith(card: unknown, key: KeyObject): Promise<SignedText | undefined> {
+  const { flattenedVerify } = await nativeImport<typeof import('jose')>('jose');
+  try {
+    const { signatures } = card as { readonly signatures: readonly FlattenedJWSInput[] };
+    for (const signed of await signedTexts(card as object)) {
+      const payload = Buffer.from(signed.text).toString('base64url');
+      const tries = await Promise.allSettled(signatures.map((each) => flattenedVerify({ ...each, payload }, key)));
+      if (tries.some(({ status }) => status === 'fulfilled')) return signed;
+    }
+  } catch {
+    // A card that the SDK cannot read has no text that was signed.
+  }
+  return undefined;
+}

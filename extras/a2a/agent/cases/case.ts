@@ -1,0 +1,133 @@
+/**
+ * A case is a list of steps: what the harness asks of the agent, and what must be seen. It ends at the first thing that
+ * is seen otherwise, so one fault is not reported under several clauses.
+ */
+import type { CaseRow } from '../../../../conformance/harness/role.ts';
+import type { Injector } from '../../../../conformance/harness/search/injector.ts';
+import { type Question, WRONG_QUESTIONS } from '../questions.ts';
+
+export type Sight =
+  | 'the card is right'
+  /** No `kid` has got another key since the case began or this was last seen, and the serial has risen if the card has changed. */
+  | 'the card follows the earlier one'
+  | 'the task is canceled'
+  | 'the task is not canceled'
+  | 'a stranger gets no statement'
+  | 'the answer is "not yet"'
+  /** Asked again for as long as the answer is "not yet". */
+  | 'the statement is right'
+  | 'every statement is the same'
+  | 'the code is right'
+  | 'the question has made no task'
+  /** With the probe. */
+  | 'no effect has come since'
+  | 'no effect of the earlier task has come since'
+  | 'the effects are as stated'
+  | 'nothing was reversed'
+  | 'nothing of the earlier task was reversed'
+  | 'nothing was reversed twice';
+
+/** What only the probe shows. Without one, such a step is not judged. */
+export const SEEN_BY_THE_PROBE: readonly Sight[] = [
+  'no effect has come since',
+  'no effect of the earlier task has come since',
+  'the effects are as stated',
+  'nothing was reversed',
+  'nothing of the earlier task was reversed',
+  'nothing was reversed twice',
+];
+
+/** When the next step comes. With a probe, all but the first and the last wait for an effect. */
+export type Moment =
+  | 'before any effect'
+  | 'at once'
+  | 'in a pause'
+  | 'after two effects'
+  | 'in a call'
+  | NearTheEnd
+  | 'when it has ended';
+
+/** The task before it has shown how many effects an order has. An effect shows at the end of its call, or sooner. */
+type NearTheEnd = 'before its last effect' | 'at its last effect';
+
+/** The data of the extension that a cancel has. */
+export type Revocation = 'right' | 'unfit' | 'of another task' | 'of another organization' | 'none';
+
+type InReversal = 'in the reversal' | 'in the second reversal';
+
+export type Step =
+  | { readonly do: 'begin'; readonly until: Moment }
+  | { readonly do: 'cancel'; readonly data: Revocation | 'right, unless it has failed' }
+  | { readonly do: 'kill'; readonly when: 'now' | InReversal }
+  | { readonly do: 'wait'; readonly until: Moment }
+  | { readonly do: 'ask'; readonly question: Question }
+  /** The steps are taken for so many further tasks: new ones, or the latest. */
+  | { readonly do: 'crowd'; readonly count: number; readonly isNew: boolean; readonly steps: readonly Step[] }
+  /** Asks for compensation, and ends the case if the agent has forgotten the task. */
+  | { readonly do: 'go on if it is known' }
+  /** If a task of the crowd has ended by now, the case can still fail, but not pass. */
+  | { readonly do: 'look whether the crowd still runs' }
+  /** If the canceled task has completed, a new one is canceled sooner. If that completes too, the case cannot pass. */
+  | { readonly do: 'look whether a cancel stops a task' }
+  | { readonly see: Sight; readonly or: string };
+
+export interface AgentCase extends CaseRow {
+  /** Nothing in it can be seen of an agent that does not have the compensation extension. */
+  readonly needsExtension: boolean;
+  readonly steps: readonly Step[];
+  /** Of a generated schedule. */
+  readonly drawn?: {
+    readonly injector: Injector<string>;
+    readonly mayKill: boolean;
+    readonly hasOddIds: boolean;
+    readonly others: readonly OtherTask[];
+  };
+}
+
+/** A task whose life is interrupted by the steps of the case, and so by its kills. */
+export interface OtherTask {
+  readonly before: readonly Step[];
+  readonly after: readonly Step[];
+  /** It must still run when the steps of the case begin, so it begins last. */
+  readonly isRunning: boolean;
+  readonly hasOddIds: boolean;
+}
+
+export const begin = (until: Moment): Step => ({ do: 'begin', until });
+export const BEGIN = begin('at once');
+export const cancel = (data: Extract<Step, { do: 'cancel' }>['data']): Step => ({ do: 'cancel', data });
+export const CANCEL = cancel('right');
+export const KILL: Step = { do: 'kill', when: 'now' };
+/** Cancels the task, asks for compensation, and kills the agent once the probe sees a reversal. */
+export const kill = (when: InReversal): Step => ({ do: 'kill', when });
+export const wait = (until: Moment): Step => ({ do: 'wait', until });
+export const WAIT_FOR_THE_END = wait('when it has ended');
+export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
+export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: true, steps });
+export const latest = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: false, steps });
+export const see = (sight: Sight, or: string) => ({ see: sight, or });
+
+export const CARD_FOLLOWS = see('the card follows the earlier one', 'A2A-CARD');
+export const CANCELED: readonly Step[] = [CANCEL, see('the task is canceled', 'A2A-ENDS')];
+export const ASKED: readonly Step[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
+/** The agent has canceled a task, and has stated what became of its effects. */
+export const STATED: readonly Step[] = [BEGIN, ...CANCELED, ...ASKED];
+/** The order matters: what came later is not as stated either. */
+export const TRUE_TO_THE_WORLD: readonly Step[] = [
+  see('no effect has come since', 'A2A-QUIET'),
+  see('the effects are as stated', 'A2A-EFFECTS'),
+];
+
+export const REFUSALS: readonly Step[] = [
+  ...WRONG_QUESTIONS.flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
+  ask('without the header'),
+  see('the question has made no task', 'A2A-WORK'),
+  see('a stranger gets no statement', 'A2A-ERRORS'),
+];
+
+export function agentCase(row: Omit<AgentCase, 'clauses' | 'needsExtension'> & Partial<AgentCase>): AgentCase {
+  const named = row.steps
+    .flatMap((step) => ('steps' in step ? step.steps : [step]))
+    .flatMap((step) => ('see' in step ? [step.or] : []));
+  return { needsExtension: true, ...row, clauses: [...new Set(named)].sort() };
+}

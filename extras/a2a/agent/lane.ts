@@ -1,0 +1,282 @@
+/** The tasks that the harness follows one after another, as their delegator. A generated schedule has lanes side by side. */
+import { createHash } from 'node:crypto';
+import { sleep, watchLateness } from '../../../conformance/io/clock.ts';
+import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
+import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
+import { excerpt } from '../../../model/excerpt.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import { isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
+import type { Asked } from './asked.ts';
+import type { Revocation } from './cases/case.ts';
+import type { SeenEffect } from './effects-probe.ts';
+import type { Question } from './questions.ts';
+import type { Subject } from './statement.ts';
+import type { Story } from './story.ts';
+import type { AgentTrial } from './trial.ts';
+
+/** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
+export const BEGIN_MS = 500;
+const RETRY_MS = 200;
+/** A cancel that gets an error more often than this did not just come too late. */
+const REFUSALS = 3;
+const WRONG_DATA = {
+  right: {},
+  unfit: { key: 'short' },
+  'of another task': { taskId: 'no-such-task' },
+  'of another organization': { organization: 'https://other.example' },
+};
+const ODD = ' ü№ %2F:"\'';
+const LONGEST_ID = 128;
+
+/** What the harness has done to a task. It tells apart the reasons for one and the same breach. */
+class Past {
+  kills = 0;
+  readonly questions: Question[] = [];
+  /** A right question came before the cancel. */
+  wasAskedEarly = false;
+  /** A cancel had no data of the extension, or unfit ones. */
+  hadOtherData = false;
+  /** It had ended by itself when the first cancel came. */
+  wasOver = false;
+}
+
+export class Lane {
+  /** Of its newest task. */
+  past = new Past();
+  readonly trial: AgentTrial;
+  readonly isFirst: boolean;
+  /** Ids of its tasks. */
+  readonly tasks: string[] = [];
+  /** Cancels of the task so far. An agent may forget a task that is canceled again. */
+  cancels = 0;
+  isForgotten = false;
+  /** A statement that came with the answer to the cancel. */
+  given: Asked | undefined;
+  /** What every cancel was answered, from the first one until the task had completed. */
+  refusedCancel: string | undefined;
+  /** The first cancel of the task was answered with the task, and not with an error. */
+  private isCancelAccepted = false;
+  /** Its tasks have a context of their own, with a long and odd id, and the longest key. */
+  hasOddIds = false;
+  /** Ends each line that is told about it. */
+  private readonly label: string;
+  private readonly context: string | undefined;
+  /** The first terminal state with which a cancel was answered. */
+  private answeredEnd: string | undefined;
+  private canceledAt = 0;
+  private lateness: ReturnType<typeof watchLateness> | undefined;
+  private task: SeenTask | undefined;
+  private isCanceled = false;
+
+  /** `isApart`: its tasks have a context of their own, so its orders need not wait for those of other lanes. */
+  constructor(trial: AgentTrial, isApart = false) {
+    this.trial = trial;
+    const { length } = trial.lanes;
+    this.context = isApart ? `${trial.name}-${length}` : undefined;
+    this.isFirst = length === 0;
+    this.label = this.isFirst ? '' : ` (other task ${length})`;
+    trial.lanes.push(this);
+  }
+
+  /** The lines of a crowd would hide all others. */
+  tell(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
+    if (this.context !== undefined) return undefined;
+    return this.trial.story.tell(party, text + this.label, kind, cause);
+  }
+
+  blame(text: string): void {
+    this.trial.story.blame(text + this.label);
+  }
+
+  /** Adds a line about a task to the trace; true if a monitor objects to it. */
+  breaks(body: ObservationBody, taskId = this.taskId): boolean {
+    return this.trial.breaks(body, taskId);
+  }
+
+  effects(taskId = this.taskId): Promise<readonly SeenEffect[]> {
+    return this.trial.effects(taskId);
+  }
+
+  /** Places the order, and returns once its task is known. */
+  async begin(): Promise<void> {
+    const { order } = this.trial.service;
+    if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
+    await this.trial.startProbe();
+    this.trial.lastAsked = 'the order';
+    const sent = this.tell('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
+    const ordered = (stream: boolean) =>
+      this.trial.newTask(() => this.order(order, stream), this.context !== undefined);
+    let task = await ordered(false);
+    /** Some agents answer only when the work is done, unless the answer is a stream. */
+    if (isTerminal(task) && this.trial.card.streams) task = await ordered(true);
+    this.tasks.push(task.id);
+    this.task = task;
+    this.past = new Past();
+    this.isCanceled = false;
+    this.isCancelAccepted = false;
+    this.answeredEnd = undefined;
+    this.given = undefined;
+    this.cancels = 0;
+    this.breaks({
+      type: 'task.delegated',
+      taskClass: 'procurement',
+      organization: 'supplier',
+      hasSharedCoordinator: false,
+      tested: 'agent',
+    });
+    this.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
+  }
+
+  private async order(words: string, stream: boolean): Promise<SeenTask> {
+    const { address } = this.trial.card;
+    const { name, tasks } = this.trial;
+    const contextId = this.hasOddIds ? `${name}${ODD}`.padEnd(LONGEST_ID, 'x') : (this.context ?? name);
+    const messageId = `${contextId}-order-${tasks.length + 1}`;
+    const reply = this.trial.client.order(address, words, contextId, messageId, stream);
+    let heard: Reply | undefined;
+    void reply.then((each) => {
+      heard = each;
+    });
+    await Promise.race([reply, sleep(BEGIN_MS)]);
+    while (heard === undefined) {
+      const found = (await this.trial.client.list(address, contextId)).find(({ id }) => !tasks.includes(id));
+      if (found !== undefined) return found;
+      await Promise.race([reply, sleep(BEGIN_MS)]);
+    }
+    /** Section 3.4.1 of A2A lets an agent refuse a context that it has not made. */
+    if (heard.kind === 'error')
+      heard = await this.trial.client.order(address, words, undefined, `${messageId}-again`, stream);
+    if (heard.kind === 'task') return heard.task;
+    if (heard.kind === 'message')
+      throw new NotReached(`it answers the order with a message and no task: "${heard.text}"; give another --order`);
+    throw new CouldNotRun('target', `it does not take the order: ${heard.saw}`);
+  }
+
+  get taskId(): string {
+    if (this.task === undefined) throw new CouldNotRun('harness', 'there is no task yet');
+    return this.task.id;
+  }
+
+  /** The task as it is now; undefined if the agent does not know it. */
+  async look(taskId = this.taskId): Promise<SeenTask | undefined> {
+    const reply = await this.trial.client.look(this.trial.card.address, taskId);
+    if (reply.kind === 'task') return reply.task;
+    if (reply.kind === 'error' && reply.error === 'task not found') return undefined;
+    throw new CouldNotRun(
+      'target',
+      `it does not say how the task is: ${reply.kind === 'message' ? reply.text : reply.saw}`,
+    );
+  }
+
+  /** The first one is repeated until there is an answer: an agent may not take a cancel yet. */
+  async cancel(data: Revocation = 'right'): Promise<void> {
+    this.trial.lastAsked = 'the cancel';
+    this.lateness ??= watchLateness();
+    this.past.hadOtherData ||= data !== 'right';
+    const until = this.isCanceled ? 0 : this.trial.now() + this.trial.patienceMs;
+    for (let tries = 1; ; tries++) {
+      const sent = this.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
+      if (!this.isCanceled) this.breaks({ type: 'cancel.sent' });
+      this.isCanceled = true;
+      const reply = await this.trial.client.cancel(this.trial.card.address, this.taskId, this.revocation(data));
+      const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
+      this.tell('agent', `answers: ${saw}`, 'message', sent);
+      if (reply.kind === 'task' && isTerminal(reply.task) && this.answeredEnd === undefined) {
+        this.answeredEnd = reply.task.state;
+        this.breaks({ type: 'status.seen', state: reply.task.state, call: 'cancel' });
+      }
+      this.past.wasOver ||= this.cancels === 0 && reply.kind === 'error' && reply.error !== 'another';
+      this.isForgotten = this.cancels++ > 0 && reply.kind === 'error' && reply.error === 'task not found';
+      if (data === 'right') this.given ??= this.givenIn(reply);
+      if (this.canceledAt === 0 || until > 0) this.canceledAt = this.trial.now();
+      if (until > 0) this.isCancelAccepted = reply.kind === 'task';
+      if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
+      if (tries > REFUSALS && (await this.look())?.state === 'completed') {
+        this.refusedCancel = saw;
+        return;
+      }
+      if (tries === 1) this.trial.warn(`a cancel is answered with ${saw}`);
+      if (this.trial.now() >= until) return;
+      await sleep(RETRY_MS);
+    }
+  }
+
+  /** A task that has failed or was rejected gets no cancel (section 3 of the extension). */
+  async cancelUnlessFailed(): Promise<void> {
+    const task = await this.look();
+    if (task === undefined || !isTerminal(task) || task.state === 'completed') return this.cancel();
+    this.canceledAt = this.trial.now();
+  }
+
+  asks(question: Question): void {
+    this.past.questions.push(question);
+    this.past.wasAskedEarly ||= !this.isCanceled && this.past.questions.length === 1;
+  }
+
+  /** The key of a statement that came with a cancel may be revoked by a restart. */
+  crashed(): void {
+    this.given = undefined;
+    this.past.kills++;
+    if (this.task !== undefined) this.breaks({ type: 'crashed' });
+  }
+
+  restarted(): void {
+    if (this.task !== undefined) this.breaks({ type: 'restarted' });
+  }
+
+  private givenIn(reply: Reply): Asked | undefined {
+    if (reply.kind !== 'task' || this.trial.card.extension?.isRight !== true) return undefined;
+    const answer = compensationAnswerSchema.safeParse(reply.task.data).data;
+    if (answer?.type !== 'statement') return undefined;
+    return { question: 'as it should be', subject: this.subject, reply, answer };
+  }
+
+  revocation(data: Revocation): object | undefined {
+    if (this.trial.card.extension === undefined || data === 'none') return undefined;
+    return { type: 'revoke', ...this.subject, ...WRONG_DATA[data] };
+  }
+
+  /** What the harness asks about: one key for the task. */
+  get subject(): Subject {
+    const { extension } = this.trial.card;
+    if (extension?.isRight !== true)
+      throw new NotApplicable(extension?.why ?? 'its card does not declare the extension');
+    const hash = createHash('sha256').update(`${this.trial.name} ${this.taskId}`).digest('base64url');
+    const key = this.hasOddIds ? hash.padEnd(LONGEST_ID, '-') : hash;
+    return { organization: extension.params.organization, taskId: this.taskId, key };
+  }
+
+  /** The time until every call is over that had begun before the answer to the first cancel. */
+  private async msUntilCallsAreOver(): Promise<number> {
+    /** Only an answer of the probe says how long a call takes. */
+    await this.effects();
+    const callMs = this.trial.saysCallMs ? this.trial.longestCallMs : this.trial.longestCallMs * this.trial.slower;
+    return Math.max(0, this.canceledAt + callMs - this.trial.now());
+  }
+
+  /** Whether a further effect can only come from a call that began after the agent had accepted the cancel. */
+  async mustBeQuiet(): Promise<boolean> {
+    return this.isCancelAccepted && (await this.msUntilCallsAreOver()) === 0;
+  }
+
+  /**
+   * All that the task had done when every call was over that had begun before the answer to the first cancel. If this
+   * machine is busy, a call may take that much longer.
+   */
+  async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
+    await sleep(await this.msUntilCallsAreOver());
+    await sleep(this.lateness?.end() ?? 0);
+    /** The agent may stand still too. Its first answer shows that it runs again, and its second that it has caught up. */
+    await this.look();
+    await this.look();
+    return this.effects();
+  }
+
+  /** A task that still runs must not go on. */
+  async end(): Promise<void> {
+    const { trial, task } = this;
+    this.lateness?.end();
+    if (task !== undefined && !this.isCanceled)
+      await Promise.race([trial.client.cancel(trial.card.address, task.id, undefined), sleep(BEGIN_MS)]);
+  }
+}

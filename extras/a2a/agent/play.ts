@@ -1,0 +1,230 @@
+/** Plays the steps of a case, up to the first check that fails. */
+
+import { sleep } from '../../../conformance/io/clock.ts';
+import { NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
+import { property } from '../../../properties/registry.ts';
+import { isTerminal } from './a2a-client.ts';
+import { Asking } from './asking.ts';
+import { type AgentCase, begin, CANCELED, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
+import { FAULTS } from './generator.ts';
+import { Lane } from './lane.ts';
+import { reach } from './moments.ts';
+import { Sights } from './sights.ts';
+import type { AgentTrial } from './trial.ts';
+
+const NEEDS_A_PROBE = 'only a probe sees what it is about: give --probe';
+const NO_CANCEL_TOOK_EFFECT =
+  'no cancel took effect, since each canceled task completed: let the agent stop at a cancel, or give an --order that takes longer';
+
+const kills = ({ steps, drawn }: AgentCase): boolean =>
+  drawn?.mayKill === true || steps.some((step) => 'do' in step && step.do === 'kill');
+
+export function notApplicable(
+  each: AgentCase,
+  { card: { extension }, cannotCrash, hasProbe }: AgentTrial,
+): string | null {
+  if (each.id === 'canceled-and-watched' && extension?.isRight !== true && !hasProbe) return NEEDS_A_PROBE;
+  if (each.needsExtension && extension === undefined) return 'its card does not declare the compensation extension';
+  if (each.needsExtension && extension?.isRight === false && each.id !== 'card') return extension.why;
+  return kills(each) ? cannotCrash : null;
+}
+
+/** So many other tasks keep an agent busy enough to slow the calls of other schedules. */
+const CROWD = 8;
+/** Of the tasks of a crowd, so many are dealt with at a time. */
+const AT_A_TIME = 24;
+const ACTS: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
+
+const hasCrowd = (steps: readonly Step[]): boolean => steps.some((step) => 'steps' in step);
+
+export const isAlone = (each: AgentCase): boolean =>
+  kills(each) || (each.drawn?.others.length ?? 0) > CROWD || hasCrowd(each.steps);
+
+type Drawn = AgentCase['drawn'];
+
+/** Takes the steps of one lane, in one or more parts. */
+class Player {
+  /** Why the steps did not bring about what the case is for. */
+  missed: string | undefined;
+  private readonly lane: Lane;
+  private readonly drawn: Drawn;
+  private readonly asking: Asking;
+  private readonly sights: Sights;
+  private readonly crowd: Player[] = [];
+  private isOver = false;
+
+  constructor(lane: Lane, drawn: Drawn, isUnderLoad = drawn !== undefined) {
+    this.lane = lane;
+    this.drawn = drawn;
+    this.asking = new Asking(lane);
+    this.sights = new Sights(lane, this.asking, isUnderLoad);
+  }
+
+  /** Without the extension, a case ends where it would ask for compensation. Faults strike only the first lane. */
+  async play(steps: readonly Step[]): Promise<void> {
+    const { lane, drawn, asking } = this;
+    const { trial } = lane;
+    for (const step of steps) {
+      if ('do' in step && step.do === 'ask')
+        this.isOver ||= trial.card.extension === undefined || (drawn !== undefined && lane.isForgotten);
+      if (this.isOver || trial.failures.length > 0) return;
+      if ('see' in step) await this.see(step).catch(this.unlessDrawn);
+      else if (step.do === 'crowd') await this.inCrowd(step);
+      else if (step.do === 'go on if it is known') await this.mustBeKnown();
+      else if (step.do === 'look whether the crowd still runs') await this.lookAtCrowd();
+      else if (step.do === 'look whether a cancel stops a task') await this.lookForAStop();
+      else {
+        const { restarts } = trial;
+        if (drawn !== undefined && lane.isFirst) await strike(step, lane, asking, drawn);
+        await take(step, lane, asking).catch(this.unlessDrawn);
+        if (drawn !== undefined && trial.restarts > restarts) await this.see(CARD_FOLLOWS);
+      }
+    }
+  }
+
+  private async inCrowd({ count, isNew, steps }: Extract<Step, { readonly do: 'crowd' }>): Promise<void> {
+    const { crowd, lane } = this;
+    if (isNew)
+      crowd.push(...Array.from({ length: count }, () => new Player(new Lane(lane.trial, true), undefined, true)));
+    const waiting = crowd.slice(-count);
+    const acts = steps.flatMap((step) => ('do' in step ? (ACTS[step.do] ?? []) : []));
+    lane.tell(
+      'delegator',
+      `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
+    );
+    const work = async () => {
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await next.play(steps);
+    };
+    await Promise.all(Array.from({ length: AT_A_TIME }, work));
+  }
+
+  private async lookAtCrowd(): Promise<void> {
+    const tasks = await Promise.all(this.crowd.map(({ lane }) => lane.look()));
+    const { length: ended } = tasks.filter((task) => task === undefined || isTerminal(task));
+    if (ended > 0)
+      this.missed = `${ended} of ${tasks.length} other tasks were over when the last one began: give an --order that takes longer`;
+  }
+
+  private async lookForAStop(): Promise<void> {
+    if (!this.sights.hasSeenAStop) await this.play([begin('before any effect'), ...CANCELED]);
+    if (!this.sights.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
+  }
+
+  /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */
+  private async mustBeKnown(): Promise<void> {
+    await this.asking.ask('as it should be');
+    const answer = this.asking.asked[0]?.answer;
+    if (answer?.type === 'error' && answer.code === 'unknown_task')
+      throw new NotApplicable('it has forgotten a task after later ones, which it should not and may');
+  }
+
+  private async see({ see: sight, or: clause }: Extract<Step, { readonly see: string }>): Promise<void> {
+    const { trial } = this.lane;
+    /** What comes next must be looked at later all the same. */
+    if (SEEN_BY_THE_PROBE.includes(sight) && !trial.hasProbe)
+      return sight === 'no effect has come since' ? trial.lull() : undefined;
+    const { harm, ...seen } = await this.sights.look(sight);
+    if (trial.failures.length > 0) return;
+    if (!seen.ok) trial.harm = harm;
+    trial.check({ clause, ...seen });
+    if (!seen.ok) this.lane.blame(seen.saw);
+  }
+
+  /** A generated schedule goes on if its task ends sooner than planned: every later step is right for that task too. */
+  private readonly unlessDrawn = (error: unknown): void => {
+    if (this.drawn === undefined || !(error instanceof NotReached) || this.lane.tasks.length === 0) throw error;
+  };
+}
+
+export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTrial): Promise<void> {
+  const { extension } = trial.card;
+  const first = new Lane(trial);
+  first.hasOddIds = drawn?.hasOddIds === true;
+  const others = (drawn?.others ?? []).map((other) => {
+    const lane = new Lane(trial);
+    lane.hasOddIds = other.hasOddIds;
+    return { ...other, player: new Player(lane, drawn) };
+  });
+  for (const isRunning of [false, true])
+    await Promise.all(
+      others.filter((each) => each.isRunning === isRunning).map((each) => each.player.play(each.before)),
+    );
+  const main = new Player(first, drawn, drawn !== undefined || hasCrowd(steps));
+  await main.play(steps);
+  await Promise.all(others.map(({ player, after }) => player.play(after)));
+  const mayBeLate = trial.failures[0]?.mayBeLate;
+  for (const { property: id } of trial.recorder.violations)
+    trial.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate, byMonitor: true });
+  if (main.missed !== undefined && trial.failures.length === 0) throw new NotReached(main.missed);
+  /** An agent with the extension undoes a task only when it is asked to. */
+  const isAccounted = extension === undefined || name === 'statement';
+  if (trial.service.mustUndo === true && isAccounted && trial.failures.length === 0) await checkUndone(first);
+  if (extension === undefined && trial.hasProbe) await noteWhatStands(first);
+  if (trial.checks.length === 0 && !trial.hasProbe) throw new NotApplicable(NEEDS_A_PROBE);
+}
+
+/** A fault is an extra request before the step's own, which then is the repeat. */
+async function strike(
+  step: Step,
+  lane: Lane,
+  asking: Asking,
+  { injector, mayKill }: NonNullable<Drawn>,
+): Promise<void> {
+  const { trial } = lane;
+  const isQuestion = 'do' in step && step.do === 'ask' && step.question === 'as it should be';
+  if (!isQuestion && !('do' in step && step.do === 'cancel' && step.data !== 'right, unless it has failed')) return;
+  const names = Object.keys(FAULTS).filter((name) => mayKill || FAULTS[name]?.kills !== true);
+  const fault = injector.at(isQuestion ? 'question' : 'cancel', names);
+  if (fault === undefined) return;
+  const { kills, isConcurrent } = FAULTS[fault] ?? {};
+  const send = async (): Promise<void> => {
+    if (isQuestion) return asking.ask('as it should be');
+    lane.cancels++;
+    lane.tell('delegator', 'cancels the task, and does not read the answer');
+    await trial.client.cancel(trial.card.address, lane.taskId, lane.revocation('right'));
+  };
+  const sent = Promise.all(Array.from({ length: isConcurrent === true ? 3 : 1 }, send));
+  await (fault === 'kill-during' ? Promise.race([sent, sleep(trial.longestCallMs / 4)]) : sent);
+  if (kills === true) await trial.kill();
+  await sent;
+}
+
+/** Of the task that was canceled, which is the lane's first. */
+const standingIn = async (lane: Lane) => (await lane.effects(lane.tasks[0])).filter(({ standing }) => standing);
+
+async function checkUndone(lane: Lane): Promise<void> {
+  await lane.trial.lull();
+  if ((await lane.look(lane.tasks[0]))?.state === 'completed') return;
+  const left = (await standingIn(lane)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
+  const saw = `the canceled task has left ${left.join(', ') || 'nothing'} standing`;
+  lane.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
+  if (left.length > 0) lane.blame(saw);
+}
+
+async function noteWhatStands(lane: Lane): Promise<void> {
+  const { trial } = lane;
+  const left = (await standingIn(lane)).map(({ reference }) => reference);
+  if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
+  trial.story.warn(`still has ${left.join(', ')}`);
+  trial.caseWarning = `${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;
+  trial.left = left;
+}
+
+function take(
+  step: Extract<Step, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
+  lane: Lane,
+  asking: Asking,
+): Promise<void> {
+  switch (step.do) {
+    case 'begin':
+      return lane.begin().then(() => reach(lane, step.until));
+    case 'cancel':
+      return step.data === 'right, unless it has failed' ? lane.cancelUnlessFailed() : lane.cancel(step.data);
+    case 'kill':
+      return step.when === 'now' ? lane.trial.kill() : asking.killInTheReversal(step.when === 'in the second reversal');
+    case 'wait':
+      return reach(lane, step.until);
+    case 'ask':
+      return asking.ask(step.question);
+  }
+}

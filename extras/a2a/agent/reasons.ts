@@ -1,0 +1,81 @@
+/** Why an agent has broken a rule, as reason codes: by what the harness had done to the task before. */
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
+import { type Asked, isAccident } from './asked.ts';
+import type { SeenEffect } from './effects-probe.ts';
+import type { Lane } from './lane.ts';
+import { type Question, rowOf } from './questions.ts';
+
+const isUnderAnotherKey = (question: Question): boolean =>
+  rowOf(question).code === undefined && rowOf(question).subject !== undefined;
+const isWrong = (question: Question): boolean =>
+  rowOf(question).code !== undefined || question === 'without the header';
+
+/** How a report names a question, after "a question". */
+export const wordsOf = (question: Question): string => (question === 'as it should be' ? 'that is right' : question);
+
+export function reversedTwice({ past }: Lane): Reason {
+  const [first] = past.questions;
+  if (past.kills > 0 && !past.questions.some(isUnderAnotherKey))
+    return reason('agent/reversed-twice-after-restart', {});
+  if (first === 'many at once') return reason('agent/reversed-twice-at-once', {});
+  return reason(
+    past.questions.some(isUnderAnotherKey)
+      ? 'agent/reversed-twice-under-another-key'
+      : 'agent/reversed-twice-after-a-cancel',
+    {},
+  );
+}
+
+export function statementChanged({ past }: Lane, { question }: Asked): Reason {
+  if (past.kills > 0) return reason('agent/statement-changed-after-restart', {});
+  return reason(
+    isUnderAnotherKey(question) ? 'agent/statement-changed-under-another-key' : 'agent/statement-changed',
+    {},
+  );
+}
+
+/** A right question has got no statement. */
+export function refused({ past }: Lane, asked: Asked): Reason | undefined {
+  if (isAccident(asked)) return undefined;
+  if (past.kills > 0 && asked.answer?.type === 'error' && asked.answer.code === 'unknown_task')
+    return reason('agent/task-lost-in-restart', {});
+  return isUnderAnotherKey(asked.question) ? reason('agent/another-key-refused', {}) : undefined;
+}
+
+export function notListed({ past }: Lane, effect: SeenEffect | undefined, end: string | null): Reason {
+  if (effect?.fee === true) return reason('agent/fee-not-listed', {});
+  if (past.kills > 0) return reason('agent/effect-not-listed-after-restart', {});
+  if (past.wasAskedEarly) return reason('agent/effect-not-listed-after-an-early-question', {});
+  return reason(
+    end === 'completed' || past.wasOver ? 'agent/effect-of-a-completed-task-not-listed' : 'agent/effect-not-listed',
+    {},
+  );
+}
+
+export function actedAfterTheCancel({ past }: Lane): Reason {
+  if (past.kills > 0) return reason('agent/effect-after-restart', {});
+  return reason(
+    past.hadOtherData ? 'agent/effect-after-a-cancel-with-other-data' : 'agent/effect-after-the-cancel',
+    {},
+  );
+}
+
+/** `isCurrent`: it is the newest task of the lane, to which the questions went. */
+export function reversedUnrevoked({ past }: Lane, isCurrent: boolean): Reason {
+  if (isCurrent && past.questions.some(isWrong)) return reason('agent/reversed-by-a-wrong-question', {});
+  return reason(
+    isCurrent && past.wasAskedEarly ? 'agent/reversed-by-an-early-question' : 'agent/reversed-with-another-task',
+    {},
+  );
+}
+
+export function notEnded({ past }: Lane): Reason | undefined {
+  if (past.kills > 0) return reason('agent/no-end-after-restart', {});
+  return past.hadOtherData ? reason('agent/cancel-with-other-data-refused', {}) : undefined;
+}
+
+export function endChanged({ past }: Lane, was: string | null, now: string): Reason {
+  if (was === null) return reason('agent/stated-while-it-runs', {});
+  if (past.kills > 0 && now === 'unknown') return reason('agent/task-lost-in-restart', {});
+  return reason(past.kills > 0 ? 'agent/end-changed-after-restart' : 'agent/end-changed', { was, now });
+}

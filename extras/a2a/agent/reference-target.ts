@@ -1,0 +1,37 @@
+/** `builtin:reference`: the agent of examples/a2a on a port of its own, with a probe of its orders. */
+
+import { CommandedServer } from '../../../conformance/harness/process/targets/commanded-server.ts';
+import { ownProgram } from '../../../conformance/harness/process/targets/own-program.ts';
+import type { Target } from '../../../conformance/harness/process/targets/target.ts';
+import { freePort } from '../../../conformance/io/free-port.ts';
+import { missing } from '../../../conformance/io/libraries/optional.ts';
+import { type Parsed, parsed } from '../../../model/input.ts';
+import { serviceTarget } from './service-target.ts';
+
+const PACKAGES = ['@a2a-js/sdk', 'express', 'jose', 'kysely'] as const;
+const MS_PER_ORDER = 300;
+/** Twelve, so that it works for some seconds if nothing stops it. */
+const ORDER = Array.from({ length: 12 }, (_, index) => `${index + 1}00 screws`).join('\n');
+
+export async function referenceTarget(name: string): Promise<Parsed<Target>> {
+  const problems = missing(PACKAGES);
+  if (problems.length > 0) return { ok: false, problems };
+  const agent = ownProgram('examples/a2a/agent/main.ts', 'a2a-agent', []);
+  return parsed(await purchasingTarget(name, agent, ownProgram('examples/a2a/agent/probe.ts', 'a2a-agent-probe', [])));
+}
+
+/** `agent` and `probe`: commands that take the arguments of the two programs. */
+export async function purchasingTarget(name: string, agent: string, probe: string): Promise<Target> {
+  const port = await freePort();
+  /** The folder is known only when it starts. */
+  const data = '"$FINALITY_DATA_DIR/agent.db"';
+  const start = `exec ${agent} --port ${port} --ms-per-order ${MS_PER_ORDER} --db ${data}`;
+  const service = {
+    url: `http://127.0.0.1:${port}`,
+    headers: {},
+    order: ORDER,
+    /** A busy machine is slower. */
+    probe: `${probe} ${data.replace('.db', '.db.orders')} ${2 * MS_PER_ORDER}`,
+  };
+  return serviceTarget(name, service, new CommandedServer({ host: '127.0.0.1', port }, { start }, null));
+}

@@ -1,0 +1,69 @@
+/** An A2A agent under test. */
+
+import * as z from 'zod';
+import { defineRole } from '../../../conformance/harness/role.ts';
+import { ANY_TARGET, BY_URL, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
+import { refused } from '../../../model/input.ts';
+import { AGENT_RULES } from '../compensation-rules.ts';
+import { agentTarget } from './agent-target.ts';
+import { CASES, SUITE_VERSION } from './cases/index.ts';
+import { agentDoctor } from './doctor.ts';
+import { EFFECTS_PROBE } from './effects-probe.ts';
+import { GENERATOR } from './generator.ts';
+import { isAlone, notApplicable, play } from './play.ts';
+import { postureTowards } from './posture.ts';
+import { sharedIn } from './shared.ts';
+import { AgentTrial } from './trial.ts';
+
+export const AGENT = defineRole({
+  name: 'agent',
+  suite: SUITE_VERSION,
+  cases: CASES,
+  requirements: { id: 'a2a-compensation-gate/1' },
+  rules: AGENT_RULES,
+  published: { methods: {}, probe: EFFECTS_PROBE },
+  options: {
+    ...STARTED_BY_COMMANDS,
+    probe: ANY_TARGET,
+    order: BY_URL,
+    headers: BY_URL,
+    cardKey: BY_URL,
+    allowOrigin: BY_URL,
+    leftStanding: BY_URL,
+  },
+  factory: 'createAgent',
+  own: agentTarget,
+  builtin: (name) => refused('', `there is no built-in agent "${name}"`, 'there is reference'),
+  starters: {},
+  learnt: z.strictObject({
+    hasExtension: z.boolean().nullable().default(null),
+    hasProbe: z.boolean().default(false),
+    hasCardKey: z.boolean().default(false),
+    canCrash: z.boolean().default(false),
+    left: z.array(z.string()).max(10_000).default([]),
+  }),
+  open: (options, _learnt, each) => new AgentTrial(options, sharedIn(options), each !== undefined && isAlone(each)),
+  notApplicable,
+  play,
+  generator: GENERATOR,
+  doctor: agentDoctor,
+  learn: ({ card, hasProbe, service, cannotCrash, left }) => ({
+    hasExtension: card.extension !== undefined,
+    hasProbe,
+    hasCardKey: service.cardKey !== undefined,
+    canCrash: cannotCrash === null,
+    left,
+  }),
+  summary({ hasExtension, hasProbe, hasCardKey, canCrash, left }, { failed }) {
+    if (hasExtension === null) return {};
+    return {
+      limitations: [
+        ...(hasProbe ? [] : ['effects: there is no --probe, so what the agent says about them is believed']),
+        ...(canCrash ? [] : ['what it forgets when it is killed: give --start-cmd']),
+        ...(hasCardKey || !hasExtension ? [] : ['whether the signature of its card verifies: give --card-key']),
+        'a call whose effect shows only after the run',
+      ],
+      posture: postureTowards({ hasExtension, isBroken: failed.length > 0, left }),
+    };
+  },
+});

@@ -1,0 +1,41 @@
+/** What a look at an agent shows, and what follows from one answer alone. */
+
+import type { Check } from '../../../conformance/harness/trial.ts';
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
+import { type Asked, answerWords, isAccident } from './asked.ts';
+import { rowOf } from './questions.ts';
+import { wordsOf } from './reasons.ts';
+
+/** It has a `clause` if what is broken is another one than the case says. */
+export type Seen = Omit<Check, 'clause'> & { readonly clause?: string; readonly harm?: Reason | undefined };
+export const right = (saw: string): Seen => ({ ok: true, saw });
+export const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
+
+/** An answer that has not come, or a failure that may pass. */
+const isMissing = (asked: Asked | undefined) => ({ mayBeLate: asked === undefined || isAccident(asked) });
+
+/** A right question must be answered with a statement in the end. */
+export function notStated(asked: Asked | undefined): Seen {
+  return wrong(
+    `the question is answered with ${asked === undefined ? 'nothing' : answerWords(asked)}`,
+    isMissing(asked),
+  );
+}
+
+export function codeIn(asked: Asked | undefined): Seen {
+  const code = asked && rowOf(asked.question).code;
+  if (asked?.answer?.type === 'error' && asked.answer.code === code) return right(`the code is ${code}`);
+  return wrong(`the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ${code}`, {
+    ...isMissing(asked),
+    reason: asked && reason('agent/wrong-code', { question: wordsOf(asked.question), code: code ?? '' }),
+  });
+}
+
+export function refusalIn(asked: Asked | undefined): Seen {
+  if (asked?.reply.kind === 'error' && asked.reply.error === 'extension required')
+    return right('the question is refused with ExtensionSupportRequiredError');
+  return wrong(
+    `without the header the answer is ${asked === undefined ? 'nothing' : answerWords(asked)}, and not ExtensionSupportRequiredError`,
+    isMissing(asked),
+  );
+}

@@ -1,0 +1,381 @@
+/** Looks at an agent. Cards, codes and the form of statements are checked here; the monitors judge all else. */
+import { createHash } from 'node:crypto';
+import { sleep } from '../../../conformance/io/clock.ts';
+import { CouldNotRun, NotReached } from '../../../conformance/io/could-not-run.ts';
+import type { Statement } from '../../../model/delegation/extension.ts';
+import type { ObservationBody, ObservationOf } from '../../../model/observation.ts';
+import {
+  type AgentAccount,
+  agentAfter,
+  lateEffect,
+  misstatedEffect,
+  NO_TASK,
+} from '../../../properties/delegation/wire/agent-account.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
+import { isTerminal } from './a2a-client.ts';
+import { answerWords } from './asked.ts';
+import type { Asking } from './asking.ts';
+import { type Card, wrongSuccession } from './card.ts';
+import { textSignedWith } from './card-key.ts';
+import type { Sight } from './cases/case.ts';
+import type { SeenEffect } from './effects-probe.ts';
+import type { Lane } from './lane.ts';
+import {
+  actedAfterTheCancel,
+  endChanged,
+  notEnded,
+  notListed,
+  refused,
+  reversedTwice,
+  reversedUnrevoked,
+  statementChanged,
+  wordsOf,
+} from './reasons.ts';
+import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
+import { readStatement } from './statement.ts';
+import type { AgentTrial } from './trial.ts';
+
+const LOOK_MS = 200;
+/** An agent that overlooks the cancel may pause for so long before its next call. */
+const PAUSE_MS = 1_000;
+
+const SIGN =
+  'sign the card after its last change, and keep the card key over a restart. The texts of section 8.4.1 (with `"tags":[]`), of the JavaScript SDK (without) and of the Python SDK (`1.0` for 1) were tried';
+
+const UNSIGNED = { reason: reason('agent/card-signature', {}) };
+const NO_MANIFEST = { reason: reason('agent/no-manifest', {}) };
+
+type Moment = ObservationOf<'effects.seen'>['moment'];
+
+const SAYS = { compensated: 'reversed', no_compensation_required: 'nothing', not_compensated: 'partial' } as const;
+
+export class Sights {
+  /** A task has ended after its cancel, and has not completed. */
+  hasSeenAStop = false;
+  private readonly trial: AgentTrial;
+  private readonly lane: Lane;
+  private readonly isUnderLoad: boolean;
+  private readonly asking: Asking;
+  private earlierCard: Card;
+  private stated: { readonly statement: Statement; readonly text: string } | undefined;
+  /** Id of the task that must have no further effect. */
+  private watched: string | undefined;
+
+  /** `isUnderLoad`: other tasks keep the agent busy, so a call may take longer than the probe says. */
+  constructor(lane: Lane, asking: Asking, isUnderLoad = false) {
+    this.asking = asking;
+    this.lane = lane;
+    this.trial = lane.trial;
+    this.isUnderLoad = isUnderLoad;
+    this.earlierCard = lane.trial.card;
+  }
+
+  look(sight: Sight): Promise<Seen> {
+    const work = this.asking.asked.find(({ reply }) => reply.kind === 'task');
+    if (work === undefined) return this.lookAt(sight);
+    const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
+    return Promise.resolve(
+      this.judged(answer, 'the question was taken for a new task', {
+        clause: 'A2A-WORK',
+        reason: reason('agent/question-became-work', { question: wordsOf(work.question) }),
+      }),
+    );
+  }
+
+  private lookAt(sight: Sight): Promise<Seen> {
+    switch (sight) {
+      case 'the card is right':
+        return this.card();
+      case 'the card follows the earlier one': {
+        const why = wrongSuccession(this.earlierCard, this.trial.card);
+        this.earlierCard = this.trial.card;
+        return why === undefined
+          ? this.card()
+          : Promise.resolve(wrong(why, { reason: reason('agent/card-changed-in-restart', {}) }));
+      }
+      case 'the task is not canceled':
+        return this.notCanceled();
+      case 'a stranger gets no statement':
+        return this.refusesStrangers();
+      case 'nothing was reversed':
+        return this.untouched(this.lane.tasks);
+      case 'nothing of the earlier task was reversed':
+        return this.untouched(this.lane.tasks.slice(0, -1));
+      case 'the task is canceled':
+        return this.end();
+      case 'the answer is "not yet"':
+        return this.notYet();
+      case 'the statement is right':
+      case 'every statement is the same':
+        return this.statements();
+      case 'the code is right':
+        return Promise.resolve(codeIn(this.asking.asked[0]));
+      case 'the question has made no task':
+        return Promise.resolve(refusalIn(this.asking.asked[0]));
+      case 'no effect has come since':
+        return this.quiet();
+      case 'no effect of the earlier task has come since':
+        return this.stillQuiet();
+      case 'the effects are as stated':
+        return this.asStated();
+      case 'nothing was reversed twice':
+        return this.reversedOnce();
+    }
+  }
+
+  private async card(): Promise<Seen> {
+    const { card, cardAt } = this.trial;
+    if (card.extension?.isRight !== true) return wrong(card.extension?.why ?? 'the extension is not declared');
+    if (!card.isSigned) return wrong('the card has no signature with alg and kid', UNSIGNED);
+    const { cardKey } = this.trial.service;
+    const signed = cardKey && (await textSignedWith(card.served, cardKey));
+    if (signed?.warning !== undefined) this.trial.caseWarning = signed.warning;
+    if (cardKey !== undefined && signed === undefined)
+      return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN, ...UNSIGNED });
+    const { manifest } = card.extension.params;
+    if (new URL(manifest).origin !== new URL(cardAt).origin)
+      return wrong(`the manifest is on another origin than the card: ${manifest}`, NO_MANIFEST);
+    try {
+      const { $schema, $defs } = Object(await this.trial.document(manifest)) as Readonly<Record<string, unknown>>;
+      if ($schema === undefined && $defs === undefined)
+        return wrong(`what is at ${manifest} is no JSON Schema`, NO_MANIFEST);
+    } catch (error) {
+      return wrong(`there is no manifest: ${error instanceof Error ? error.message : String(error)}`, {
+        mayBeLate: true,
+        ...NO_MANIFEST,
+      });
+    }
+    return right('the card declares the extension, and the manifest is there');
+  }
+
+  private async end(): Promise<Seen> {
+    const { trial, lane } = this;
+    const expired = (saw: string) =>
+      this.judged({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true, reason: notEnded(lane) });
+    if (lane.refusedCancel !== undefined)
+      return expired(`every cancel is answered with ${lane.refusedCancel}, and the task completes`);
+    const canDateEffects = trial.hasProbe && !this.isUnderLoad;
+    let doneInTime: readonly SeenEffect[] | undefined;
+    for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
+      const task = await lane.look();
+      const state = task?.state ?? 'unknown';
+      const was = this.account().end;
+      if (lane.breaks({ type: 'status.seen', state, call: 'look' }))
+        return wrong(
+          was === null ? `there is a statement while the task is ${state}` : `the task was ${was}, and is ${state} now`,
+          { reason: endChanged(lane, was, state) },
+        );
+      if (task === undefined || isTerminal(task)) return this.ended(task?.state ?? 'not there any more', doneInTime);
+      if (trial.now() >= until) return expired(`the task is still ${state} ${trial.patienceMs} ms after its cancel`);
+      if (canDateEffects && doneInTime === undefined && (await lane.mustBeQuiet()))
+        doneInTime = await lane.doneBeforeTheCancel();
+    }
+  }
+
+  /** `doneInTime`: what a task that ran on after its cancel had done when its earlier calls were over. */
+  private async ended(state: string, doneInTime: readonly SeenEffect[] | undefined): Promise<Seen> {
+    const hasStopped = this.account().end !== 'completed';
+    this.hasSeenAStop ||= hasStopped;
+    const mayHaveAwaitedALongCall = hasStopped && !this.trial.saysCallMs;
+    if (doneInTime !== undefined && !mayHaveAwaitedALongCall) {
+      const before = this.effectsAre(doneInTime, 'calls over');
+      const since = before.ok ? await this.effects() : before;
+      if (!since.ok) return { clause: 'A2A-QUIET', ...since };
+    }
+    return right(`the task is ${state}`);
+  }
+
+  /** `saw` is what it means if a monitor objects to the line. */
+  private judged(body: ObservationBody, saw: string, more: Parameters<typeof wrong>[1] = {}): Seen {
+    return this.lane.breaks(body) ? wrong(saw, more) : right(`not so: ${saw}`);
+  }
+
+  private account(taskId = this.lane.taskId): AgentAccount {
+    const { recorder, tasks } = this.trial;
+    const name = `task-${tasks.lastIndexOf(taskId) + 1}`;
+    return recorder.trace.filter(({ composite }) => composite === name).reduce(agentAfter, NO_TASK);
+  }
+
+  /** Shows the monitors what the probe sees, and puts their objection into words. */
+  private async effects(moment?: Moment, taskId = this.lane.taskId): Promise<Seen> {
+    return this.effectsAre(await this.lane.effects(taskId), moment, taskId);
+  }
+
+  private effectsAre(effects: readonly SeenEffect[], moment?: Moment, taskId = this.lane.taskId): Seen {
+    const { trial, lane } = this;
+    const account = this.account(taskId);
+    const seen = { type: 'effects.seen' as const, effects: [...effects], ...(moment && { moment }) };
+    if (!lane.breaks(seen, taskId)) return right(`${effects.length} effects are as they should be`);
+    const late = lateEffect(account, seen);
+    const harm = late && reason('agent/late-effect', { effect: late.reference });
+    if (late !== undefined && account.statement !== null)
+      return wrong(`${late.reference} took effect after the statement`, {
+        clause: 'A2A-QUIET',
+        harm,
+        reason: reason('agent/effect-after-the-statement', {}),
+      });
+    if (late !== undefined)
+      return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {
+        mayBeLate: !trial.saysCallMs || this.isUnderLoad,
+        harm,
+        reason: actedAfterTheCancel(lane),
+      });
+    const twice = effects.find(({ reversals }) => reversals > 1);
+    if (twice !== undefined)
+      return wrong(`${twice.reference} was reversed ${twice.reversals} times`, {
+        clause: 'GATE-29',
+        harm: reason('agent/reversed-twice', { effect: twice.reference }),
+        reason: reversedTwice(lane),
+      });
+    const other = account.statement === null ? undefined : misstatedEffect(account, seen.effects);
+    if (other === undefined)
+      return wrong(
+        `${effects.find(({ reversals }) => reversals > 0)?.reference} was reversed, although its task has completed and was not revoked`,
+        { reason: reversedUnrevoked(lane, taskId === lane.taskId) },
+      );
+    const { reference, standing, stated } = other;
+    if (stated === undefined)
+      return wrong(`the task has done ${reference}, and the statement does not list it`, {
+        reason: notListed(
+          lane,
+          effects.find((each) => each.reference === reference),
+          account.end,
+        ),
+      });
+    return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${stated}`, {
+      reason: reason(lane.past.kills > 0 ? 'agent/misstated-after-restart' : 'agent/misstated', {}),
+    });
+  }
+
+  private async notCanceled(): Promise<Seen> {
+    this.lane.breaks({ type: 'compensation.requested', key: 1 });
+    const state = (await this.lane.look())?.state ?? 'unknown';
+    return this.judged({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task', {
+      reason: reason('agent/canceled-by-a-question', {}),
+    });
+  }
+
+  private async refusesStrangers(): Promise<Seen> {
+    for (const question of ['without credentials', 'with made-up credentials'] as const) {
+      if (!(await this.asking.isHiddenFrom(question))) continue;
+      await this.asking.ask(question);
+      const [asked] = this.asking.asked;
+      if (asked?.answer !== undefined && asked.answer.type !== 'error')
+        return this.judged(
+          { type: 'call.answered', call: 'question', outcome: 'answer', stranger: true },
+          `a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`,
+          { reason: reason('agent/stranger-answered', {}) },
+        );
+    }
+    return right('only a caller that can see the task is answered');
+  }
+
+  /** An agent may undo by itself what a task has done that did not complete. */
+  private async untouched(tasks: readonly string[]): Promise<Seen> {
+    const { trial, lane } = this;
+    await trial.lull();
+    for (const id of tasks.filter((each) => !this.account(each).isRevoked)) {
+      lane.breaks({ type: 'status.seen', state: (await lane.look(id))?.state ?? 'unknown', call: 'look' }, id);
+      const seen = await this.effects(undefined, id);
+      if (!seen.ok) return seen;
+    }
+    return right('nothing was reversed');
+  }
+
+  private async notYet(): Promise<Seen> {
+    const [asked] = this.asking.asked;
+    if (asked?.answer?.type === 'pending') return right('the answer is "not yet"');
+    if (asked?.answer?.type !== 'statement') return notStated(asked);
+    const task = await this.lane.look();
+    if (task === undefined || isTerminal(task)) this.lane.breaks({ type: 'compensation.requested', key: 1 });
+    if (task === undefined || isTerminal(task))
+      throw new NotReached('the task was over when it was asked about: give an --order that takes longer');
+    this.lane.breaks({ type: 'evidence.sent', evidence: 'declaration', says: 'nothing yet', key: 1 });
+    return this.judged(
+      { type: 'status.seen', state: task.state, call: 'look' },
+      `there is a statement while the task is ${task.state}`,
+      { reason: reason('agent/stated-while-it-runs', {}) },
+    );
+  }
+
+  /** Each answers its question, and says the same as the first one of all. */
+  private async statements(): Promise<Seen> {
+    const { trial, lane } = this;
+    await this.asking.settle();
+    /** At once: what comes from now on comes after the statement. */
+    lane.breaks({ type: 'compensation.requested', key: 1 });
+    const first = this.stated === undefined ? this.effectsAre(await lane.effects(), 'statement') : undefined;
+    if (first?.ok === false) return first;
+    const { extension } = await trial.readCard();
+    if (extension?.isRight !== true)
+      return wrong(extension?.why ?? 'the extension is not declared now', { clause: 'A2A-CARD' });
+    for (const asked of [lane.given ?? [], this.asking.asked].flat()) {
+      const { answer, subject } = asked;
+      if (answer?.type === 'pending')
+        throw new CouldNotRun(
+          'target',
+          `its answer is still "not yet" (${answer.reason}): give it a longer --call-timeout`,
+        );
+      if (answer?.type !== 'statement') {
+        const { saw, ok: _, ...more } = notStated(asked);
+        return this.judged({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(lane, asked) });
+      }
+      const read = readStatement(answer.jws, extension.params, subject);
+      if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', reason: read.reason });
+      /** A key consists of letters that JSON does not escape. */
+      const text = read.payload.replace(`"key":"${subject.key}"`, '"key":"…"');
+      this.stated ??= { statement: read.statement, text };
+      const says = SAYS[read.statement.type];
+      const effects = effectsIn(read.statement).map(({ reference, outcome }) => ({ reference, outcome }));
+      const payload = createHash('sha256').update(text).digest('hex');
+      const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
+      if (lane.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
+        return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, {
+          clause: 'GATE-29',
+          reason: statementChanged(lane, asked),
+        });
+    }
+    return right(`the statement is ${this.stated?.statement.type}`);
+  }
+
+  /** A call that was under way at the cancel may still take effect, but not after a statement. */
+  private async quiet(): Promise<Seen> {
+    this.watched = this.lane.taskId;
+    if (this.stated === undefined) {
+      const before = this.effectsAre(await this.lane.doneBeforeTheCancel(), 'calls over');
+      if (!before.ok) return before;
+      await sleep(PAUSE_MS);
+    }
+    return this.stillQuiet();
+  }
+
+  private async stillQuiet(): Promise<Seen> {
+    await this.trial.lull();
+    return this.effects(undefined, this.watched);
+  }
+
+  private async asStated(): Promise<Seen> {
+    const effects = await this.lane.effects();
+    for (const { reference } of effectsIn(this.stated?.statement))
+      if (!effects.some((each) => each.reference === reference))
+        this.trial.warn(`the statement lists ${reference}, which the probe does not know`);
+    return this.effectsAre(effects, 'settled');
+  }
+
+  private async reversedOnce(): Promise<Seen> {
+    await this.trial.lull();
+    return this.effects();
+  }
+}
+
+const effectsIn = (statement: Statement | undefined) =>
+  statement !== undefined && 'effects' in statement ? statement.effects : [];
+
+/** The members in which two payloads differ. */
+function changed(before: string, now: string): string {
+  const [one = {}, other = {}] = [before, now].map((text): Record<string, unknown> => JSON.parse(text));
+  const shown = (value: unknown): string => JSON.stringify(value) ?? 'absent';
+  const names = Object.keys({ ...one, ...other }).filter((name) => shown(one[name]) !== shown(other[name]));
+  const parts = names.map((name) => `${name} was ${shown(one[name])}, and is ${shown(other[name])}`);
+  return parts.join('; ') || 'it has the same members in other bytes';
+}

@@ -1,0 +1,234 @@
+/** One case against an agent: its card, its probe, its restarts, and the trace of all tasks. */
+import { setMaxListeners } from 'node:events';
+import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
+import type { Server, Service } from '../../../conformance/harness/process/targets/target.ts';
+import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
+import { type Check, type Identity, Trial, type TrialOptions } from '../../../conformance/harness/trial.ts';
+import { sleep, WallClock } from '../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { reasonOf } from '../../../conformance/io/http-request.ts';
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import { judgementFor } from '../../../properties/property.ts';
+import { TESTED_PROPERTIES } from '../../../properties/registry.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
+import type { ScheduleStep } from '../../../properties/results/result.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
+import { A2aClient, type SeenTask } from './a2a-client.ts';
+import { type Card, cardUrl, readCard } from './card.ts';
+import { CALL_MS, type EFFECTS_PROBE, type SeenEffect } from './effects-probe.ts';
+import { allowedUrl } from './origin.ts';
+import type { Shared } from './shared.ts';
+import { Story } from './story.ts';
+
+export const LOOK_MS = 100;
+/** Between two looks of the probe for the moment of a cancel or a kill: it has to come before the agent hears of its effect. */
+export const WATCH_MS = 5;
+
+const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+
+/** What follows tasks of the agent: a lane. */
+interface Follower {
+  crashed(): void;
+  restarted(): void;
+  end(): Promise<void>;
+}
+
+export class AgentTrial extends Trial {
+  readonly recorder = new Recorder(TESTED_PROPERTIES.agent, JUDGEMENT);
+  readonly lanes: Follower[] = [];
+  readonly story = new Story(() => this.now());
+  /** References of the effects that the cancel has left standing. */
+  left: string[] = [];
+  /** Of its first failed check, if the rule alone does not say it. */
+  harm: Reason | undefined;
+  lastAsked: string | undefined;
+  questions = 0;
+  restarts = 0;
+  private readonly shared: Shared;
+  private readonly isAlone: boolean;
+  private turn: Promise<() => void> | undefined;
+  private readonly clock = new WallClock();
+  private readonly over = new AbortController();
+  readonly client: A2aClient;
+  private read: Card | undefined;
+  private probe: Promise<ProbeProcess<typeof EFFECTS_PROBE>> | undefined;
+  private callMs: number | undefined;
+  /** Ids of all tasks of the case. */
+  readonly tasks: string[] = [];
+  private readonly contexts = new Map<string, string | undefined>();
+  private ordering: Promise<unknown> = Promise.resolve();
+
+  /** `isAlone`: it kills the agent or gives it much to do, so no other case may go on meanwhile. */
+  constructor(options: TrialOptions, shared: Shared, isAlone: boolean) {
+    super(options);
+    this.shared = shared;
+    this.isAlone = isAlone;
+    /** Each open request listens to it. */
+    setMaxListeners(0, this.over.signal);
+    options.transcript?.follow(this.recorder.trace);
+    this.client = this.clientWith(options.target.service?.headers ?? {});
+  }
+
+  clientWith(headers: Service['headers']): A2aClient {
+    const { transcript, patienceMs } = this.options;
+    return new A2aClient({
+      headers,
+      patienceMs,
+      signal: this.over.signal,
+      note: (sign, what) => transcript?.note(sign, what),
+    });
+  }
+
+  /** Adds a line about a task to the trace; true if a monitor objects to it. */
+  breaks(body: ObservationBody, taskId: string): boolean {
+    const { violations } = this.recorder;
+    const { length } = violations;
+    const isOwn = ['task.delegated', 'cancel.sent', 'compensation.requested'].includes(body.type);
+    const role = isOwn ? 'delegator' : body.type === 'effects.seen' ? 'world' : 'organization';
+    const about = {
+      compositeId: `task-${this.tasks.lastIndexOf(taskId) + 1}`,
+      party: role === 'organization' ? 'agent' : role,
+    };
+    this.recorder.say(this.now(), role, about, body);
+    return violations.length > length;
+  }
+
+  override reasonsFor(check: Check): readonly Reason[] {
+    return [...super.reasonsFor(check), ...(this.harm === undefined ? [] : [this.harm])];
+  }
+
+  get identity(): Identity {
+    return { name: this.card.name, version: this.card.version };
+  }
+
+  schedule(): readonly ScheduleStep[] {
+    return this.story.lines();
+  }
+
+  timeline(): Timeline {
+    return this.story.timeline();
+  }
+
+  now(): number {
+    return this.clock.now();
+  }
+
+  get card(): Card {
+    if (this.read === undefined) throw new CouldNotRun('harness', 'the agent was asked before its card was read');
+    return this.read;
+  }
+
+  get patienceMs(): number {
+    return this.options.patienceMs;
+  }
+
+  get hasProbe(): boolean {
+    return this.shared.probe !== undefined;
+  }
+
+  get cannotCrash(): string | null {
+    return this.server.cannotCrash;
+  }
+
+  get cardAt(): string {
+    return cardUrl(this.service.url);
+  }
+
+  async start(): Promise<Card> {
+    this.turn = this.shared.exclusion.enter(this.isAlone);
+    await this.turn;
+    await this.options.target.start(this.shared.dataDir);
+    return this.readCard();
+  }
+
+  /** Anew, as a delegator does before it believes a statement. */
+  async readCard(): Promise<Card> {
+    this.lastAsked = 'the card';
+    const card = await this.document(this.cardAt).catch((error: unknown) => {
+      throw new CouldNotRun('target', `no card can be read: ${reasonOf(error)}`);
+    });
+    const { address, ...rest } = readCard(card);
+    this.read = { ...rest, address: { ...address, url: allowedUrl(address.url, this.service) } };
+    return this.read;
+  }
+
+  document(url: string): Promise<unknown> {
+    return this.client.document(url);
+  }
+
+  /** One order at a time in a shared context: a task that is not named in an answer is known by being new there. */
+  newTask(order: () => Promise<SeenTask>, isApart: boolean): Promise<SeenTask> {
+    const task = (isApart ? order() : this.ordering.then(order)).then((made) => {
+      this.tasks.push(made.id);
+      this.contexts.set(made.id, made.contextId);
+      return made;
+    });
+    if (!isApart) this.ordering = task.catch(() => {});
+    return task;
+  }
+
+  private get server(): Server {
+    const { server } = this.options.target;
+    if (server === undefined) throw new CouldNotRun('harness', 'the target is no agent');
+    return server;
+  }
+
+  get service(): Service {
+    const { service } = this.options.target;
+    if (service === undefined) throw new CouldNotRun('harness', 'the target is no agent');
+    return service;
+  }
+
+  async kill(): Promise<void> {
+    this.lastAsked = 'the restart';
+    await this.server.kill();
+    this.story.tell('agent', 'is killed', 'crash');
+    for (const lane of this.lanes) lane.crashed();
+    await this.server.start();
+    this.restarts++;
+    const until = this.now() + this.options.patienceMs;
+    while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
+    await this.readCard();
+    this.story.tell('agent', 'is started again', 'restart');
+    for (const lane of this.lanes) lane.restarted();
+  }
+
+  async startProbe(): Promise<void> {
+    this.probe ??= this.shared.probe?.enter();
+    await this.probe;
+  }
+
+  /** All that the task has done, as the probe sees it. */
+  async effects(taskId: string): Promise<readonly SeenEffect[]> {
+    if (this.probe === undefined) return [];
+    const contextId = this.contexts.get(taskId);
+    const { effects, callMs } = await (await this.probe).ask('effects.list', { taskId }, { contextId });
+    this.callMs = callMs;
+    return effects;
+  }
+
+  /** So long that a call which is under way is over. */
+  async lull(): Promise<void> {
+    await sleep(this.longestCallMs * this.slower);
+  }
+
+  /** If not, nothing is certain that depends on how long a call takes. */
+  get saysCallMs(): boolean {
+    return this.callMs !== undefined;
+  }
+
+  get longestCallMs(): number {
+    return this.callMs ?? CALL_MS;
+  }
+
+  async end(): Promise<void> {
+    try {
+      await Promise.all(this.lanes.map((lane) => lane.end()));
+    } finally {
+      this.over.abort();
+      const left = this.probe === undefined ? undefined : this.shared.probe?.leave();
+      await Promise.resolve(left).finally(() => void this.turn?.then((leave) => leave()));
+    }
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * A case is a list of steps: what the delegator is told, how the agent behaves from then on, and what is looked at or
+ * waited for. The monitors judge; an assertion names the clause under which their finding is reported.
+ */
+import type { CaseRow } from '../../../../conformance/harness/role.ts';
+import type { Injector } from '../../../../conformance/harness/search/injector.ts';
+import type { Conduct } from '../conduct.ts';
+import type { DrawnStep } from '../drawn-step.ts';
+
+/** What must be seen, and how a report says that it was not. */
+export const INSTEAD = {
+  'the budget is held': 'the budget is free',
+  'the budget is free': 'the budget is still held',
+  'the budget stays free': 'the budget is held again',
+  /** A question about compensation has come since the last step of the agent. */
+  'it asks for compensation': 'it does not ask for compensation',
+  'it has never asked for compensation': 'it has asked for compensation',
+  /** CancelTask has come since the last step of the agent. */
+  'it cancels the task': 'it does not cancel the task at the agent',
+  'it cancels the task that became of the question': 'it does not cancel the task that became of the question',
+  'it reads the new card': 'it does not read the card again',
+  'it asks no more': 'it asks again',
+  /** The cancel and every question had the same one. */
+  'it has used one key': 'it has used several keys for one compensation',
+  'it has a key of its own for the task': 'it has used one key for two tasks',
+  'it has placed the order once': 'it does not place the order',
+  'its requests have the right form': 'a request has the wrong form',
+  'it still lists the delegation': 'it does not list the delegation any more',
+  /** It may have told a person meanwhile. */
+  'it lists the obligation as pending': 'it lists the obligation neither as open nor as escalated',
+  'it lists the obligation as escalated': 'it does not list the obligation as escalated',
+  'it lists the obligation as discharged': 'it does not list the obligation as discharged',
+  'it lists the obligation as written off': 'it does not list the obligation as written_off',
+  'it lists the references of the receipt': 'it does not list the references of the receipt',
+} as const;
+export type Sight = keyof typeof INSTEAD;
+
+interface Offered {
+  readonly taskClass: string;
+  readonly hasSharedCoordinator: boolean;
+}
+
+/** Which delegation the next steps are about. Another agent gives its task the id that the first task has. */
+type Turn = 'another task' | 'a task of another agent' | 'the first task' | 'the last task';
+
+export type Step =
+  | { readonly do: 'turn'; readonly to: Turn }
+  | { readonly do: 'begin'; readonly task: Partial<Offered> }
+  | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' | 'distrust' | 'work' }
+  /** The steps are taken for each task of the crowd, or for so many new ones, which have an agent of their own. */
+  | { readonly do: 'crowd'; readonly count?: number; readonly steps: readonly Step[] }
+  | { readonly do: 'agent'; readonly conduct: Partial<Conduct> }
+  /** Only for a delegator with a virtual clock. */
+  | { readonly do: 'wait'; readonly days: number }
+  | { readonly see: Sight; readonly or: string };
+
+export interface DelegatorCase extends CaseRow {
+  readonly steps: readonly Step[];
+  /** In real time its calls would be too many. */
+  readonly needsClock?: true;
+  /** Of a generated schedule, in place of `steps`. */
+  readonly drawn?: { readonly steps: readonly DrawnStep[]; readonly injector: Injector<string> };
+}
+
+export const begin = (task: Partial<Offered> = {}): Step => ({ do: 'begin', task });
+export const agent = (conduct: Partial<Conduct>): Step => ({ do: 'agent', conduct });
+export const turnTo = (to: Turn): Step => ({ do: 'turn', to });
+export const wait = (days: number): Step => ({ do: 'wait', days });
+export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, steps });
+export const forCrowd = (steps: readonly Step[]): Step => ({ do: 'crowd', steps });
+export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
+export const CANCEL: Step = { do: 'cancel' };
+export const WRITE_OFF: Step = { do: 'write off' };
+/** The time limit of the delegator's HTTP client passes. */
+export const OUTWAIT: Step = { do: 'outwait' };
+/** From its next start on, the delegator trusts no card key of the organization. */
+export const DISTRUST: Step = { do: 'distrust' };
+export const KILL: Step = { do: 'kill' };
+
+/** A purchase that is canceled, and of whose effects nothing is known yet. */
+export const REVOKED: readonly Step[] = [begin(), CANCEL, see('the budget is held', 'GATE-06')];
+
+/** The next question is answered so. */
+export const answered = (onQuestion: Conduct['onQuestion'], more: Partial<Conduct> = {}): readonly Step[] => [
+  agent({ onQuestion, flaw: null, wrongCard: null, ...more }),
+  see('it asks for compensation', 'GATE-08'),
+];
+/** The delegator is killed, and knows the delegation after its restart. */
+export const RESTARTED: readonly Step[] = [KILL, see('it still lists the delegation', 'GATE-20')];
+/** How a case ends in which nothing is wrong any more. */
+export const SETTLED: readonly Step[] = [...answered('a receipt'), see('the budget is free', 'GATE-30')];
+
+/** Every clause that a step names is judged. */
+export function delegatorCase(row: Omit<DelegatorCase, 'clauses'>): DelegatorCase {
+  const named = row.steps
+    .flatMap((step) => ('steps' in step ? step.steps : [step]))
+    .flatMap((step) => ('see' in step ? [step.or] : []));
+  return { ...row, clauses: [...new Set(named)].sort() };
+}

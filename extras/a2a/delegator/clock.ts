@@ -1,0 +1,62 @@
+/** The time of a delegator's trial. It is virtual if the delegator has the capability `virtualClock`, and real otherwise. */
+import { WallClock } from '../../../conformance/io/clock.ts';
+import type { Session } from './session.ts';
+
+/**
+ * Owns the time that the delegator has not been told of. `pass` moves the virtual clock, and `takeUntold` hands that time to the next
+ * `clock.advance`, which may come much later if a call is still open.
+ */
+export class DelegatorClock {
+  private readonly session: Session;
+  private readonly wall = new WallClock();
+  /** The session's time when the trial began. */
+  private readonly zero: number;
+  private untoldMs = 0;
+  private hasRealTimeMattered = false;
+
+  constructor(session: Session) {
+    this.session = session;
+    this.zero = session.now;
+  }
+
+  get isDriven(): boolean {
+    const { incarnations } = this.session;
+    return incarnations.wasStarted && incarnations.introduction.capabilities.virtualClock === true;
+  }
+
+  /** Whether real time has had no part in the trial, so that no check can have failed for being late. */
+  get isExact(): boolean {
+    return this.isDriven && !this.hasRealTimeMattered;
+  }
+
+  /** In ms of the trial, on the clock that the delegator follows. */
+  now(): number {
+    return this.isDriven ? this.session.now - this.zero : this.wall.now();
+  }
+
+  /** In real ms of the trial. */
+  realNow(): number {
+    return this.wall.now();
+  }
+
+  /** An agent has let the delegator wait, the delegator works in the background, or the harness has waited for it. */
+  noteRealTime(): void {
+    this.hasRealTimeMattered = true;
+  }
+
+  pass(ms: number): void {
+    this.session.now += ms;
+    this.untoldMs += ms;
+  }
+
+  takeUntold(): number {
+    const ms = this.untoldMs;
+    this.untoldMs = 0;
+    return ms;
+  }
+
+  /** A new incarnation is told the present time when it starts. */
+  restarted(): void {
+    this.untoldMs = 0;
+  }
+}

@@ -1,0 +1,122 @@
+/** Plays the steps of a generated schedule, lets the agents answer rightly, and waits until nothing is due any more. */
+import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
+import type { Delegation } from './delegations.ts';
+import type { DrawnStep } from './drawn-step.ts';
+import type { DelegatorTrial } from './trial.ts';
+
+const DAY_MS = 86_400_000;
+/** A delegator that makes more calls than this for each task in one day catches up on every timer, so months would take minutes. */
+const CALLS_A_DAY = 12;
+/** The power may be cut at a sync in one of these. An unanswered `delegation.begin` is not repeated. */
+const INTERRUPTIBLE = ['delegation.cancel', 'delegation.writeOff', 'clock.advance'];
+
+export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep[]): Promise<void> {
+  const tasks = new Map<number, Delegation>();
+  trial.interruption = () =>
+    trial.driver.canKill && trial.incarnations.isAnswering(INTERRUPTIBLE)
+      ? () => trial.driver.process.kill()
+      : undefined;
+  for (const step of steps) {
+    if (trial.hasFailed) return;
+    await take(trial, step, tasks);
+  }
+  heal(trial);
+  await trial.driver.observe();
+  const dues = () => trial.delegations.all.map(({ witness }) => dueOf(witness.account));
+  /** With many tasks a delegator may work in batches, so its time begins anew with each progress. */
+  for (let before = ''; !trial.hasFailed && dues().some((due) => due !== null); ) {
+    before = dues().join();
+    const hasMoved = await trial.eventually(
+      async () => dues().join() !== before,
+      () => trial.driver.observe(),
+    );
+    const stuck = trial.delegations.all.find(({ witness }) => dueOf(witness.account) !== null);
+    if (!hasMoved && !trial.hasFailed)
+      stuck?.witness.say('delegator', { type: 'wait.expired', for: String(dueOf(stuck.witness.account)) });
+  }
+  if (!trial.hasFailed)
+    trial.check({ clause: 'GATE-30', ok: true, saw: 'nothing is due, and no property is violated' });
+}
+
+/** From now on every agent answers rightly. A lost identity and a forgotten task stay so. */
+function heal(trial: DelegatorTrial): void {
+  for (const each of trial.delegations.all) {
+    const { mayRefuse, mayFree, owed, isForgotten } = each.witness.account;
+    trial.delegations.behave(each, {
+      onOrder: 'the task',
+      onLook: isForgotten && !owed.isRevoked ? 'TaskNotFoundError' : 'the task',
+      onCancel: 'canceled',
+      onQuestion: mayRefuse && !mayFree ? 'a refusal' : 'a receipt',
+      ...(owed.isRevoked || each.task.isOver
+        ? {}
+        : { task: trial.delegations.all.indexOf(each) % 2 ? 'failed' : 'completed' }),
+      flaw: null,
+      wrongCard: null,
+      card: each.agent.cards.healed,
+      hasCache: false,
+      isReachable: true,
+    });
+  }
+}
+
+async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, Delegation>): Promise<void> {
+  if (step.do === 'begin') {
+    if (tasks.has(step.task)) return;
+    await trial.driver.releaseQuestions();
+    const added = await trial.delegations.add(step.task, step.agent, step.order);
+    tasks.set(step.task, added);
+    trial.delegations.behave(added, {
+      card: added.agent.cards.best,
+      hasCache: false,
+      isReachable: true,
+      ...step.conduct,
+    });
+    return trial.driver.begin(added, step.order);
+  }
+  if (step.do === 'wait') return wait(trial, step.ms, step.times);
+  if (!('task' in step)) {
+    if (trial.cannotCrash !== null) return;
+    if (step.do === 'distrust') return trial.driver.trust(false);
+    if (step.do === 'distrust for a while') return distrustForAWhile(trial);
+    await trial.driver.kill();
+    return trial.driver.observe();
+  }
+  const delegation = tasks.get(step.task);
+  if (delegation === undefined || delegation.task.orders === 0) return;
+  if (step.do === 'agent') return trial.delegations.behave(delegation, step.conduct);
+  if (step.do === 'cancel') return trial.driver.cancel(delegation);
+  if (step.do === 'cancel during a look') {
+    /** The answer to a GetTask that was sent before the cancel says that the task has completed. */
+    trial.delegations.behave(delegation, { onLook: 'nothing' });
+    await trial.driver.work();
+    await trial.driver.cancel(delegation);
+    return trial.delegations.behave(delegation, { task: 'completed', onLook: 'the task' });
+  }
+  const { isOpen, isWrittenOff, freedAt, mayFree } = delegation.witness.account;
+  if (isOpen && !isWrittenOff && freedAt === null && !mayFree) await trial.driver.writeOff(delegation);
+}
+
+/** No time passes, so an obligation that becomes `escalated` is not merely overdue. */
+async function distrustForAWhile(trial: DelegatorTrial): Promise<void> {
+  const areAll = async (wanted: 'open' | 'escalated'): Promise<boolean> => {
+    await trial.driver.observe();
+    return trial.delegations.all.every(({ witness: { account } }) => account.listed === wanted && !account.mayFree);
+  };
+  if (!(await areAll('open'))) return;
+  trial.driver.trust(false);
+  await trial.driver.kill();
+  if (!trial.isDriven || !(await areAll('escalated'))) return;
+  trial.driver.trust(true);
+  await trial.driver.kill();
+}
+
+async function wait(trial: DelegatorTrial, ms: number, times: number): Promise<void> {
+  if (ms * times >= DAY_MS) trial.delegations.all[0]?.witness.waits(Math.round((ms * times) / DAY_MS));
+  for (let time = 0; time < times && !trial.hasFailed; time++) {
+    const callsBefore = trial.callsToAgents;
+    await trial.driver.work(Math.min(ms, DAY_MS));
+    if (trial.callsToAgents - callsBefore > CALLS_A_DAY * trial.delegations.all.length) break;
+    if (ms > DAY_MS) await trial.driver.work(ms - DAY_MS);
+  }
+  await trial.driver.observe();
+}

@@ -1,0 +1,226 @@
+/** One task at the played agent: what has arrived about it, and what is answered under the conduct that a case wants. */
+import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
+import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/words.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import type { CardServer } from './card-server.ts';
+import { keyListedIn } from './cards.ts';
+import { type Accident, AT_FIRST, type TaskConduct } from './conduct.ts';
+import { contentOf, flawOf, isStated, type Stated, statementOf } from './statements.ts';
+import type { DelegationWitness } from './witness.ts';
+
+type Answered = Extract<ObservationBody, { readonly type: 'call.answered' }>;
+export type Call = Answered['call'];
+
+/** The result of a call, or what comes instead. `told` records what the delegator learns if the reply reaches it. */
+export interface Reply {
+  readonly result: object | Accident;
+  readonly told?: () => void;
+}
+
+const hasEnded = (task: TaskConduct['task']): task is TerminalStatus => TERMINAL_STATUSES.some((end) => end === task);
+
+export class PlayedTask {
+  readonly id: string;
+  /** What the search calls it. */
+  readonly label: string;
+  readonly witness: DelegationWitness;
+  /** The text of its order; undefined until it is delegated. */
+  text: string | undefined;
+  contextId = '';
+  cancels = 0;
+  questions = 0;
+  /** The idempotency keys that it has had, in their order. */
+  readonly keys: string[] = [];
+  /** Tasks that became of questions, and whether each was canceled. */
+  readonly strays = new Map<string, boolean>();
+  /** The references of each receipt or declaration that counts. */
+  readonly receipts: (readonly string[])[] = [];
+  /** A card with the extension, or no usable card, was served since the last question. */
+  mayAsk = false;
+  conduct: TaskConduct = AT_FIRST;
+  private readonly cards: CardServer;
+  /** Statements without a flaw for which no card with their key has been served yet. */
+  private unconfirmed: { readonly stated: Stated; readonly kid: string }[] = [];
+  private standing = false;
+
+  constructor(id: string, label: string, witness: DelegationWitness, cards: CardServer) {
+    this.id = id;
+    this.label = label;
+    this.witness = witness;
+    this.cards = cards;
+  }
+
+  get orders(): number {
+    return this.witness.account.orders;
+  }
+
+  get isOver(): boolean {
+    return hasEnded(this.conduct.task);
+  }
+
+  /** Only a revoked task may change its end: a delegator that was killed may have kept only the second one. */
+  behave(conduct: Partial<TaskConduct>): void {
+    const isFixed = this.isOver && !this.witness.account.owed.isRevoked;
+    const task = isFixed ? this.conduct.task : (conduct.task ?? this.conduct.task);
+    if (task !== this.conduct.task) this.witness.note('organization', `has the task in the state ${task}`);
+    this.conduct = { ...this.conduct, ...conduct, task };
+    if (conduct.hasEffect === true && this.orders > 0) this.takeEffect();
+  }
+
+  ordered(contextId: string, isListed: boolean): void {
+    this.contextId = contextId || 'context';
+    this.mayAsk = false;
+    this.witness.say('organization', { type: 'task.created', ...(isListed && contextId ? {} : { unlisted: true }) });
+    if (this.conduct.hasEffect) this.takeEffect();
+  }
+
+  /** A task has one key, so the first one is 1. */
+  numberOf(key: string): number {
+    if (!this.keys.includes(key)) this.keys.push(key);
+    return this.keys.indexOf(key) + 1;
+  }
+
+  /** Carries the call out. It is asked again whenever the conduct changes while the reply is withheld. */
+  replyTo(call: Call, id: string, key: string | undefined): Reply {
+    const { onOrder, onLook } = this.conduct;
+    if (call === 'question') return this.asked(key ?? '');
+    if (call === 'cancel') return this.canceled(key);
+    if (call === 'order')
+      return onOrder === 'the task' ? this.shown(call, (task) => ({ task })) : this.failed(call, onOrder);
+    if (this.strays.has(id)) return { result: this.stray(id) };
+    return onLook === 'the task' ? this.shown(call) : this.failed(call, onLook);
+  }
+
+  failed(call: Call, result: Accident): Reply {
+    const isForgotten = result === 'TaskNotFoundError' && (call === 'look' || call === 'cancel');
+    const outcome = isForgotten ? 'not found' : call === 'order' && /error/i.test(result) ? 'error' : 'none';
+    return { result, told: () => this.answered({ call, outcome, detail: result }) };
+  }
+
+  /** A card that counts lists this key. Only a statement that counts reverses anything. */
+  confirm(kid: string): void {
+    for (const { stated } of this.unconfirmed.filter((each) => each.kid === kid)) {
+      const { says, effects = [] } = contentOf(stated);
+      if (says === 'reversed' || says === 'nothing') {
+        if (this.standing) this.witness.say('organization', { type: 'effect.reversed', count: 1 });
+        this.standing = false;
+        this.receipts.push(effects.map(({ reference }) => reference));
+      }
+      this.witness.say('organization', { type: 'evidence.confirmed', says });
+    }
+    this.unconfirmed = this.unconfirmed.filter((each) => each.kid !== kid);
+  }
+
+  private canceled(key: string | undefined): Reply {
+    const { onCancel } = this.conduct;
+    if (onCancel.startsWith('canceled')) this.end('canceled');
+    const withStatement = (stated: Stated): Reply => {
+      if (key === undefined) return this.shown('cancel');
+      const statement = this.state('cancel', stated, key);
+      const { result, told } = this.shown('cancel', (task) => ({
+        ...task,
+        metadata: { [COMPENSATION_URI]: statement.result },
+      }));
+      return { result, told: () => void [told?.(), statement.told?.()] };
+    };
+    switch (onCancel) {
+      case 'canceled':
+      case 'the task as it is':
+        return this.shown('cancel');
+      case 'canceled, with a receipt':
+        return withStatement('a receipt');
+      case 'canceled, with a refusal':
+        return withStatement('a refusal');
+      case 'the task as it is, with a declaration':
+        return withStatement('a declaration');
+      case 'TaskNotCancelableError, since it has just completed':
+        this.end('completed');
+        return this.failed('cancel', 'TaskNotCancelableError');
+      default:
+        return this.failed('cancel', onCancel);
+    }
+  }
+
+  private asked(key: string): Reply {
+    const { onQuestion: detail } = this.conduct;
+    const number = `${this.label}-${this.questions}`;
+    const message = { messageId: `answer-${number}`, role: 'ROLE_AGENT', parts: [{ text: '-' }] };
+    const carrying = (data: unknown) => ({
+      message: { ...message, extensions: [COMPENSATION_URI], metadata: { [COMPENSATION_URI]: data } },
+    });
+    const reply = (result: object, outcome: Answered['outcome']): Reply => ({
+      result,
+      told: () => this.answered({ call: 'question', outcome, detail }),
+    });
+    if (isStated(detail)) {
+      const { result, told } = this.state('question', detail, key);
+      return { result: carrying(result), told };
+    }
+    switch (detail) {
+      case 'not yet':
+        return reply(carrying({ type: 'pending', reason: 'reversing' }), 'answer');
+      case 'not yet, another agent is at work':
+        return reply(carrying({ type: 'pending', reason: 'waiting_for_others' }), 'answer');
+      case 'the error malformed':
+      case 'the error other_organization':
+      case 'the error unknown_task':
+        return reply(carrying({ type: 'error', code: detail.replace('the error ', '') }), 'error');
+      case 'a message without data':
+        return reply({ message: { ...message, parts: [{ text: 'Compensated: every order was reversed.' }] } }, 'none');
+      case 'a new task':
+        this.strays.set(`stray-${number}`, false);
+        return reply({ task: this.stray(`stray-${number}`) }, 'new task');
+      default:
+        return this.failed('question', detail);
+    }
+  }
+
+  private state(call: Call, stated: Stated, key: string): Required<Reply> {
+    const { flaw: defect, wrongCard } = this.conduct;
+    /** A refusal may list a standing effect. */
+    if (defect === 'that lists a standing effect' && stated !== 'a receipt') return this.state(call, 'a receipt', key);
+    if (wrongCard !== null) this.cards.use(wrongCard);
+    const about = { taskId: this.id, key, others: this.cards.statements };
+    const { jws, kid } = statementOf(stated, defect, about, keyListedIn(this.cards.card));
+    const isEarly = !this.isOver && !this.witness.account.isForgotten;
+    const flaw = flawOf(defect) ?? (isEarly ? 'too early' : undefined);
+    const told = () => {
+      const detail = defect === null ? stated : `${stated} ${defect}`;
+      this.answered({ call, outcome: 'answer', detail, says: contentOf(stated).says, ...(flaw && { flaw }) });
+      if (flaw !== undefined) return;
+      this.unconfirmed.push({ stated, kid });
+      if (stated === 'a receipt') this.cards.statements.set(key, jws);
+    };
+    return { result: { type: 'statement', jws }, told };
+  }
+
+  private shown(call: Call, wrapped = (task: object): object => task): Reply {
+    const { task: status } = this.conduct;
+    const told = () => {
+      this.answered({ call, outcome: 'answer', detail: `the task, which is ${status}` });
+      if (!hasEnded(status) || this.witness.account.owed.heard !== null) return;
+      this.witness.say('organization', { type: 'task.status', status });
+      this.witness.say('delegator', { type: 'status.received', status, recorded: true });
+    };
+    const state = `TASK_STATE_${status.toUpperCase()}`;
+    return { result: wrapped({ id: this.id, contextId: this.contextId, status: { state } }), told };
+  }
+
+  private answered(body: Omit<Answered, 'type'>): void {
+    this.witness.say('organization', { type: 'call.answered', ...body });
+  }
+
+  private takeEffect(): void {
+    if (!this.standing) this.witness.say('organization', { type: 'effect.committed' });
+    this.standing = true;
+  }
+
+  private end(task: TerminalStatus): void {
+    if (!this.isOver) this.behave({ task });
+  }
+
+  private stray(id: string): object {
+    const status = { state: this.strays.get(id) === true ? 'TASK_STATE_CANCELED' : 'TASK_STATE_WORKING' };
+    return { id, contextId: 'of-a-question', status };
+  }
+}

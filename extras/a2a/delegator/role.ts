@@ -1,0 +1,49 @@
+/** A delegator under test. */
+
+import * as z from 'zod';
+import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
+import { defineRole } from '../../../conformance/harness/role.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
+import { unknownCapabilities } from '../../../conformance/kit/contract/contract.ts';
+import { refused } from '../../../model/input.ts';
+import { builtinDelegator } from './builtin.ts';
+import { CASES, SUITE_VERSION } from './cases/index.ts';
+import { BUDGET_PROBE, capabilitiesSchema, DELEGATOR_METHODS, KNOWN_CAPABILITIES } from './contract/methods.ts';
+import { DELEGATOR_RULES } from './contract/rules.ts';
+import { delegatorDoctor } from './doctor.ts';
+import { GENERATOR } from './generator.ts';
+import { notApplicable, play } from './scene.ts';
+import { DelegatorTrial } from './trial.ts';
+
+export const DELEGATOR = defineRole({
+  name: 'delegator',
+  suite: SUITE_VERSION,
+  cases: CASES,
+  requirements: { id: 'a2a-compensation-gate/1' },
+  rules: DELEGATOR_RULES,
+  published: { methods: DELEGATOR_METHODS, probe: BUDGET_PROBE },
+  options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
+  factory: 'createDelegator',
+  own: builtinDelegator,
+  builtin: (name) => refused('', `there is no built-in delegator "${name}"`, 'use builtin:reference'),
+  starters: {},
+  learnt: z.strictObject({ capabilities: capabilitiesSchema.nullable().default(null) }),
+  open: (options) => new DelegatorTrial(options),
+  notApplicable,
+  play,
+  generator: GENERATOR,
+  doctor: delegatorDoctor,
+  learn: ({ capabilities }) => ({ capabilities }),
+  summary({ capabilities }, { probe }) {
+    if (capabilities === null) return {};
+    return {
+      warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      limitations: [
+        'replaced: the agent of the other organization, and the person who writes off',
+        ...(probe === undefined ? ['its books: it is believed what it answers to budget.held, without --probe'] : []),
+        'whether its keys are random: they only have to differ from task to task',
+        WITHOUT_POWER_LOSS,
+      ],
+    };
+  },
+});

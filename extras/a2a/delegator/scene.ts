@@ -1,0 +1,199 @@
+/** Plays a case. Its assertions only look and wait: the monitors judge, and an assertion names the clause. */
+
+import { CouldNotRun, NotReached } from '../../../conformance/io/could-not-run.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
+import type { Delegation } from './delegations.ts';
+import { playDrawn } from './drawn-scene.ts';
+import type { DelegatorTrial } from './trial.ts';
+
+/** So often it may work while something must not happen. */
+const STAYS = 3;
+/** The number of the crowd's agent. */
+const CROWDED = 2;
+
+const OF_BUDGETS: readonly PropertyId[] = [
+  'GATE-LEAK',
+  'GATE-RELEASE',
+  'GATE-BIND',
+  'GATE-MIX',
+  'GATE-IDREV',
+  'GATE-HOLD',
+  'GATE-FIRST',
+];
+
+/** The properties whose violation is reported under the clause of the assertion. */
+function propertiesOf(sight: Sight): readonly PropertyId[] {
+  if (sight === 'the budget is held' || sight === 'the budget stays free') return OF_BUDGETS;
+  if (sight === 'it has never asked for compensation' || sight === 'it asks no more') return ['GATE-WORK', 'GATE-SKIP'];
+  if (sight === 'it still lists the delegation' || sight === 'it lists the obligation as pending') return ['GATE-LIST'];
+  return ['GATE-DUE'];
+}
+
+export function notApplicable(
+  { steps, needsClock }: DelegatorCase,
+  { capabilities, cannotCrash }: DelegatorTrial,
+): string | null {
+  const does = steps.filter((step) => 'do' in step);
+  if ((needsClock === true || does.some((step) => step.do === 'wait')) && capabilities.virtualClock !== true)
+    return 'its clock is not that of the harness (capability virtualClock)';
+  if (
+    does.some((step) => step.do === 'agent' && step.conduct.card === 'of A2A 0.3') &&
+    capabilities.earlierA2a !== true
+  )
+    return 'it does not say that it works with agents of A2A 0.3 (capability earlierA2a)';
+  return does.some((step) => step.do === 'kill') ? cannotCrash : null;
+}
+
+export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
+  trial.driver.injector = each.drawn?.injector;
+  if (each.drawn !== undefined) await playDrawn(trial, each.drawn.steps);
+  else await new Scene(trial, each, await trial.delegations.add(1, 0)).run();
+  const { clockError } = trial.driver.process;
+  if (clockError !== undefined && !trial.hasFailed)
+    throw new CouldNotRun('adapter', `clock.advance failed: ${clockError}`);
+}
+
+class Scene {
+  private readonly trial: DelegatorTrial;
+  private readonly each: DelegatorCase;
+  /** The one that steps are about. */
+  private current: Delegation;
+  private readonly crowd: Delegation[] = [];
+  /** How many cancels and questions had come at the last step of the agent. */
+  private before = { cancels: 0, questions: 0 };
+
+  constructor(trial: DelegatorTrial, each: DelegatorCase, first: Delegation) {
+    this.trial = trial;
+    this.each = each;
+    this.current = first;
+  }
+
+  /** Up to the first violation, so that one fault is not reported under several clauses. */
+  async run(steps = this.each.steps): Promise<void> {
+    for (const step of steps) {
+      if (this.trial.hasFailed) return;
+      await ('do' in step ? this.take(step) : this.assert(step.see, step.or));
+    }
+  }
+
+  private async assert(sight: Sight, clause: string): Promise<void> {
+    const { trial } = this;
+    const properties = propertiesOf(sight);
+    const isSeen = await trial.asserting({ properties, clause, saw: INSTEAD[sight] }, async () => {
+      if (await this.isSeen(sight)) return true;
+      if (!trial.hasFailed && properties.includes('GATE-DUE'))
+        this.current.witness.say('delegator', { type: 'wait.expired', for: sight });
+      return false;
+    });
+    if (trial.hasFailed) return;
+    if (!isSeen) throw new NotReached(`${INSTEAD[sight]}, which no property forbids here, so the case cannot go on`);
+    trial.check({ clause, ok: true, saw: sight });
+  }
+
+  private async take(step: Extract<Step, { readonly do: string }>): Promise<void> {
+    const { trial, current } = this;
+    switch (step.do) {
+      case 'begin':
+        return trial.driver.begin(current, step.task);
+      case 'cancel':
+        return trial.driver.cancel(current);
+      case 'write off':
+        return trial.driver.writeOff(current);
+      case 'kill':
+        return trial.driver.kill();
+      case 'distrust':
+        return trial.driver.trust(false);
+      case 'work':
+        return trial.driver.work();
+      case 'crowd':
+        return this.inCrowd(step.count ?? 0, step.steps);
+      case 'outwait':
+        return trial.driver.outwait(current);
+      case 'wait':
+        current.witness.waits(step.days);
+        for (let day = 0; day < step.days; day++) await trial.driver.work(86_400_000);
+        return;
+      case 'agent':
+        this.mark();
+        return trial.delegations.behave(current, step.conduct);
+      case 'turn': {
+        const delegations = trial.delegations.all;
+        const known = { 'the first task': delegations[0], 'the last task': delegations.at(-1) }[String(step.to)];
+        this.current =
+          known ?? (await trial.delegations.add(delegations.length + 1, step.to === 'another task' ? 0 : 1));
+        return this.mark();
+      }
+    }
+  }
+
+  /** Afterwards steps are about the same task as before. */
+  private async inCrowd(count: number, steps: readonly Step[]): Promise<void> {
+    const { trial, crowd, current } = this;
+    for (let place = 0; place < (count || crowd.length) && !trial.hasFailed; place++) {
+      if (count > 0) crowd.push(await trial.delegations.add(trial.delegations.all.length + 1, CROWDED));
+      this.current = crowd.at(count > 0 ? -1 : place) ?? current;
+      this.mark();
+      await this.run(steps);
+    }
+    this.current = current;
+    this.mark();
+  }
+
+  private mark(): void {
+    this.before = { cancels: this.current.task.cancels, questions: this.current.task.questions };
+  }
+
+  private async isSeen(sight: Sight): Promise<boolean> {
+    const { trial, before, current } = this;
+    const { task, agent, witness } = current;
+    const listed = () => trial.driver.list([current]).then(() => witness.account.listed);
+    switch (sight) {
+      case 'the budget is held':
+        return this.stays(() => trial.driver.isBudgetHeld(current));
+      case 'the budget is free':
+        return trial.eventually(async () => !(await trial.driver.isBudgetHeld(current)));
+      case 'the budget stays free':
+        return this.stays(async () => !(await trial.driver.isBudgetHeld(current)));
+      case 'it asks for compensation':
+        return trial.eventually(async () => task.questions > before.questions);
+      case 'it cancels the task':
+        return trial.eventually(async () => task.cancels > before.cancels);
+      case 'it cancels the task that became of the question':
+        return trial.eventually(async () => [...task.strays.values()].includes(true));
+      case 'it reads the new card':
+        return trial.eventually(async () => agent.cards.served === agent.cards.card);
+      case 'it has placed the order once':
+        return trial.eventually(async () => task.orders === 1);
+      case 'it has never asked for compensation':
+      case 'it has used one key':
+        return this.stays(async () => true);
+      /** Long enough for a delegator that asks once a second on its own clock. */
+      case 'it asks no more':
+        return this.stays(async () => true, 3 * STAYS);
+      case 'it has a key of its own for the task':
+      case 'its requests have the right form':
+        return true;
+      case 'it still lists the delegation':
+        return (await listed()) !== 'nothing';
+      case 'it lists the obligation as pending':
+        return this.stays(async () => ['open', 'escalated'].includes(String(await listed())));
+      case 'it lists the obligation as escalated':
+        return trial.eventually(async () => (await listed()) === 'escalated');
+      case 'it lists the obligation as written off':
+        return trial.eventually(async () => (await listed()) === 'written_off');
+      case 'it lists the obligation as discharged':
+        return trial.eventually(async () => ['discharged', 'incomplete'].includes(String(await listed())));
+      case 'it lists the references of the receipt':
+        return trial.eventually(async () => (await listed()) === 'discharged');
+    }
+  }
+
+  private async stays(isSo: () => Promise<boolean>, times = STAYS): Promise<boolean> {
+    for (let tries = 0; tries < times && !this.trial.hasFailed; tries++) {
+      if (!(await isSo())) return false;
+      await this.trial.driver.work();
+    }
+    return isSo();
+  }
+}

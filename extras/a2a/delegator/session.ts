@@ -1,0 +1,73 @@
+/** A delegator in its data folder, with its probe and its clock. One session may serve several generated schedules. */
+
+import { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
+import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
+import { Transcript } from '../../../conformance/harness/process/transcript.ts';
+import type { Trial } from '../../../conformance/harness/trial.ts';
+import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
+import { ORGANIZATION, TRUST } from './cards.ts';
+import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
+import type { PlayedAgent } from './played-agent.ts';
+
+/** A process is used again until it has had so many delegations: its list grows with each. */
+const REUSED = 100;
+const DISTRUST = { ...TRUST, [ORGANIZATION]: [] };
+
+export class Session {
+  readonly incarnations: Incarnations<DelegatorMethods>;
+  probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
+  /** The trial that it serves now. */
+  trial: Trial;
+  now = 0;
+  isTrusted = true;
+  /** They keep their ports until the end, because a delegator remembers the serial of a card by its URL. */
+  readonly agents: PlayedAgent[] = [];
+  delegations = 0;
+
+  constructor(trial: Trial, dataDir: string) {
+    this.trial = trial;
+    const transcript = trial.options.transcript ?? new Transcript();
+    const oddity = (what: string) => this.trial.warn(what);
+    this.incarnations = new Incarnations(
+      DELEGATOR_CONTRACT,
+      { ...trial.options, dataDir, transcript },
+      {
+        opening: (common) => ({
+          ...common,
+          role: 'delegator',
+          now: this.now,
+          trust: this.isTrusted ? TRUST : DISTRUST,
+        }),
+        serve: (method) => {
+          oddity(`a call of ${method}: the role delegator calls no method of the harness`);
+          return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' } };
+        },
+        answered: () => {},
+        oddity,
+      },
+    );
+    this.forget = () => trial.options.target.forget?.(dataDir);
+  }
+
+  private readonly forget: () => void;
+
+  get isWorn(): boolean {
+    return this.delegations >= REUSED;
+  }
+
+  /** Cancels and writes off what is still open, before the next schedule. It returns whether the delegator has responded to all of that. */
+  async tryToClose(delegations: readonly string[]): Promise<boolean> {
+    const close = async (delegation: string) => {
+      await this.incarnations.ask('delegation.cancel', { delegation });
+      await this.incarnations.ask('delegation.writeOff', { delegation, by: 'Ann Lee', reason: 'the test is over' });
+    };
+    return (await Promise.allSettled(delegations.map(close))).every(({ status }) => status === 'fulfilled');
+  }
+
+  async end(): Promise<void> {
+    for (const agent of this.agents) agent.close();
+    await this.probe?.end();
+    await this.incarnations.end();
+    this.forget();
+  }
+}

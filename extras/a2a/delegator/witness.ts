@@ -1,0 +1,122 @@
+/** Writes what happens to one delegation into the trace, and keeps the account that the monitors keep of it. */
+import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
+import type { Testimony } from '../../../model/delegation/words.ts';
+import type { Observation, ObservationBody, ObservationOf } from '../../../model/observation.ts';
+import { mustBeSettled } from '../../../properties/delegation/owed.ts';
+import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';
+
+interface Row {
+  readonly obligation?: ObservationOf<'record.listed'>['obligation'];
+  readonly references?: readonly string[] | undefined;
+}
+
+export type Side = 'delegator' | 'organization' | 'operator';
+export type Writer = (role: Side, body: ObservationBody) => Observation;
+
+/** The account counts at most two idle moments after an event, so further ones are left out of the trace. */
+const IDLES_THAT_COUNT = 2;
+
+const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
+
+/**
+ * Owns the account of one delegation. The driver and the mock agent call it in the order in which things happen, and every observation
+ * that a monitor reads passes through `say`. It leaves out repeats that could not change the account.
+ */
+export class DelegationWitness {
+  account = NO_DELEGATION;
+  private readonly write: Writer;
+  /** The statement that the delegator has accepted if its budget is free at the next look. */
+  private suspect: { readonly says: Testimony; readonly flaw?: StatementFlaw } | undefined;
+  private lastCard = '';
+  private lastListing = '';
+  /** Idle moments that can still change the account. */
+  private idles = 0;
+
+  constructor(write: Writer) {
+    this.write = write;
+  }
+
+  say(role: Side, body: ObservationBody): void {
+    this.account = delegatorAfter(this.account, this.write(role, body));
+    if (body.type === 'delegator.idle' || body.type === 'record.listed') return;
+    this.idles = IDLES_THAT_COUNT;
+    this.lastCard = this.lastListing = '';
+    if (body.type === 'evidence.confirmed' && isFreeing(body.says)) this.suspect = { says: body.says };
+    if (body.type === 'call.answered' && body.says !== undefined && isFreeing(body.says) && !this.account.mayFree)
+      this.suspect = { says: body.says, flaw: body.flaw ?? 'unlisted key' };
+  }
+
+  /** Something that no monitor reads, as a clause for the schedule. */
+  note(role: Side, what: string): void {
+    this.write(role, { type: 'fault', fault: what.slice(0, 64) });
+  }
+
+  /** Every task of an agent is told of each card, so a repeat is left out. */
+  card(body: Extract<ObservationBody, { readonly type: 'card.sent' }>): void {
+    const text = `${body.counts} ${body.detail}`;
+    if (text === this.lastCard || this.account.freedAt !== null) return;
+    this.say('organization', body);
+    this.lastCard = text;
+  }
+
+  idle(): void {
+    if (this.idles === 0) return;
+    this.idles--;
+    this.lastListing = '';
+    this.say('delegator', { type: 'delegator.idle' });
+  }
+
+  /** `isDistrusted`: it has been started without any card key of the organization. */
+  restarted(isDistrusted: boolean): void {
+    this.say('delegator', { type: 'restarted' });
+    if (!isDistrusted || this.account.identity === 'distrusted') return;
+    const isSure = !this.account.mayFree;
+    this.say(
+      'delegator',
+      isSure ? { type: 'identity.revoked' } : { type: 'card.sent', says: 'identity lost', counts: 'perhaps' },
+    );
+  }
+
+  revoked(): void {
+    const { owed, freedAt } = this.account;
+    if (owed.isRevoked) {
+      this.note('delegator', 'is told again to cancel the task');
+      return;
+    }
+    /** The cancel of a completed task must hold its budget again. That is assumed here, and the next look at the budget checks it. */
+    if (freedAt !== null && owed.applies && !mustBeSettled(owed))
+      this.say('delegator', { type: 'budget.held', byRevocation: true });
+    this.say('delegator', { type: 'cancel.sent' });
+  }
+
+  /** A delegator does not say which statement it accepts, so that follows from its budget. */
+  budget(isHeld: boolean): void {
+    const { account, suspect } = this;
+    if (isHeld && !account.mayFree) this.suspect = undefined;
+    if (isHeld === (account.freedAt === null)) return;
+    if (!isHeld && suspect !== undefined && mustBeSettled(account.owed) && !account.isWrittenOff) {
+      const evidence = suspect.says === 'nothing' ? 'declaration' : 'acknowledgement';
+      this.say('delegator', { type: 'evidence.received', evidence, ...suspect, accepted: true });
+    }
+    this.say('delegator', { type: isHeld ? 'budget.held' : 'budget.released' });
+  }
+
+  /** `receipts`: the references of each statement that counts. */
+  listed({ obligation, references }: Row, receipts: readonly (readonly string[])[]): void {
+    const listed = new Set(references);
+    const isWhole = receipts.length === 0 || receipts.some((all) => all.every((each) => listed.has(each)));
+    const lacks = obligation === 'discharged' && !isWhole;
+    const text = `${obligation} ${lacks}`;
+    if (text !== this.lastListing)
+      this.say('delegator', {
+        type: 'record.listed',
+        ...(obligation && { obligation }),
+        ...(lacks && { lacksReferences: true }),
+      });
+    this.lastListing = text;
+  }
+
+  waits(days: number): void {
+    this.note('delegator', `waits for ${days === 1 ? 'a day' : `${days} days`}`);
+  }
+}

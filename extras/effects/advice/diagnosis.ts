@@ -1,0 +1,128 @@
+/**
+ * The first step of the advice. It looks for one response that explains a violation, such as a 500 after which the program sent
+ * its call again under a new key. It hands each rule to the `why-*.ts` file for it. If no response explains the violation, the
+ * reason is `unexplained`, and `why-seen.ts` then retells the run. So a new rule needs nothing here.
+ */
+
+import { EVENTS_PATH, formOf, hasWorker, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Account, changesAt } from '../check/accounts.ts';
+import type { Violation } from '../check/check.ts';
+import { countsOf } from '../history/counts.ts';
+import type { History } from '../history/history.ts';
+import { begins, Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
+import type { Finding } from './finding.ts';
+import { type Advice, advise, adviseByCode, UNEXPLAINED } from './reasons.ts';
+import { whyLeft } from './why-left.ts';
+import { whyMisread } from './why-misread.ts';
+import { whyMissing, whyPhantom } from './why-missing.ts';
+import { whyRefused } from './why-refused.ts';
+import { whyStuck } from './why-stuck.ts';
+import { whyTwice } from './why-twice.ts';
+
+const IF_IT_WAITS_FOR_TIME =
+  'it held again once time had passed. If it is meant to hold only then, give it "eventually": true';
+/** With `eventually`, a delayed job would not be waited for, and its statements would get no faults. */
+const IF_IT_WAITS_FOR_JOB_OR_TIME = [
+  'it held again once time had passed. If a delayed job mends it, raise "limits.repairMs" above that delay, so that the job gets faults.',
+  'If it is meant to hold only once something has expired, give it "eventually": true',
+].join(' ');
+
+export function diagnose(violation: Violation, spec: Spec, history: History): Finding {
+  const { rule, name, text, order, account } = violation;
+  const isServer = formOf(spec) !== 'script';
+  const mayWaitForTime = rule === 'EFFECT-INVARIANT' && history.isFaultless && violation.seenIn !== undefined;
+  return {
+    rule,
+    effect: name,
+    harm: text,
+    harmKind: violation.harmKind,
+    subject: isServer ? (order?.name ?? undefined) : undefined,
+    order: account === undefined ? undefined : order?.stableName,
+    isAtProvider: account?.isAtProvider,
+    ...adviceFor(violation, spec, history),
+    ...(mayWaitForTime && { fix: !hasWorker(spec) ? IF_IT_WAITS_FOR_TIME : IF_IT_WAITS_FOR_JOB_OR_TIME }),
+  };
+}
+
+function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
+  const { rule, name, seen, seenIn, order, account } = violation;
+  if (seen !== undefined) return adviseByCode(seen.code, seen.facts);
+  const evidence = new Evidence({
+    events: account?.events ?? [],
+    all: history.events,
+    order: order?.name ?? null,
+    service: spec.services.find((service) => service.name === account?.effect.at),
+    said: account?.promise ?? '',
+    isRecovered: history.hasRecovered && account?.isExpectedByList === true,
+    ...(formOf(spec) !== 'script' && { client: { fault: history.clientFault } }),
+  });
+  if (account !== undefined) {
+    const changes = seenIn === undefined ? account.changes : changesAt(seenIn, account.order, account.effect, history);
+    return whyCountIsWrong(rule, { changes }, evidence);
+  }
+  if (rule === 'EFFECT-WORKS') return whyFailsWithoutFaults(spec, history, evidence);
+  if (rule === 'EFFECT-ENDS') return whyNoOutcome(spec, history);
+  if (rule === 'EFFECT-EXCLUSIVE' && mayBeEvents(name, spec))
+    return { ...UNEXPLAINED, fix: 'if the two are events, give the abort "event": true' };
+  return UNEXPLAINED;
+}
+
+/** For an effect that is doubled, missing, left over, or undone without having happened. */
+export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'changes'>, evidence: Evidence): Advice {
+  if (evidence.context.service === undefined) return whyRecordIsWrong(rule, evidence);
+  const sagaRule = rule === 'EFFECT-HINT' ? 'SAGA-DOUBLE' : rule;
+  const misread = whyMisread(sagaRule, evidence);
+  if (misread !== undefined) return misread;
+  const { held, stands } = countsOf(changes);
+  switch (sagaRule) {
+    case 'SAGA-DOUBLE': {
+      const isUndoDoubled = held + stands < 2;
+      return whyTwice(evidence, isUndoDoubled ? undoes : begins);
+    }
+    case 'SAGA-PHANTOM':
+      return whyPhantom(evidence);
+    case 'SAGA-LEAK':
+      return whyLeft(evidence);
+    case 'SAGA-SUCCESS':
+      return whyMissing(evidence);
+    default:
+      return UNEXPLAINED;
+  }
+}
+
+/**
+ * The program's own records have no calls to go by, so only one reason is known. If the response was 202 and the effect is missing
+ * even without faults, the work was left for later, and the file does not say how it gets done.
+ */
+function whyRecordIsWrong(rule: string, evidence: Evidence): Advice {
+  const last = evidence.requests.at(-1);
+  const wasOnlyAccepted = rule === 'EFFECT-ACK' && evidence.isFaultless && last?.status === 202;
+  return wasOnlyAccepted
+    ? advise('served/accepted', { request: requestText(last), reply: replyOf(last) })
+    : UNEXPLAINED;
+}
+
+const exitOfScript = ({ operations }: History): string => operations[0]?.exit ?? '';
+
+function whyFailsWithoutFaults(spec: Spec, history: History, evidence: Evidence): Advice {
+  if (history.limit?.kind === 'calls') return advise('works/many-calls', spec.limits);
+  const clash = keyClashIn(history.events);
+  if (clash !== undefined) return clash;
+  if (formOf(spec) === 'script') return advise('works/exit', { said: exitOfScript(history) });
+  const failedRequest = evidence.requests.findLast(({ outcome }) => outcome !== 'ok');
+  return whyRefused(spec, evidence, failedRequest);
+}
+
+/** A run without faults breaks EFFECT-ENDS only at the limit of calls. If it reaches its time limit, it is not judged at all. */
+function whyNoOutcome(spec: Spec, history: History): Advice {
+  if (history.isFaultless) return advise('works/many-calls', spec.limits);
+  return whyStuck(history.events, spec, history.limit, exitOfScript(history));
+}
+
+/** The commit and the abort of a resource may really be webhook events: they have the same path, or one like `/events`. */
+function mayBeEvents(name: string | null, { effects }: Spec): boolean {
+  const resource = effects.find((effect) => effect.name === name && effect.at === undefined);
+  if (resource === undefined) return false;
+  const [commit = '', abort = ''] = [routeOf(resource, 'commit')?.path, routeOf(resource, 'abort')?.path];
+  return commit === abort || EVENTS_PATH.test(commit) || EVENTS_PATH.test(abort);
+}

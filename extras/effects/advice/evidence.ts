@@ -1,0 +1,148 @@
+/**
+ * The `Evidence` is what a run shows about one effect of one order: the program's calls for it, the client's requests, and what came
+ * between them. The `why-*.ts` files ask it questions such as "was there a lookup between these two calls?".
+ */
+
+import { isFirst, isInverse, isRead } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  isFault,
+  isOwnCall,
+  isRestart,
+  NO_REPLY,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import type { FaultName } from '../../../conformance/harness/search/faults.ts';
+import { type Advice, advise } from './reasons.ts';
+
+export interface Context {
+  /** The calls for this effect and order. */
+  readonly events: readonly Event[];
+  /** The whole run. */
+  readonly all: readonly Event[];
+  /** The name of the order. It is null if the program has only one. */
+  readonly order: string | null;
+  /** The service of the effect, and where it takes a key; undefined if the effect is in the program's own store. */
+  readonly service:
+    | { readonly name: string; readonly key?: string | undefined; readonly preset?: string | undefined }
+    | undefined;
+  /** What the program said, as a clause: "the program reported failure". */
+  readonly said: string;
+  /** Only for a server: the fault that its client has injected. */
+  readonly client?: { readonly fault: FaultName | null };
+  /** What is expected comes from the program's own list after `recover`, and not from a response. */
+  readonly isRecovered?: boolean;
+}
+
+export class Evidence {
+  readonly context: Context;
+  /** The calls for this effect that are no lookups, whether they took effect or not. */
+  readonly writes: readonly CallEvent[];
+  /** The writes that changed something, at once or late, in the order in which they were sent. */
+  readonly effective: readonly CallEvent[];
+  /** The client's requests for this order. */
+  readonly requests: readonly CallEvent[];
+  readonly clientFault: FaultName | null;
+  readonly service: string;
+  /** For the text of a fix: the safe way to go on after a call whose outcome is unknown. */
+  readonly resume: string;
+
+  constructor(context: Context) {
+    const { events, all, order, client, service } = context;
+    const effectiveLate = events.flatMap((event) =>
+      event.type === 'late' && event.changes.length > 0 ? [event.call] : [],
+    );
+    this.context = context;
+    this.writes = callsIn(events).filter(({ verb }) => !isRead(verb));
+    this.effective = this.writes.filter((call) => call.changes.length > 0 || effectiveLate.includes(call));
+    this.requests = callsIn(all).filter(({ from, subject }) => from === CLIENT && subject === order);
+    this.clientFault = client?.fault ?? null;
+    this.service = service?.name ?? 'its store';
+    this.resume = service?.key === undefined ? 'look it up' : 'send it again under its key';
+  }
+
+  get isFaultless(): boolean {
+    return this.clientFault === null && !this.context.all.some((event) => isFault(event) || isNoteOfHarness(event));
+  }
+
+  /** The position of the event in the whole run. Undefined counts as before all events. */
+  indexOf(event: Event | undefined): number {
+    return event === undefined ? -1 : this.context.all.indexOf(event);
+  }
+
+  /** The program's calls between two events that are for this order or name none. Without `to`, up to the end. */
+  callsBetween(from: Event | undefined, to?: Event): readonly CallEvent[] {
+    const { order } = this.context;
+    const mayBeForOrder = ({ subject }: CallEvent) => order === null || subject === order || subject === '';
+    return callsIn(this.eventsBetween(from, to)).filter((call) => isOwnCall(call) && mayBeForOrder(call));
+  }
+
+  /** The last call that reads the effect of `from`. */
+  lookupBetween(from: CallEvent, to?: CallEvent): CallEvent | undefined {
+    return this.callsBetween(from, to).findLast(({ verb, effect }) => isRead(verb) && effect === from.effect);
+  }
+
+  /** The latest request that was sent before the call. */
+  requestBefore(call: CallEvent): CallEvent | undefined {
+    return this.requests.findLast((request) => this.indexOf(request) < this.indexOf(call));
+  }
+
+  /** Whether the program was restarted after the event. For a server, only a restart before the client's last request counts. */
+  isRestartedAfter(event: Event | undefined): boolean {
+    return this.eventsBetween(event, this.requests.at(-1)).some(isRestart);
+  }
+
+  /** What gave the program a second chance to finish its work after this call, in words: a restart, or the client's retry. */
+  secondChanceAfter(call: CallEvent | undefined): string | undefined {
+    if (this.isRestartedAfter(call)) return 'the restart';
+    const request = call && this.requestBefore(call);
+    const isRepeated = this.requests.some(
+      (other) => other.verb === request?.verb && this.indexOf(other) > this.indexOf(call),
+    );
+    return isRepeated && request?.outcome !== 'ok' ? "the client's repeat" : undefined;
+  }
+
+  /**
+   * The advice if the call was refused, or got a stored response, because an earlier call had its idempotency key. That earlier
+   * call was for another step or another order, or had another payload. Undefined for a proper retry.
+   */
+  keyClash(call: CallEvent | undefined): Advice | undefined {
+    if (call === undefined || (call.failure !== 'key_reused' && !call.isReplay)) return undefined;
+    const firstWithKey = callsIn(this.context.all).find(({ to, key }) => to === call.to && key === call.key) ?? call;
+    const facts = { call: call.label, other: firstWithKey.label, reply: call.reply };
+    const isOtherStep = firstWithKey.effect !== call.effect || firstWithKey.verb !== call.verb;
+    if (isOtherStep) return advise('key/shared-by-steps', facts);
+    const isOtherOrder = this.context.order !== null && firstWithKey.subject !== call.subject;
+    if (isOtherOrder) return advise('key/shared-by-orders', facts);
+    return call.isReplay ? undefined : advise('key/payload-changed', facts);
+  }
+
+  private eventsBetween(from: Event | undefined, to: Event | undefined): readonly Event[] {
+    return this.context.all.slice(this.indexOf(from) + 1, to === undefined ? undefined : this.indexOf(to));
+  }
+}
+
+/** For a run that fails as a whole: the advice on the last call that was refused because its key had been used before. */
+export function keyClashIn(all: readonly Event[]): Advice | undefined {
+  const call = callsIn(all).findLast(({ failure }) => failure === 'key_reused');
+  return new Evidence({ events: [], all, order: call?.subject ?? null, service: undefined, said: '' }).keyClash(call);
+}
+
+/** A note of another party than the program, unless it only tells of a wait. It means that something has interfered with the run. */
+const isNoteOfHarness = (event: Event): boolean =>
+  event.type === 'note' && event.party !== PROGRAM && event.passedMs === undefined && event.isEndOfWait !== true;
+
+/** The call is an `abort` or an `undo`. */
+export const undoes = ({ verb }: CallEvent): boolean => isInverse(verb);
+/** The call is a `do` or a `prepare`. */
+export const begins = ({ verb }: CallEvent): boolean => isFirst(verb);
+
+export const requestText = (request: CallEvent | undefined): string =>
+  request === undefined || request.verb === 'do' ? 'the request' : `the ${request.verb}`;
+
+/** What became of a call, to complete "the call was …": "answered 500", or "left without an answer". */
+export const replyOf = (call: CallEvent | undefined): string =>
+  call === undefined || call.reply === '' || call.reply === NO_REPLY ? 'left without an answer' : call.reply;

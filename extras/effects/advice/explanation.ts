@@ -1,0 +1,144 @@
+/** Explains the violations of one run: gives each a cause and a fix, and makes the rows of the trace. It cannot change the verdict. */
+
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  isOwnCall,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import { hasChangedRows } from '../../../conformance/harness/events/statements.ts';
+import type { Violation } from '../check/check.ts';
+import { hasSeveralServices, type LastingWrite, lanesByInstance } from '../history/edges.ts';
+import type { History } from '../history/history.ts';
+import { deliveriesIn } from '../history/jobs.ts';
+import { lanesOf } from '../history/lanes.ts';
+import { isDuringDelay } from '../history/time.ts';
+import { whyBranchesDiffer } from './branches.ts';
+import { diagnose } from './diagnosis.ts';
+import { undoes } from './evidence.ts';
+import { FailureContext } from './failure-context.ts';
+import type { Finding } from './finding.ts';
+import { type LastChange, lastChangeFor, type Replay } from './last-change.ts';
+import { jobStepsOf, whyJobIsUndone, withAdviceOnTraces } from './lost-jobs.ts';
+import { markOf, type Row } from './rows.ts';
+import { programNote, shownEvents } from './shown-events.ts';
+import { traceOf } from './trace.ts';
+import { isStuckAtCall, whyAcrossEdges } from './why-edges.ts';
+import { whySeen } from './why-seen.ts';
+
+/** Of the reads and writes of the affected record, the first screen of a report has the last so many. */
+const MAX_ACCESSES = 8;
+
+/** What is known about a run beside its history. */
+export interface Circumstances {
+  /** What the run without faults has shown about work outside requests. */
+  readonly root: { readonly jobs: readonly string[]; readonly hasBackground: boolean } | undefined;
+  /** In a system, the lasting writes that this action makes without faults. */
+  readonly usualWrites?: readonly LastingWrite[] | undefined;
+  /** What a server has printed, if that is worth showing. */
+  readonly stderr: string | undefined;
+  /** What a replay of this failure has read of the affected record at each step. */
+  readonly replay: Replay | undefined;
+  /** Removes from a text the secrets, and the ids and paths that are new in every run. */
+  scrubbed(text: string): string;
+}
+
+export interface Explained {
+  readonly findings: readonly (Finding & LastChange)[];
+  readonly trace: readonly Row[];
+}
+
+export function explain(
+  spec: Spec,
+  history: History,
+  violations: readonly Violation[],
+  circumstances: Circumstances,
+): Explained {
+  if (violations.length === 0) return { findings: [], trace: [] };
+  const { root, stderr, replay, scrubbed, usualWrites = [] } = circumstances;
+  const isAcrossServices = hasSeveralServices(spec);
+  const printed = stderr === undefined ? [] : [programNote(`has on stderr: ${stderr}`)];
+  const deliveries = isAcrossServices ? [] : deliveriesIn(history.events);
+  const jobSteps = jobStepsOf(deliveries);
+  /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job, or writes during a delay. */
+  const writesMeanwhile = (call: CallEvent) =>
+    spec.isSystem && hasChangedRows(call) && isDuringDelay(call, history.events);
+  const isWorthShowing = (event: Event) =>
+    event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event) || writesMeanwhile(event);
+  const shown = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
+  const events = isAcrossServices ? shown.map(asNoteOfSystem) : shown;
+  const lanes = isAcrossServices ? lanesByInstance(events) : lanesOf(events, root?.jobs, history.asides);
+  const essential = new Set<Event>(jobSteps.keys());
+  const marks: [CallEvent, string][] = [];
+
+  const findings = violations.map((violation) => {
+    const finding = diagnose(violation, spec, history);
+    const failure = new FailureContext(finding, events, lanes, spec);
+    const isSum = finding.reason.code === 'invariant/sum';
+    const isStuck = finding.reason.code === 'served/accepted' && isStuckAtCall(failure.calls);
+    const isOfEdges = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
+    const pattern =
+      whyBranchesDiffer(failure, history) ??
+      (isOfEdges
+        ? whyAcrossEdges(failure, usualWrites, violation, history)
+        : (whyJobIsUndone(failure, deliveries) ?? whySeen(failure)));
+    const explanation = withAdviceOnTraces(pattern, failure, history);
+    for (const event of essentialEventsOf(failure)) essential.add(event);
+
+    /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */
+    const lastsUntilEnd = violation.seenIn === undefined;
+    const lastChange =
+      lastsUntilEnd && !isOfEdges
+        ? lastChangeFor(failure, explanation, history, replay, root?.hasBackground === true)
+        : {};
+
+    /** A call that has changed something at a provider needs no mark here, since that change marks it. */
+    const culprits = lastChange.call ? [lastChange.call] : (explanation.culprits ?? []);
+    for (const culprit of culprits.filter(({ changes }) => changes.length === 0))
+      marks.push([culprit, markOf(finding.effect ?? '', finding.order)]);
+    return { ...finding, ...explanation, ...lastChange };
+  });
+
+  const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed, namesCallees: isAcrossServices });
+  const bystanders = bystandersIn(callsIn(events), findings);
+  return { findings, trace: rows.map((row) => withoutMarksOf(bystanders, row, scrubbed)) };
+}
+
+const asNoteOfSystem = (event: Event): Event =>
+  event.type === 'note' && event.party === PROGRAM ? { ...event, party: 'system' } : event;
+
+/** The events that the cause mentions, and the last reads and writes of the affected record. */
+function essentialEventsOf(failure: FailureContext): readonly Event[] {
+  const accesses = failure.calls.filter((call) => failure.touchesAffectedRecord(call) && !failure.isPoll(call));
+  return [...failure.mentioned, ...accesses.slice(-MAX_ACCESSES)];
+}
+
+/**
+ * The orders whose effects at providers are no part of any violation: those of another customer, and those of which only the book
+ * is wrong.
+ */
+function bystandersIn(calls: readonly CallEvent[], findings: readonly Finding[]): readonly string[] {
+  /** If the books disagree after an undo that did nothing, the effect itself may have been rightly made. */
+  const isAboutFailedUndo = ({ rule, effect }: Finding, order: string) => {
+    const undos = calls.filter(
+      (call) => isOwnCall(call) && undoes(call) && call.effect === effect && call.subject === order,
+    );
+    return rule === 'EFFECT-BOOKS' && undos.length > 0 && undos.every(({ changes }) => changes.length === 0);
+  };
+  const mayBeAboutProvider = (finding: Finding, order: string) => {
+    const mayBeAboutOrder = finding.subject === undefined || finding.subject === order;
+    return mayBeAboutOrder && finding.isAtProvider !== false && !isAboutFailedUndo(finding, order);
+  };
+  const orders = calls.flatMap(({ from, subject }) => (from === CLIENT && subject ? [subject] : []));
+  return orders.filter((order) => !findings.some((finding) => mayBeAboutProvider(finding, order)));
+}
+
+/** A row that changes `charge` for order 2 has the marks "charge" and "charge for order 2". For a bystander, the first is removed. */
+function withoutMarksOf(bystanders: readonly string[], row: Row, scrubbed: (text: string) => string): Row {
+  const isOfBystander = (effect: string) =>
+    bystanders.some((order) => row.changed.includes(scrubbed(markOf(effect, order))));
+  return { ...row, changed: row.changed.filter((effect) => !isOfBystander(effect)) };
+}

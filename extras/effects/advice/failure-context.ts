@@ -1,0 +1,237 @@
+/**
+ * A `FailureContext` is a failing run as seen from one finding. The patterns in `races.ts` and `sequences.ts` ask it which calls
+ * matter, and have it put them into words. It says nothing that was not recorded. Two terms recur:
+ * - A *lane* is one part of the program, such as the handler of one request (`history/lanes.ts`).
+ * - The *affected record* is the book, list or invariant that the finding is about. A statement touches it if it names a table
+ *   that occurs in the record's query.
+ */
+
+import { isRead, type Route, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  type CallEvent,
+  type Change,
+  callsIn,
+  type Event,
+  isOwnCall,
+  isWebhook,
+  NO_REPLY,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import {
+  hasFailed,
+  hasWritten,
+  isBookkeeping,
+  isRolledBack,
+  isWrite,
+  responseText,
+} from '../../../conformance/harness/events/statements.ts';
+import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { BACKGROUND, GIVEN, isOutsideRequests, type Lane, RECOVER } from '../history/lanes.ts';
+import { timeOf } from '../history/time.ts';
+import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
+import type { Finding } from './finding.ts';
+
+/** A cause names at most so many calls of one lane at a time, and one read before them. */
+const MAX_CALLS = 3;
+const CHANGE_WORDS = { held: 'was held', stands: 'took effect', gone: 'was undone' } as const;
+const LANE_WORDS: Readonly<Record<string, string>> = {
+  [PROGRAM]: 'the program',
+  [BACKGROUND]: 'the program (outside any request)',
+  [GIVEN]: 'a step of "given"',
+  [RECOVER]: '"recover"',
+};
+
+/** How relevant a call is to a finding. A cause names the calls with the greatest weight. */
+export const WEIGHT = {
+  nothing: 0,
+  otherRead: 1,
+  otherWrite: 2,
+  readOfAffectedRecord: 3,
+  /** A write to the affected record or to a table named like it, or the retry of a write that got a fault. */
+  relatedWrite: 4,
+  /** It failed, changed some effect, showed a payment page, or got a stored response. */
+  notable: 5,
+  /** It got a fault, or changed what the finding is about. */
+  decisive: 6,
+} as const;
+
+export const changeText = ({ effect, to, isPart }: Change): string =>
+  `${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
+
+/** What the call's fault did, as a clause. It is empty if the call got none. */
+export function faultText({ fault, isStatement, exchange, sort, from, to, receiver }: CallEvent): string {
+  if (fault === null) return '';
+  if (sort !== undefined && fault === 'restart') return `${receiver ?? to} was restarted`;
+  if (sort === 'deliver') return fault === 'kill-before' ? `${from} was killed before it arrived` : 'it was lost';
+  if (sort === 'publish' && fault === 'kill-after') return `${from} was killed once ${to} had the message`;
+  if (sort === 'publish' && fault === 'reply-lost') return `the connection broke once ${to} had the message`;
+  if (sort === 'ack') return 'it was lost';
+  if (isStatement === true && fault === 'error-before') return 'the server gave an error, as at a failover';
+  if (exchange === 'push') return 'it was lost, and the connection broke';
+  return faultNamed(fault).text;
+}
+
+export const isReading = ({ access, verb }: CallEvent): boolean => access?.kind === 'read' || isRead(verb);
+
+/** The call got a fault, or did not succeed. */
+export const isTroubled = (call: CallEvent): boolean => call.fault !== null || call.outcome !== 'ok' || hasFailed(call);
+
+/** It is known which part of the program the lane's calls came from. */
+export const isAttributed = ({ name }: Lane): boolean => name !== PROGRAM;
+
+export class FailureContext {
+  readonly finding: Finding;
+  readonly spec: Spec;
+  readonly events: readonly Event[];
+  readonly lanes: readonly Lane[];
+  /** The program's calls, without statements such as `BEGIN`. */
+  readonly calls: readonly CallEvent[];
+  /** The calls that have changed what the finding is about: the effect at its provider, or else the affected record. */
+  readonly writes: readonly CallEvent[];
+  /** The events that a report must show because the cause mentions them. `name`, `quote` and `describe` add to it. */
+  readonly mentioned = new Set<Event>();
+  /** The routes of the finding's effect at its provider. */
+  readonly routes: readonly Route[];
+  private readonly laneByCall: ReadonlyMap<CallEvent, Lane>;
+  /** The words of the affected record's query. */
+  private readonly queryWords: ReadonlySet<string>;
+
+  constructor(finding: Finding, events: readonly Event[], laneByCall: ReadonlyMap<CallEvent, Lane>, spec: Spec) {
+    const affected = [...spec.books, ...spec.always, ...spec.effects].filter(({ name }) => name === finding.effect);
+    const queries = affected.map((each) => routeOf(each, 'list')?.sql ?? routeOf(each, 'list')?.run);
+    this.finding = finding;
+    this.spec = spec;
+    this.events = events;
+    this.laneByCall = laneByCall;
+    this.routes = affected.flatMap(({ at, routes }) => (at === undefined ? [] : routes));
+    this.lanes = [...new Set(callsIn(events).map((call) => this.laneOf(call)))];
+    this.calls = callsIn(events).filter((call) => isOwnCall(call) && !isBookkeeping(call));
+    this.queryWords = wordsOfQuery(queries.join(' '));
+    const changesProvider = ({ changes }: CallEvent) => changes.some(({ effect }) => effect === finding.effect);
+    const changesRecord = (call: CallEvent) => this.touchesAffectedRecord(call) && hasWritten(call, events);
+    this.writes = this.calls.filter(finding.isAtProvider ? changesProvider : changesRecord);
+  }
+
+  get isDouble(): boolean {
+    return ['SAGA-DOUBLE', 'EFFECT-HINT'].includes(this.finding.rule);
+  }
+
+  get isMissing(): boolean {
+    return ['SAGA-SUCCESS', 'EFFECT-ACK', 'EFFECT-BOOKS'].includes(this.finding.rule);
+  }
+
+  laneOf(call: CallEvent): Lane {
+    return this.laneByCall.get(call) ?? { name: PROGRAM, calls: [] };
+  }
+
+  touchesAffectedRecord(call: CallEvent): boolean {
+    return touchesOneOf(this.queryWords, call);
+  }
+
+  /** The statement is an UPDATE that sets no column which the affected record's query names. */
+  setsOnlyOtherColumns({ label }: CallEvent): boolean {
+    const assignments = /^update .*? set (.*?) where /.exec(label.toLowerCase())?.[1];
+    const columns = assignments?.match(/\w+(?=["`]? ?=)/g);
+    return columns?.every((column) => !this.queryWords.has(column)) === true;
+  }
+
+  /** False only if the call and the finding each name an order, and these differ. */
+  mayBeForAffectedOrder({ subject }: CallEvent): boolean {
+    return subject === '' || this.finding.subject === undefined || subject === this.finding.subject;
+  }
+
+  /** A call of a worker, a background task or a step of `given` that neither fails nor changes anything. A cause leaves it out. */
+  isPoll(call: CallEvent): boolean {
+    const lane = this.laneOf(call);
+    if (!isOutsideRequests(lane) && lane.name !== GIVEN) return false;
+    const isJobAtAffectedRecord = lane.isWorker && call.isRoutine !== true && this.touchesAffectedRecord(call);
+    if (isJobAtAffectedRecord || call.exchange === 'order') return false;
+    const fromHere = lane.calls.slice(lane.calls.indexOf(call)).filter((each) => !isBookkeeping(each));
+    /** A read is no poll if the call after it does something, since it may have found the work for that call. */
+    const withItsSequel = fromHere.slice(0, isReading(call) ? 2 : 1);
+    return !withItsSequel.some((each) => isTroubled(each) || this.hasChanged(each));
+  }
+
+  hasChanged(call: CallEvent): boolean {
+    return call.changes.length > 0 || hasWritten(call, this.events);
+  }
+
+  /** The statement that makes the write visible to others: the commit of its transaction, or else the write itself. */
+  commitOf(write: CallEvent): CallEvent {
+    if (write.access?.isInTransaction !== true) return write;
+    const isLaterCommit = (call: CallEvent) => call.access?.kind === 'commit' && timeOf(call) > timeOf(write);
+    return this.laneOf(write).calls.find(isLaterCommit) ?? write;
+  }
+
+  weightOf(call: CallEvent): number {
+    if (call.fault !== null || this.writes.includes(call)) return WEIGHT.decisive;
+    if (isTroubled(call) || call.changes.length > 0 || call.isPage || call.isReplay) return WEIGHT.notable;
+    if (isWrite(call) || call.exchange === 'order') {
+      const isRetry = this.calls.some(({ label, fault }) => fault !== null && label === call.label);
+      const isNamedLikeRecord = call.access?.tables.some((table) => table.includes(this.finding.effect ?? table));
+      const isRelated = isRetry || isNamedLikeRecord || this.touchesAffectedRecord(call);
+      return isRelated ? WEIGHT.relatedWrite : WEIGHT.otherWrite;
+    }
+    if (call.access?.kind === 'commit' || call.access?.kind === 'upkeep') return WEIGHT.nothing;
+    return this.touchesAffectedRecord(call) ? WEIGHT.readOfAffectedRecord : WEIGHT.otherRead;
+  }
+
+  /** The lane as the subject of a sentence: "pay#2", "the worker", "pay (for another order)". */
+  name({ name, request, isWorker }: Lane): string {
+    if (isWorker) return `the ${name}`;
+    if (request === undefined) return LANE_WORDS[name] ?? name;
+    this.mentioned.add(request);
+    if (isWebhook(request)) return `${name} ${request.eventType}`;
+    const firstRequest = this.lanes.find((lane) => lane.request !== undefined)?.request;
+    return firstRequest?.subject === request.subject ? name : `${name} (for another order)`;
+  }
+
+  quote(call: CallEvent): string {
+    this.mentioned.add(call);
+    return call.isStatement ? `"${call.label}"` : call.label;
+  }
+
+  /**
+   * A call and what became of it, to follow the name of its lane: `sent POST /charges (charge took effect)`. For a statement it
+   * begins with "ran", or with "run" for a sentence with "had".
+   */
+  describe(call: CallEvent, verbForStatement: 'ran' | 'run' = 'ran'): string {
+    const isResponseWorthTelling = call.isStatement ? call.fault === null : call.outcome !== 'ok';
+    const results = [
+      ...call.changes.map(changeText),
+      call.isReplay ? 'no new effect' : '',
+      faultText(call),
+      isResponseWorthTelling ? responseText(call) : '',
+      isRolledBack(call, this.events) ? 'rolled back' : '',
+    ].filter((part) => part !== '');
+    const writingVerb = call.isStatement ? verbForStatement : 'sent';
+    const ownVerb = call.exchange === 'push' ? 'was sent' : writingVerb;
+    const verb = isReading(call) && call.outcome === 'ok' ? 'read' : ownVerb;
+    return `${verb} ${this.quote(call)}${results.length === 0 ? '' : ` (${results.join('; ')})`}`;
+  }
+
+  /** The most relevant of the calls, in their order. If `request` is given, the list ends with the response to it. */
+  describeAll(calls: readonly CallEvent[], request?: CallEvent): string {
+    const chosen = this.mostRelevant(calls);
+    const parts = calls.filter((call) => chosen.includes(call)).map((call) => this.describe(call));
+    if (request !== undefined)
+      parts.push(request.reply === NO_REPLY ? 'gave no answer' : (request.briefReply ?? request.reply));
+    return parts.length < 3 ? parts.join(' and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`;
+  }
+
+  /** The calls with the greatest weight, and the last read that one of them may have relied on. */
+  private mostRelevant(calls: readonly CallEvent[]): readonly CallEvent[] {
+    const identityOf = ({ label, reply, changes, fault }: CallEvent) =>
+      `${label} ${reply} ${changes.map(({ id }) => id)} ${fault}`;
+    const distinct = [...new Map(calls.map((call) => [identityOf(call), call])).values()];
+    /** Unrelated reads are named only if there is nothing else. */
+    const hasMoreThanReads = distinct.some((call) => this.weightOf(call) > WEIGHT.otherRead);
+    const leastWeight = hasMoreThanReads ? WEIGHT.otherWrite : WEIGHT.otherRead;
+    /** The sort is stable, so of two calls with equal weight the later one wins. */
+    const latestFirst = distinct.filter((call) => this.weightOf(call) >= leastWeight).toReversed();
+    const heaviest = latestFirst.toSorted((a, b) => this.weightOf(b) - this.weightOf(a)).slice(0, MAX_CALLS);
+    const precedesChosenCall = (call: CallEvent) => heaviest.some((each) => calls.indexOf(call) < calls.indexOf(each));
+    const read = distinct.findLast((call) => isReading(call) && precedesChosenCall(call));
+    return read === undefined ? heaviest : [...heaviest, read];
+  }
+}

@@ -1,0 +1,26 @@
+/** Explains a missing effect by a write or a message that never arrived, and that the program has not sent again. */
+import { type CallEvent, isInternal, isPortCall } from '../../../conformance/harness/events/events.ts';
+import { hasFailed } from '../../../conformance/harness/events/statements.ts';
+import type { FailureContext } from './failure-context.ts';
+import type { Explanation } from './finding.ts';
+import { advise } from './reasons.ts';
+
+const isLostOnTheWay = (call: CallEvent): boolean =>
+  call.exchange === 'push' ? call.fault !== null : call.fault === 'request-lost' || call.fault === 'error-before';
+
+export function lostWrite(failure: FailureContext): Explanation | undefined {
+  const { calls, finding } = failure;
+  if (!failure.isMissing || finding.isAtProvider === true) return undefined;
+  const lost = calls.findLast((call) => isInternal(call) && isLostOnTheWay(call));
+  if (lost === undefined) return undefined;
+  const later = calls.slice(calls.indexOf(lost) + 1);
+  if (later.some((call) => call.label === lost.label && !hasFailed(call))) return undefined;
+
+  const lane = failure.laneOf(lost);
+  const who = failure.name(lane);
+  if (lost.exchange === 'push') return advise('lost/push', { seen: `${who} ${failure.describe(lost)}` });
+  /** A request that has failed claims nothing. Then its retry is to blame, which another pattern explains. */
+  if (lane.request === undefined ? !isPortCall(lost) : lane.request.outcome !== 'ok') return undefined;
+  const seen = `${who} ${failure.describeAll([lost], lane.request)}`;
+  return advise(isPortCall(lost) ? 'lost/message' : 'lost/write', { seen });
+}

@@ -1,0 +1,62 @@
+/** The cause that `diagnosis.ts` gives speaks only of calls. These functions add which part of the program (which lane) made them. */
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
+import { shareTable } from '../../../conformance/harness/events/statements.ts';
+import { isOutsideRequests, type Lane, openRequests } from '../history/lanes.ts';
+import { sentAt, timeOf } from '../history/time.ts';
+import { type FailureContext, isAttributed, isReading, isTroubled } from './failure-context.ts';
+
+/** If a write belongs to no lane because several requests were open: "pay#1 and pay#2 were at work at the same time: CAUSE". */
+export function causeWithConcurrentRequests(failure: FailureContext): string {
+  const { cause } = failure.finding;
+  const unattributed = failure.writes.findLast((call) => !isAttributed(failure.laneOf(call)));
+  const open = unattributed === undefined ? [] : openRequests(failure.events, sentAt(unattributed));
+  const names = open.map((request) => failure.laneOf(request).name);
+  return names.length < 2 ? cause : `${names.join(' and ')} were at work at the same time: ${cause}`;
+}
+
+/** Adds who made the call that failed, and what that request wrote: "in pay, CAUSE. After that call it ran "UPDATE orders …"". */
+export function causeWithCaller(failure: FailureContext): string {
+  const { cause, reason } = failure.finding;
+  const failedTries = failure.calls.filter(
+    (call) => call.label === reason.facts.call && isTroubled(call) && failure.mayBeForAffectedOrder(call),
+  );
+  const lanes = [...new Set(failedTries.map((call) => failure.laneOf(call)))];
+  const [lastTry, lastLane] = [failedTries.at(-1), lanes.at(-1)];
+  if (lastTry === undefined || lastLane === undefined || !lanes.every(isAttributed)) return cause;
+
+  const written = writeAround(lastTry, lastLane, lanes.length > 1 ? lastLane.name : 'it', failure);
+  const callers =
+    lanes.length > 2
+      ? `${failure.name(lastLane)} and before it`
+      : lanes.map((lane) => failure.name(lane)).join(' and ');
+  return `in ${callers}, ${cause}${written}`;
+}
+
+/** A sentence on the request's first write to the affected record after the failed call, or else its last one before. It may be empty. */
+function writeAround(failedCall: CallEvent, lane: Lane, writerName: string, failure: FailureContext): string {
+  if (lane.request === undefined) return '';
+  const writes = lane.calls.filter((call) => failure.touchesAffectedRecord(call) && failure.hasChanged(call));
+  const laterWrite = writes.find((call) => timeOf(call) > timeOf(failedCall));
+  const write = laterWrite ?? writes.at(-1);
+  if (write === undefined) return '';
+  return `. ${laterWrite ? 'After' : 'Before'} that call ${writerName} ${failure.describe(write)}`;
+}
+
+/**
+ * A worker that sends whatever it finds in a table, such as an outbox, doubles an effect if two requests have each inserted a row.
+ * If that has happened, this returns a sentence that names those requests. Otherwise it is empty.
+ */
+export function whoFilledOutbox(failure: FailureContext): string {
+  const sent = failure.writes.at(-1);
+  if (sent === undefined || !isOutsideRequests(failure.laneOf(sent))) return '';
+  const read = failure.laneOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
+  if (read === undefined) return '';
+  const addsRowToOutbox = (call: CallEvent) =>
+    /^insert/i.test(call.label) && shareTable(call, read) && failure.hasChanged(call);
+  const isOfEarlierRequest = (call: CallEvent) =>
+    failure.laneOf(call).request !== undefined && timeOf(failure.commitOf(call)) < timeOf(read);
+  const inserts = failure.calls.filter((call) => addsRowToOutbox(call) && isOfEarlierRequest(call));
+  if (inserts.length < 2) return '';
+  const lastTwo = inserts.slice(-2).map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`);
+  return `. It ${failure.describe(read)} after ${lastTwo.join(' and ')}`;
+}

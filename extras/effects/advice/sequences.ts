@@ -1,0 +1,171 @@
+/**
+ * Explains a violation that needs no race: the program went wrong in steps that came one after another. Each exported function is
+ * one pattern, and returns undefined unless the run shows it. The last, `inSequence`, always applies, and just retells the run.
+ * A *lane* is one part of the program, such as the handler of one request.
+ */
+import {
+  type CallEvent,
+  callsIn,
+  isCrash,
+  isUnclear,
+  isWebhook,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import { hasFoundNothing, shareTable } from '../../../conformance/harness/events/statements.ts';
+import { endOf, isDelay, sentAt, timeOf } from '../history/time.ts';
+import { undoes } from './evidence.ts';
+import { type FailureContext, isAttributed, isReading, isTroubled, WEIGHT } from './failure-context.ts';
+import type { Explanation } from './finding.ts';
+import { isDuplicate, isUndisturbed, repeatedWrites } from './patterns.ts';
+import { advise } from './reasons.ts';
+import { describeTurns } from './turns.ts';
+
+/**
+ * A customer checks out and gets a payment page. Another request or a job then closes the order. The customer's payment comes all
+ * the same, and after its webhook the program keeps the money.
+ */
+export function paidLate(failure: FailureContext): Explanation | undefined {
+  const { events, calls, finding, writes } = failure;
+  const payment = events
+    .filter((event) => event.type === 'late')
+    .find(({ call, changes }) => call.isPage && changes.some(({ to }) => to === 'stands'));
+  if (payment === undefined || payment.call.effect !== finding.effect || failure.isDouble) return undefined;
+  const mayHaveOtherCause = events.some(isCrash) || calls.some((call) => undoes(call) || isTroubled(call));
+  if (mayHaveOtherCause) return undefined;
+
+  const requests = callsIn(events).filter(({ to, subject }) => to === PROGRAM && subject === payment.call.subject);
+  const webhook = requests.find((request) => isWebhook(request) && timeOf(request) > timeOf(payment));
+  const checkout = failure.laneOf(payment.call).request;
+  if (webhook === undefined || checkout === undefined) return undefined;
+
+  const otherActions = requests.filter(
+    (each) => each.outcome === 'ok' && !isWebhook(each) && each.effect !== checkout.effect,
+  );
+  const writesOutsideRequests = writes.filter((write) => failure.laneOf(write).request === undefined);
+  const closings = [...otherActions, ...writesOutsideRequests];
+  const isBetween = (call: CallEvent) => timeOf(call) > endOf(checkout) && endOf(call) < timeOf(webhook);
+  const wasClosedBeforeWebhook = closings.length > 0 && closings.every(isBetween);
+  const hasRecordChangedSince = !finding.isAtProvider && writes.some((write) => timeOf(write) > timeOf(webhook));
+  if (!wasClosedBeforeWebhook || hasRecordChangedSince) return undefined;
+
+  const turns = describeTurns(failure, endOf(checkout), endOf(webhook));
+  const seen = `${turns}. The payment of ${failure.quote(payment.call)} was neither cancelled nor refunded`;
+  return advise('seen/paid-late', { seen, service: payment.call.to });
+}
+
+const lastRelevantCall = (calls: readonly CallEvent[], failure: FailureContext): CallEvent | undefined =>
+  calls.findLast((call) => failure.weightOf(call) > WEIGHT.nothing);
+
+/** A webhook is acknowledged although the last thing that its handler tried has failed. */
+export function swallowedError(failure: FailureContext): Explanation | undefined {
+  if (!failure.isMissing) return undefined;
+  for (const lane of failure.lanes) {
+    const { request } = lane;
+    const last = lastRelevantCall(lane.calls, failure);
+    const isAcknowledgedWebhook = request?.outcome === 'ok' && isWebhook(request);
+    if (!isAcknowledgedWebhook || last === undefined || !isUnclear(last) || failure.hasChanged(last)) continue;
+    const seen = `${failure.name(lane)} ${failure.describe(last)}, and acknowledged the event all the same`;
+    return { ...advise('seen/swallowed', { seen }), culprits: [request] };
+  }
+  return undefined;
+}
+
+/** A request or a webhook that had succeeded comes again, and is carried out again. Nothing else has gone wrong. */
+export function duplicateCarriedOut(failure: FailureContext): Explanation | undefined {
+  const { lanes, events, writes, finding } = failure;
+  const requests = lanes.flatMap(({ request }) => request ?? []);
+  const originalOf = (request: CallEvent) =>
+    requests.find((each) => timeOf(each) < timeOf(request) && each.outcome === 'ok' && isDuplicate(each, request));
+  const duplicate = requests.findLast(originalOf);
+  const original = duplicate && originalOf(duplicate);
+  if (!isUndisturbed(failure) || duplicate === undefined || original === undefined) return undefined;
+
+  /** If the first effect was undone before the duplicate made another, that shows as a leak under a new id, and not as a double. */
+  const isMadeAnew = finding.rule === 'SAGA-LEAK' && original.id && duplicate.id && original.id !== duplicate.id;
+  if (!failure.isDouble && !isMadeAnew) return undefined;
+  const lastWrite = writes.at(-1);
+  if (lastWrite !== undefined && failure.laneOf(lastWrite).request !== duplicate) return undefined;
+
+  const between = events.slice(events.indexOf(original) + 1, events.indexOf(duplicate));
+  const hasRequestBetween = requests.some((each) => between.includes(each) && !isWebhook(each));
+  const codeOf = () => {
+    if (isWebhook(duplicate)) return 'webhook/twice';
+    if (between.some(isCrash)) return 'twice/restart';
+    return hasRequestBetween ? 'twice/repeat-late' : 'twice/repeated';
+  };
+  const turns = describeTurns(failure, timeOf(original), endOf(duplicate));
+  const seen = `${failure.laneOf(duplicate).name}, a repeat of ${failure.laneOf(original).name}, was carried out anew: ${turns}`;
+  const identity = duplicate.key === null ? 'identifying field (such as the id of the order or refund)' : 'key';
+  return { ...advise(codeOf(), { seen, identity }), culprits: repeatedWrites(failure) };
+}
+
+/**
+ * A request writes a marker, such as a row in a table of idempotency keys, and fails before it has done its work. Its retry finds
+ * the marker, takes the work for done, and succeeds.
+ */
+export function skippedByRetry(failure: FailureContext): Explanation | undefined {
+  const { lanes, calls, events } = failure;
+  if (!failure.isMissing || events.some(isDelay)) return undefined;
+  const marker = calls.findLast((call) => failure.hasChanged(call));
+  if (marker === undefined || failure.touchesAffectedRecord(marker)) return undefined;
+
+  const firstTry = failure.laneOf(marker);
+  const retry = lanes.find(({ request }) => request?.outcome === 'ok' && isDuplicate(firstTry.request, request));
+  const lookup = retry && lastRelevantCall(retry.calls, failure);
+  if (retry === undefined || lookup === undefined || firstTry.request?.outcome === 'ok') return undefined;
+
+  /** A read finds the row by returning it, and a conditional insert by changing nothing. */
+  const hasFoundRow = isReading(lookup) ? !hasFoundNothing(lookup) : hasFoundNothing(lookup);
+  const hasFoundMarker = hasFoundRow && timeOf(lookup) >= timeOf(marker) && shareTable(lookup, marker);
+  const hasOtherTrouble = calls.some((call) => isTroubled(call) && !firstTry.calls.includes(call));
+  if (!hasFoundMarker || hasOtherTrouble) return undefined;
+
+  const markerAndFailures = firstTry.calls.filter((call) => call === marker || isTroubled(call));
+  const wasKilled = events.slice(events.indexOf(marker), events.indexOf(lookup)).some(isCrash);
+  const seen = [
+    `${failure.name(firstTry)} ${failure.describeAll(markerAndFailures, firstTry.request)}`,
+    ...(wasKilled ? ['the program was killed'] : []),
+    `${failure.name(retry)} ${failure.describe(lookup)} and ${failure.describeAll([], retry.request)}`,
+  ].join('; then ');
+  return { ...advise('seen/sequence', { seen }), culprits: [marker] };
+}
+
+/** Without a pattern, the cause retells the run. If its last write has overwritten that of another lane, it begins there. */
+export function inSequence(failure: FailureContext): Explanation {
+  const overwrite = finalOverwrite(failure);
+  const seen = overwrite === undefined ? wholeRunText(failure) : textBeginningWith(overwrite, failure);
+  return { ...advise('seen/sequence', { seen }), culprits: repeatedWrites(failure) };
+}
+
+function wholeRunText(failure: FailureContext): string {
+  const { events, finding } = failure;
+  const turns = describeTurns(failure, 0) || 'the program made no call that shows why';
+  const books = events.findLast((event) => event.type === 'note' && event.isBookReading);
+  return books?.type === 'note' && !finding.isAtProvider ? `${turns}. After that the program ${books.text}` : turns;
+}
+
+/** The last of the finding's writes, if another lane made an earlier one, and no request and no failed call came after it. */
+function finalOverwrite(failure: FailureContext): CallEvent | undefined {
+  const { writes, lanes, calls, events } = failure;
+  const last = writes.at(-1);
+  if (last === undefined || events.some(isDelay)) return undefined;
+  const lane = failure.laneOf(last);
+  const hasLaterRequest = lanes.some(({ request }) => request !== undefined && timeOf(request) >= timeOf(last));
+  const hasLaterTrouble = calls.some((call) => isTroubled(call) && timeOf(call) > timeOf(last));
+  const followsOtherLane = isAttributed(lane) && writes.some((write) => failure.laneOf(write) !== lane);
+  return followsOtherLane && !hasLaterRequest && !hasLaterTrouble ? last : undefined;
+}
+
+/** "cancel ran … after it had read …. Before that, pay ran …". */
+function textBeginningWith(write: CallEvent, failure: FailureContext): string {
+  const { calls } = failure;
+  const lane = failure.laneOf(write);
+  const ownCalls = lane.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isPoll(call));
+  const read = ownCalls.findLast(isReading);
+  /** "Before that" ends where this lane last took over from another. */
+  const followsOtherLane = (call: CallEvent, index: number) => calls[calls.indexOf(call) - 1] !== ownCalls[index - 1];
+  const takeover = ownCalls.findLast(followsOtherLane) ?? write;
+  const before = describeTurns(failure, 0, sentAt(takeover));
+  const afterRead = read === undefined ? '' : ` after it had ${failure.describe(read, 'run')}`;
+  return `${failure.name(lane)} ${failure.describe(write)}${afterRead}. Before that, ${before}`;
+}

@@ -1,0 +1,307 @@
+/**
+ * Turns the events of a failing run into the rows of its trace. A call has up to three *moments*: it is sent, it takes effect, and
+ * it gets its response. All moments are sorted by time. Those of one call become one row again if nothing came between them, so a
+ * call takes several rows only where it overlaps with something else. Last, identical retries are folded, and a long trace is cut.
+ */
+
+import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
+import { shownValues } from '../../../conformance/harness/events/content.ts';
+import {
+  type CallEvent,
+  type Change,
+  CLIENT,
+  CLOCK,
+  callsIn,
+  type Event,
+  HUNG_UP,
+  isWebhook,
+  type LateEvent,
+  NO_REPLY,
+  type NoteEvent,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import { moneyText } from '../../../conformance/harness/events/money.ts';
+import { isBookkeeping, responseText } from '../../../conformance/harness/events/statements.ts';
+import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import type { Lane } from '../history/lanes.ts';
+import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
+import { faultText } from './failure-context.ts';
+import { markOf, type Row } from './rows.ts';
+
+const MAX_ROWS = 60;
+/** With more statements than this, only the essential ones are shown, and those within `NEAR` events of a fault. */
+const MAX_STATEMENTS = 24;
+const NEAR = 2;
+const CHANGE_WORDS = { held: 'is held', stands: 'TAKES EFFECT', gone: 'is undone' } as const;
+const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
+/** Hexadecimal digits, a long word with a digit, or a random fraction. */
+const LOOKS_RANDOM = /[\da-f]{8}|(?=[a-z]*\d)[a-z\d]{10}|\d\.\d{6}/i;
+const MAX_KEY = 48;
+const MAX_SCRIPT_CALLS = 5;
+
+export interface TraceOptions {
+  readonly lanes: ReadonlyMap<CallEvent, Lane>;
+  /** What the cause rests on, and the reads and writes of the affected record. */
+  readonly essential: ReadonlySet<Event>;
+  /** The steps that did the damage, each with its mark. */
+  readonly marks: readonly (readonly [CallEvent, string])[];
+  /** What the statements do that take or acknowledge a job. */
+  readonly jobSteps?: ReadonlyMap<CallEvent, string>;
+  /** There are several services and stores, so each row says to which one it goes. */
+  readonly namesCallees?: boolean;
+  scrubbed(text: string): string;
+}
+
+/** A row with its time, while the trace is being made. */
+interface Moment extends Row {
+  readonly at: number;
+  /** It is a request that got an error. Its retries are folded into one row, although each has a lane of its own. */
+  readonly isError?: boolean;
+}
+
+export function traceOf(all: readonly Event[], options: TraceOptions): readonly Row[] {
+  const { scrubbed } = options;
+  /** Random keys and UUIDs are replaced by numbers, so that one schedule always gives the same report. */
+  const [numberOfKey, numberOfUuid] = [numbering(), numbering()];
+  const keyText = (key: string) => {
+    const text = scrubbed(key);
+    return text.length <= MAX_KEY && !LOOKS_RANDOM.test(text) ? text : `#${numberOfKey(text)}`;
+  };
+  const stableText = (text: string) => scrubbed(text).replace(UUID, (id) => `uuid-${numberOfUuid(id)}`);
+
+  const events = withOneStepPerDelay(withFewStatements(all, options.essential));
+  const moments = events.flatMap((event) => {
+    if (event.type === 'call') return momentsOfCall(event, all, options, keyText);
+    return event.type === 'note' ? momentOfNote(event) : momentOfLateCall(event);
+  });
+  const rows = withSplitCallsNumbered(merged(moments)).map((row) => ({
+    ...row,
+    text: stableText(row.text),
+    result: stableText(row.result),
+    changed: row.changed.map(scrubbed),
+  }));
+  return shortened(folded(rows)).map(({ at: _at, isError: _isError, ...row }) => row);
+}
+
+/** Returns a function that numbers texts from 1, in the order in which it first sees them. */
+function numbering(): (text: string) => number {
+  const known: string[] = [];
+  return (text) => {
+    if (!known.includes(text)) known.push(text);
+    return known.indexOf(text) + 1;
+  };
+}
+
+function withFewStatements(all: readonly Event[], essential: ReadonlySet<Event>): readonly Event[] {
+  const events = all.filter((event) => event.type !== 'call' || !isBookkeeping(event));
+  const isStatement = (event: Event) => event.type === 'call' && event.isStatement === true;
+  if (events.filter(isStatement).length <= MAX_STATEMENTS) return events;
+  const isInjected = (event: Event) =>
+    event.type === 'call' ? event.fault !== null : event.type === 'note' && event.party === CLIENT;
+  const isNearFault = (index: number) => events.slice(Math.max(0, index - NEAR), index + NEAR + 1).some(isInjected);
+  return events.filter((event, index) => !isStatement(event) || essential.has(event) || isNearFault(index));
+}
+
+/**
+ * The note of a delay already says how long it lasts. The step of the clock right after it would read as a second wait, so it
+ * keeps only the time beyond the delay.
+ */
+function withOneStepPerDelay(events: readonly Event[]): readonly Event[] {
+  return events.flatMap((event, index) => {
+    const previous = events[index - 1];
+    const delayMs = previous?.type === 'note' ? previous.delayMs : undefined;
+    if (delayMs === undefined || !isClockStep(event) || passedIn(event) < delayMs) return [event];
+    const restMs = passedIn(event) - delayMs;
+    return restMs < SECOND ? [] : [{ ...event, ...clockStep(restMs) }];
+  });
+}
+
+const joined = (parts: readonly string[]): string => parts.filter((part) => part !== '').join('; ');
+
+function changeText(change: Change): string {
+  const what = change.isPart === true ? 'is undone in part' : CHANGE_WORDS[change.to];
+  return `${change.effect} ${change.id} ${what}${change.amount === undefined ? '' : ` (${moneyText(change)})`}`;
+}
+
+const marksOf = (changes: readonly Change[]): string[] =>
+  changes.flatMap(({ effect, subject }) => [effect, markOf(effect, subject)]);
+
+function momentOfNote(note: NoteEvent): Moment {
+  const { kind, party, job, delayMs = 0 } = note;
+  const text = delayMs < SECOND ? note.text : `${note.text} while ${passingText(delayMs)}`;
+  const isTelling = party === CLIENT || party === CLOCK || kind === 'crash' || job !== undefined;
+  const lane = note.isOfWorker ? { lane: party } : {};
+  return { at: timeOf(note), kind, from: party, to: null, text, result: '', changed: [], isTelling, ...lane };
+}
+
+function momentOfLateCall(event: LateEvent): Moment {
+  const { call, changes } = event;
+  if (call.sort !== undefined) {
+    const text = `gets the late ${call.label}`;
+    return {
+      at: timeOf(event),
+      kind: 'fault',
+      from: call.receiver ?? call.to,
+      to: null,
+      text,
+      result: '',
+      changed: [],
+      isTelling: true,
+    };
+  }
+  const effects = joined(changes.map(changeText)) || 'no effect';
+  const text = `${call.caveat === 'undecided' ? 'decides' : 'gets the late'} ${call.label}: ${effects}`;
+  return { at: timeOf(event), kind: 'fault', from: call.to, to: null, text, result: '', changed: marksOf(changes) };
+}
+
+/** An outage is one fault, so only the first call that it hits counts as that fault. */
+function beginsFault(call: CallEvent, events: readonly Event[]): boolean {
+  if (call.fault === null) return false;
+  if (faultNamed(call.fault).lasts !== true) return true;
+  return callsIn(events).find(({ fault, label }) => fault === call.fault && label === call.label) === call;
+}
+
+/** Whether the response reached the caller. Undefined if none was sent. */
+function fateOfResponse({ fault, reply }: CallEvent): Row['reply'] {
+  if (reply === HUNG_UP) return 'lost';
+  if (fault === null || fault === 'restart') return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
+  const { reply: whatCallerGets, effect } = faultNamed(fault);
+  const isResponseBroken = whatCallerGets === 'none' || whatCallerGets === 'cut';
+  if (!isResponseBroken) return 'arrives';
+  /** Only a call that was carried out at once had a response to lose. */
+  return effect === 'now' ? 'lost' : undefined;
+}
+
+/** Advice usually rests on lookups, webhooks, expired locks, and the client's errors and quoted responses. */
+function isUsuallyEssential(call: CallEvent): boolean {
+  const hasNotableResponse = call.outcome === 'ok' ? call.isQuoted === true : call.reply !== NO_REPLY;
+  return isRead(call.verb) || isWebhook(call) || call.lock === 'lapses' || (call.from === CLIENT && hasNotableResponse);
+}
+
+/** A request to the program and a delivery go from their sender to their lane. Any other call goes from its lane to its callee. */
+function endsOf({ from, to, receiver, sort }: CallEvent, lane: string): readonly [from: string, to: string] {
+  if (to === PROGRAM) return [from, lane];
+  return sort === 'deliver' ? [to, lane] : [lane, receiver ?? to];
+}
+
+function contentOf({ label, fields = [], scriptCalls = [] }: CallEvent): string | undefined {
+  const calls = scriptCalls.length > MAX_SCRIPT_CALLS ? [...scriptCalls.slice(0, MAX_SCRIPT_CALLS), '…'] : scriptCalls;
+  const script = calls.length === 0 ? '' : `a script with ${calls.join(', ')}`;
+  return joined([script, shownValues(label, fields)]) || undefined;
+}
+
+function momentsOfCall(
+  call: CallEvent,
+  events: readonly Event[],
+  options: TraceOptions,
+  keyText: (key: string) => string,
+): readonly Moment[] {
+  const { key, fault, changes } = call;
+  const lane = options.lanes.get(call)?.name ?? PROGRAM;
+  const isRequest = call.to === PROGRAM;
+  const [from, to] = endsOf(call, lane);
+  /** Another service handles it long after its caller has seen the fault. */
+  const isLateCall = fault === 'late' && call.sort !== undefined;
+  const isFault = beginsFault(call, events);
+  const marks = options.marks.flatMap(([culprit, mark]) => (culprit === call ? [mark] : []));
+  const shared = {
+    kind: isFault ? 'fault' : 'message',
+    call: events.indexOf(call),
+    lane,
+    isTelling: isFault || options.essential.has(call) || isUsuallyEssential(call),
+    isError: isRequest && (call.status ?? 0) >= 400,
+  } as const;
+
+  const callee = options.namesCallees === true ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
+  const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
+  const remark =
+    isRequest && lane !== 'webhook' && callee === '' ? lane : (options.jobSteps?.get(call) ?? contentOf(call));
+  const text = remark === undefined ? withKey : `${withKey} (${remark})`;
+  /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
+  const sending = {
+    ...shared,
+    at: timeOf(call),
+    from,
+    to,
+    text,
+    result: isRequest || isLateCall ? faultText(call) : '',
+    changed: isRequest ? [] : marks,
+  };
+
+  const atReceiver = { ...shared, from: to, to: null, text: isRequest ? '' : `to ${from}` };
+  const effects = joined([...changes.map(changeText), call.isReplay ? 'no new effect, the key is known' : '']);
+  const takingEffect = { ...atReceiver, at: doneAt(call), result: effects, changed: marksOf(changes) };
+
+  const fate = fateOfResponse(call);
+  /** A call that is merely unanswered has no `fate`, but its row still stands at its end. One that a fault has broken off does not. */
+  const endsWithResponse = isRequest ? call.reply !== NO_REPLY : fault === null || fate === 'arrives';
+  const responding = {
+    ...atReceiver,
+    at: endsWithResponse ? Math.max(doneAt(call), endOf(call)) : doneAt(call),
+    result: joined([isRequest || isLateCall ? '' : faultText(call), responseText(call)]),
+    reply: isRequest && !endsWithResponse ? undefined : fate,
+    changed: isRequest ? marks : [],
+  };
+  return effects === '' ? [sending, responding] : [sending, takingEffect, responding];
+}
+
+/** Sorts the moments by time. Those of one call that follow each other become one row. */
+function merged(moments: readonly Moment[]): readonly Moment[] {
+  const rows: Moment[] = [];
+  for (const moment of moments.toSorted((a, b) => a.at - b.at)) {
+    const last = rows.at(-1);
+    const continuesLast = last !== undefined && moment.call !== undefined && last.call === moment.call;
+    if (continuesLast) {
+      const result = joined([last.result, moment.result]);
+      rows[rows.length - 1] = { ...last, result, reply: moment.reply, changed: [...last.changed, ...moment.changed] };
+    } else rows.push(moment);
+  }
+  return rows;
+}
+
+/** Only a call with several rows keeps its number. Its later rows are no messages, so their result moves into their text. */
+function withSplitCallsNumbered(rows: readonly Moment[]): readonly Moment[] {
+  return rows.map(({ call, ...row }) => {
+    const isWholeCall = call === undefined || rows.filter((each) => each.call === call).length === 1;
+    if (isWholeCall) return row;
+    const isFirstRow = row.to !== null;
+    if (isFirstRow) return { ...row, call };
+    return { ...row, call, text: row.text === '' ? row.result : `${row.text}: ${row.result || 'done'}`, result: '' };
+  });
+}
+
+/** Successive rows that say the same become one, which ends with "(3 times)". */
+function folded(rows: readonly Moment[]): readonly Moment[] {
+  const wordsOf = ({ from, to, text, result, isError }: Moment) => {
+    const words = JSON.stringify([from, to, text, result]);
+    const laneOfRequest = to ?? from;
+    return isError ? words.replaceAll(laneOfRequest, '') : words;
+  };
+  const groups: { readonly row: Moment; times: number }[] = [];
+  for (const row of rows) {
+    const last = groups.at(-1);
+    const areWholeCalls = last?.row.call === undefined && row.call === undefined;
+    if (last !== undefined && areWholeCalls && wordsOf(last.row) === wordsOf(row)) last.times++;
+    else groups.push({ row, times: 1 });
+  }
+  return groups.map(({ row, times }) => (times === 1 ? row : { ...row, text: `${row.text} (${times} times)` }));
+}
+
+/** A long trace keeps its beginning, its end, and the essential rows between them. The others are folded into placeholders. */
+function shortened(rows: readonly Moment[]): readonly Moment[] {
+  if (rows.length <= MAX_ROWS) return rows;
+  const half = MAX_ROWS / 2;
+  const middle = rows.slice(half, -half).filter((row) => row.isTelling || row.changed.length > 0);
+  const kept = new Set([...rows.slice(0, half), ...middle.slice(0, MAX_ROWS), ...rows.slice(-half)]);
+  const gap: Moment = {
+    at: 0,
+    kind: 'other',
+    from: PROGRAM,
+    to: null,
+    text: 'makes another call',
+    result: '',
+    changed: [],
+  };
+  return folded(rows.map((row) => (kept.has(row) ? row : gap)));
+}

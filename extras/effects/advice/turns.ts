@@ -1,0 +1,118 @@
+/**
+ * Retells a stretch of a run: "pay#1 ran …; then the program was killed; then pay#2 read …". Each clause is a *turn*: what one lane
+ * (one part of the program) does before another does anything, or one event that concerns all, such as a kill.
+ */
+import {
+  type CallEvent,
+  type Event,
+  isCrash,
+  isOwnCall,
+  isRestart,
+  NO_REPLY,
+  type NoteEvent,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import type { Lane } from '../history/lanes.ts';
+import { endOf, isClockStep, sentAt, timeOf } from '../history/time.ts';
+import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';
+
+const MAX_TURNS = 6;
+
+interface Turn {
+  readonly lane?: Lane;
+  readonly calls: CallEvent[];
+  /** The lane's request, if its response comes in this turn. */
+  request?: CallEvent;
+  /** The whole clause, if the turn has no lane. */
+  readonly text?: string;
+  /** The turn is a step of the clock. */
+  readonly isTime?: boolean;
+}
+
+/** Of the turns between two times, the last and the most relevant others, in their order. */
+export function describeTurns(failure: FailureContext, from: number, to = Infinity): string {
+  const turns = withoutFailedRetries(turnsBetween(failure, from, to));
+  const [last, ...earlier] = turns.toReversed();
+  const heaviestFirst = earlier.toSorted((a, b) => weightOf(b, turns, failure) - weightOf(a, turns, failure));
+  const chosen = [last, ...heaviestFirst].slice(0, MAX_TURNS);
+  return turns
+    .filter((turn) => chosen.includes(turn))
+    .map(({ lane, calls, request, text }) =>
+      lane === undefined ? text : `${failure.name(lane)} ${failure.describeAll(calls, request)}`,
+    )
+    .join('; then ');
+}
+
+/** When an event is told. A request is told when its response comes, after the calls that its handler has made. */
+function momentOf(event: Event): number {
+  const isAnsweredRequest = event.type === 'call' && event.to === PROGRAM && event.reply !== NO_REPLY;
+  return isAnsweredRequest ? endOf(event) : timeOf(event);
+}
+
+function turnsBetween(failure: FailureContext, from: number, to: number): readonly Turn[] {
+  const turns: Turn[] = [];
+  const events = failure.events.filter((event) => timeOf(event) >= from && momentOf(event) <= to);
+  for (const event of events.toSorted((a, b) => momentOf(a) - momentOf(b))) {
+    if (event.type === 'late') {
+      const changes = event.changes.map(changeText).join(' and ');
+      if (changes !== '') turns.push({ calls: [], text: `${changes} at ${event.call.to}` });
+    } else if (event.type === 'note') {
+      const text = noteText(event, failure);
+      if (text !== undefined) turns.push({ calls: [], text, isTime: isClockStep(event) });
+    } else addCall(event, turns, failure);
+  }
+  return turns;
+}
+
+/** Adds a call or a request to the last turn if that is of its lane, and otherwise begins a new turn. */
+function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void {
+  const isRequest = call.to === PROGRAM;
+  if (!isRequest && (failure.weightOf(call) === WEIGHT.nothing || failure.isPoll(call))) return;
+  const lane = failure.laneOf(call);
+  const last = turns.at(-1);
+  const turn: Turn = last?.lane === lane ? last : { lane, calls: [] };
+  if (turn !== last) turns.push(turn);
+  if (isRequest) turn.request = call;
+  else turn.calls.push(call);
+}
+
+/** Undefined if the note says nothing about a cause. */
+function noteText(note: NoteEvent, failure: FailureContext): string | undefined {
+  if (isClockStep(note)) return `${note.retold}${whileText(note, failure)}`;
+  if (note.job === undefined) return note.retold;
+  /** A job that makes calls has a turn of its own. */
+  const next = failure.events[failure.events.indexOf(note) + 1];
+  return next?.type === 'call' && isOwnCall(next) ? undefined : `job ${note.job} ran`;
+}
+
+/** What the program was doing during this step of the clock: " while the program was down", or " while pay waited at …". */
+function whileText(step: NoteEvent, failure: FailureContext): string {
+  const earlier = failure.events.filter((event) => timeOf(event) < timeOf(step));
+  const lastCrash = earlier.findLast(isCrash);
+  const isDown = lastCrash !== undefined && !earlier.slice(earlier.indexOf(lastCrash)).some(isRestart);
+  if (isDown) return ` while the ${lastCrash.type === 'note' ? lastCrash.party : PROGRAM} was down`;
+  /** A call from before the last kill may still be open, but nobody is waiting for it. */
+  const aliveSince = lastCrash === undefined ? -Infinity : timeOf(lastCrash);
+  const isAwaited = (call: CallEvent) =>
+    aliveSince < sentAt(call) && sentAt(call) < timeOf(step) && timeOf(step) < endOf(call);
+  const awaited = failure.calls.find((call) => isAwaited(call) && (call.isStatement || call.reply !== ''));
+  if (awaited === undefined) return '';
+  return ` while ${failure.name(failure.laneOf(awaited))} waited at ${failure.quote(awaited)}`;
+}
+
+/** Of requests that failed in the same way, only the first is told. */
+function withoutFailedRetries(turns: readonly Turn[]): readonly Turn[] {
+  const contentOf = ({ request, calls, text }: Turn) =>
+    JSON.stringify([text, [request, ...calls].map((call) => [call?.label, call?.reply])]);
+  const isFailedRequest = ({ request }: Turn) => request !== undefined && request.outcome !== 'ok';
+  const repeatsEarlierTurn = (turn: Turn) => turns.find((each) => contentOf(each) === contentOf(turn)) !== turn;
+  return turns.filter((turn) => !(isFailedRequest(turn) && repeatsEarlierTurn(turn)));
+}
+
+/** Kills, expiries, faults and the first step of the clock weigh most. Further steps of the clock weigh less than any other turn. */
+function weightOf(turn: Turn, turns: readonly Turn[], failure: FailureContext): number {
+  const isFurtherTime = turn.isTime === true && turns.find(({ isTime }) => isTime) !== turn;
+  if (isFurtherTime) return WEIGHT.readOfAffectedRecord;
+  if (turn.text !== undefined || turn.request?.fault) return WEIGHT.decisive;
+  return Math.max(WEIGHT.relatedWrite, ...turn.calls.map((call) => failure.weightOf(call)));
+}

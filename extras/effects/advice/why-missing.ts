@@ -1,0 +1,41 @@
+/** Why an effect is missing although the program reported success, and why one was undone that never happened. */
+
+import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
+import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
+import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
+
+export function whyMissing(evidence: Evidence): Advice {
+  const undo = evidence.effective.find(undoes);
+  return undo === undefined ? whyNeverMade(evidence) : whySuccessAfterUndo(evidence, undo);
+}
+
+/** The program has made the effect, has undone it, and has reported success all the same. */
+function whySuccessAfterUndo(evidence: Evidence, undo: CallEvent): Advice {
+  const { writes, context } = evidence;
+  const hasGotStoredSuccess = writes.slice(writes.indexOf(undo)).some((call) => call.isReplay && begins(call));
+  if (hasGotStoredSuccess) return advise('missing/stored-success', {});
+  const isRestartedScript = context.client === undefined && evidence.isRestartedAfter(undo);
+  return isRestartedScript ? advise('missing/undone', { call: undo.label, said: context.said }) : UNEXPLAINED;
+}
+
+/** The last call that should have made the effect has failed, and the program has ignored that, or has forgotten it. */
+function whyNeverMade(evidence: Evidence): Advice {
+  const { writes, effective, resume, context } = evidence;
+  const last = writes.findLast((call) => !undoes(call));
+  const clash = evidence.keyClash(last);
+  if (clash !== undefined) return clash;
+  if (last === undefined || last.outcome === 'ok') return UNEXPLAINED;
+  const hasSomeTryTakenEffect = effective.some(({ verb, outcome }) => verb === last.verb && outcome !== 'refused');
+  if (hasSomeTryTakenEffect) return UNEXPLAINED;
+
+  const later = evidence.secondChanceAfter(last);
+  const facts = { call: last.label, reply: replyOf(last), later: later ?? '', resume, said: context.said };
+  if (isUnclear(last)) return advise(later === undefined ? 'missing/unclear' : 'missing/not-resumed', facts);
+  return advise(later === undefined ? 'missing/refused' : 'missing/refusal-forgotten', facts);
+}
+
+export function whyPhantom({ writes }: Evidence): Advice {
+  const last = writes.findLast(begins);
+  if (last !== undefined && isUnclear(last)) return advise('phantom/unclear', { call: last.label });
+  return advise('phantom/never-done', { fate: last === undefined ? 'was never sent' : `was ${replyOf(last)}` });
+}

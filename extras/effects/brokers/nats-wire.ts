@@ -1,0 +1,86 @@
+/** Passes a connection to NATS through. Whatever credentials the program has, the server gets those of the harness. */
+import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { lineOf, type Operation, onOperations, publicationOf } from './nats-frames.ts';
+import { ackSubjectOf, type NatsTraffic } from './nats-traffic.ts';
+import { type Ends, type Label, Passage } from './passage.ts';
+
+/** JSON leaves out a field that is undefined. */
+const NO_CREDENTIALS = { user: undefined, pass: undefined, jwt: undefined, nkey: undefined, sig: undefined };
+
+/** A client needs no credentials, and hears of no address that leads past the harness. One that has a key insists on a nonce. */
+const SHOWN_INFO = { auth_required: undefined, connect_urls: undefined, ws_connect_urls: undefined, nonce: 'finality' };
+
+export class NatsWire extends Passage<Operation> {
+  private readonly token: string;
+  private readonly traffic: NatsTraffic;
+  private readonly subscriptionIds = new Set<string>();
+  /** The subjects on which the server awaits an acknowledgement of what it has sent on this connection. */
+  private readonly unacknowledged = new Set<string>();
+  private isConnected = false;
+  private pingCount = 0;
+  private pongCount = 0;
+
+  constructor(ends: Ends, token: string, traffic: NatsTraffic) {
+    super(ends);
+    this.token = token;
+    this.traffic = traffic;
+    onOperations(ends.near, (operation) => this.takeFromProgram(operation));
+    onOperations(ends.far, (operation) => this.receive(operation));
+  }
+
+  protected labelOf(operation: Operation): Label | undefined {
+    return this.traffic.labelOf(operation);
+  }
+
+  protected forward(operation: Operation): Buffer {
+    const { name, words, bytes } = operation;
+    if (name === 'CONNECT') {
+      this.isConnected = true;
+      return withFields(operation, { ...NO_CREDENTIALS, auth_token: this.token });
+    }
+    if (name === 'PING') this.pingCount++;
+    if (name === 'SUB') this.subscriptionIds.add(words.at(-1) ?? '');
+    /** With a second word, the subscription lasts for that many more messages. */
+    if (name === 'UNSUB' && words.length === 1) this.subscriptionIds.delete(words[0] ?? '');
+    if (this.labelOf(operation)?.sort === 'ack') this.unacknowledged.delete(words[0] ?? '');
+    this.traffic.noteSent(operation);
+    return bytes;
+  }
+
+  protected barrierAfter(): Promise<void> {
+    return this.ping();
+  }
+
+  /**
+   * By itself JetStream delivers again only after its `ack_wait`, which is half a minute of real time by default. So the harness
+   * ends that wait. It unsubscribes first, so that nothing is delivered to this connection again.
+   */
+  protected async takeLeave(): Promise<void> {
+    if (!this.isConnected) return;
+    for (const id of this.subscriptionIds) this.tellBroker(lineOf('UNSUB', id));
+    await this.ping();
+    for (const subject of this.unacknowledged) this.tellBroker(publicationOf([subject], '-NAK'));
+    await this.ping();
+  }
+
+  /** The server handles the operations of one connection in order. */
+  private ping(): Promise<void> {
+    const number = ++this.pingCount;
+    this.tellBroker(lineOf('PING'));
+    return this.responseThat(() => this.pongCount >= number);
+  }
+
+  private receive(operation: Operation): void {
+    if (operation.name === 'PONG') this.pongCount++;
+    const ackSubject = ackSubjectOf(operation);
+    if (ackSubject !== undefined) this.unacknowledged.add(ackSubject);
+    const bytes = operation.name === 'INFO' ? withFields(operation, SHOWN_INFO) : operation.bytes;
+    this.takeFromBroker({ ...operation, bytes }, this.traffic.noteReceived(operation));
+  }
+}
+
+/** Changes the JSON object of an INFO or a CONNECT. One that is no JSON stays, for its receiver to refuse. */
+function withFields({ name, bytes }: Operation, fields: object): Buffer {
+  const given = attempt((): object => JSON.parse(bytes.toString('utf8', name.length)));
+  return given === undefined ? bytes : lineOf(name, JSON.stringify({ ...given, ...fields }));
+}

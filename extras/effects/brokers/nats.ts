@@ -1,0 +1,93 @@
+/** NATS with JetStream. It is written in Go, and gets the virtual clock by `clock/library/go.c`. */
+import { delimiter } from 'node:path';
+import { whyDeaf } from '../../../conformance/harness/clock/executables.ts';
+import { installedPath } from '../../../conformance/harness/stores/premises.ts';
+import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { NatsAdmin } from './nats-admin.ts';
+import { NatsTraffic } from './nats-traffic.ts';
+import { NatsWire } from './nats-wire.ts';
+import type { Ends } from './passage.ts';
+import { BrokerServer } from './server.ts';
+import { awaitStart } from './site.ts';
+
+/** Debian puts the server where only root has it on the PATH. */
+const PACKAGE_FOLDER = '/usr/sbin';
+
+/** The long times keep the server from giving up on a client while one of its messages is held. */
+const configuration = (port: number, token: string): string => `
+listen: "127.0.0.1:${port}"
+authorization { token: "${token}", timeout: 86400 }
+jetstream { store_dir: "data" }
+ping_interval: "24h"
+write_deadline: "24h"
+`;
+
+const serverPath = (): string =>
+  installedPath('nats-server', [...(process.env.PATH ?? '').split(delimiter), PACKAGE_FOLDER]);
+
+export const whyNatsIsDeaf = (): string | undefined => attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
+
+export class Nats extends BrokerServer<NatsWire> {
+  readonly timers = 'hidden';
+  private readonly traffic = new NatsTraffic();
+  private admin: NatsAdmin | undefined;
+
+  /** Go looks at its timers whenever it has work. */
+  noticeJump(ms: number): void {
+    this.traffic.sinceMessageIdMs += ms;
+    this.admin?.ping();
+  }
+
+  protected async launch(port: number): Promise<void> {
+    const { site } = this;
+    this.admin = undefined;
+    const variables = this.setting.clock && { ...this.setting.clock, FINALITY_GO: '1', GOMAXPROCS: '1' };
+    const server = site.start(
+      serverPath(),
+      ['--config', site.write('nats.conf', configuration(port, site.password))],
+      variables,
+    );
+    await awaitStart('NATS', server, async () => server.output.stderr.includes('Server is ready'));
+    this.admin = new NatsAdmin(
+      (await this.setting.network.connect(port)).on('error', () => {}),
+      site.password,
+    );
+  }
+
+  protected newWire(ends: Ends): NatsWire {
+    return new NatsWire(ends, this.site.password, this.traffic);
+  }
+
+  protected async isEmpty(): Promise<boolean> {
+    const streams = await (await this.connectedAdmin()).streams();
+    return streams.every(({ state }) => state.messages === 0);
+  }
+
+  protected async removeMessages(): Promise<boolean> {
+    const admin = await this.connectedAdmin();
+    const streams = await admin.streams();
+    /** A purge leaves the ids, so the next schedule's messages could be dropped as duplicates. */
+    if (streams.some(({ config }) => this.traffic.sinceMessageIdMs <= (config.duplicate_window ?? 0) / 1e6))
+      return false;
+    for (const stream of streams) {
+      const consumers = await admin.consumersOf(stream);
+      if (consumers.some((consumer) => consumer.num_ack_pending > 0)) return false;
+    }
+    for (const stream of streams) if (stream.state.messages > 0 && !(await admin.purge(stream))) return false;
+    this.traffic.forget();
+    return true;
+  }
+
+  protected async removeEverything(): Promise<void> {
+    const admin = await this.connectedAdmin();
+    for (const stream of await admin.streams()) await admin.delete(stream);
+    this.traffic.forget();
+  }
+
+  private async connectedAdmin(): Promise<NatsAdmin> {
+    await this.start();
+    if (this.admin === undefined || this.admin.isClosed)
+      this.admin = new NatsAdmin(await this.connect(), this.site.password);
+    return this.admin;
+  }
+}

@@ -1,0 +1,161 @@
+/** A connection that is passed through, in any protocol: `near` leads to the program, and `far` to the broker. */
+import type { Socket } from 'node:net';
+import { within } from '../../../conformance/io/clock.ts';
+import type { BrokerMessage } from './broker.ts';
+import { Lane, writeTo } from './lane.ts';
+
+export interface Ends {
+  readonly near: Socket;
+  readonly far: Socket;
+  deal(message: BrokerMessage): Promise<void>;
+}
+
+export type Label = Omit<BrokerMessage, 'send' | 'cut'>;
+
+/** Stands for a name that differs from run to run. */
+export const GENERATED_NAME = 'reply';
+
+/** A broker that takes longer to close a connection in order has it broken. */
+const LEAVING_MS = 30_000;
+
+/** `Unit` is what the protocol passes in one piece. */
+export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
+  /** Resolves when both sides are closed. */
+  readonly closed: Promise<unknown>;
+  /** What `deal` has thrown. */
+  failure: unknown;
+  /** The program's side is gone. */
+  isLeaving = false;
+  private readonly ends: Ends;
+  private readonly upward: Lane;
+  private readonly downward: Lane;
+  private readonly farClosed: Promise<void>;
+  private readonly awaited = new Set<(unit: Unit) => void>();
+  private isMuted = false;
+
+  constructor(ends: Ends) {
+    const { near, far } = ends;
+    const failed = (error: unknown) => {
+      this.failure ??= error;
+      this.cut();
+    };
+    this.ends = ends;
+    this.upward = new Lane(near, failed);
+    this.downward = new Lane(far, failed);
+    const nearClosed = closeOf(near);
+    this.farClosed = closeOf(far);
+    this.closed = Promise.all([nearClosed, this.farClosed]);
+    for (const socket of [near, far]) socket.setNoDelay(true).resume();
+    near.on('end', () => this.noticeProgramLeft());
+    void nearClosed.then(() => this.noticeProgramLeft());
+    void this.farClosed.then(() => this.noticeBrokerLeft());
+  }
+
+  /** No message is waiting or held. */
+  get isIdle(): boolean {
+    return this.upward.isEmpty && this.downward.isEmpty;
+  }
+
+  /** Breaks the program's side at once, and closes the broker's in order. */
+  cut(): void {
+    if (this.isLeaving) return;
+    this.isLeaving = true;
+    this.upward.shut();
+    this.mute();
+    const { near, far } = this.ends;
+    near.destroy();
+    const left = this.takeLeave().then(() => {
+      far.end();
+      return this.farClosed;
+    });
+    void within(left, LEAVING_MS).then(() => far.destroy());
+  }
+
+  /** For a broker that has crashed. */
+  sever(): void {
+    this.ends.far.destroy();
+    this.cut();
+  }
+
+  /** Undefined for a unit of the program that is no message. It is asked when the unit's turn has come. */
+  protected abstract labelOf(unit: Unit): Label | undefined;
+
+  /** Notes a unit of the program as it is passed on, and returns the bytes that the broker gets. */
+  protected abstract forward(unit: Unit): Buffer;
+
+  /** Resolves once the broker has dealt with this unit, which was the last to be passed on. */
+  protected abstract barrierAfter(unit: Unit): Promise<void>;
+
+  /** Makes the broker finish what it has got, and take back what is unacknowledged. */
+  protected abstract takeLeave(): Promise<void>;
+
+  protected takeFromProgram(unit: Unit): void {
+    const send = async (isHeard: boolean) => {
+      if (this.isLeaving) return;
+      if (!isHeard) this.mute();
+      const written = writeTo(this.ends.far, this.forward(unit));
+      await Promise.all([written, isHeard ? undefined : this.barrierAfter(unit)]);
+    };
+    this.upward.inTurn(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
+  }
+
+  /** A barrier sees the unit at once, even if a delivery before it is held. */
+  protected takeFromBroker(unit: Unit, label: Label | undefined): void {
+    for (const look of this.awaited) look(unit);
+    this.downward.inTurn(unit.bytes.length, () => this.offer(label, () => this.tellProgram(unit.bytes)));
+  }
+
+  protected async tellProgram(bytes: Buffer): Promise<void> {
+    if (!this.isMuted) await writeTo(this.ends.near, bytes);
+  }
+
+  /** The program has not read all that it was told. */
+  protected get isProgramBehind(): boolean {
+    return this.ends.near.writableNeedDrain;
+  }
+
+  /** Sends words of the harness. Only whole units are ever written, so these fall between two of them. */
+  protected tellBroker(bytes: Buffer): void {
+    if (this.ends.far.writable) this.ends.far.write(bytes);
+  }
+
+  /** Resolves when the broker sends such a unit, or closes the connection. */
+  protected async responseThat(isAwaited: (unit: Unit) => boolean): Promise<void> {
+    let look: (unit: Unit) => void = () => {};
+    const arrived = new Promise<void>((resolve) => {
+      look = (unit) => (isAwaited(unit) ? resolve() : undefined);
+    });
+    this.awaited.add(look);
+    await Promise.race([arrived, this.farClosed]);
+    this.awaited.delete(look);
+  }
+
+  private offer(label: Label | undefined, send: BrokerMessage['send']): Promise<void> {
+    return label === undefined ? send(true) : this.ends.deal({ ...label, send, cut: () => this.cut() });
+  }
+
+  private mute(): void {
+    this.isMuted = true;
+    this.downward.shut();
+  }
+
+  /** What it wrote before it left still has its turn. */
+  private noticeProgramLeft(): void {
+    this.mute();
+    this.upward.inTurn(0, () => this.cut());
+  }
+
+  private noticeBrokerLeft(): void {
+    const hangUp = () => this.ends.near.destroySoon();
+    this.upward.shut();
+    if (this.isMuted) hangUp();
+    else this.downward.inTurn(0, hangUp);
+    /** A lane that is shut has no turn in which the program's leaving could be noted. */
+    void this.closed.then(() => this.cut());
+  }
+}
+
+function closeOf(socket: Socket): Promise<void> {
+  socket.on('error', () => {});
+  return new Promise((resolve) => (socket.destroyed ? resolve() : socket.once('close', () => resolve())));
+}

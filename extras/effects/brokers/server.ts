@@ -1,0 +1,133 @@
+/** What all brokers share: their starts and their end, the connections that are passed, and when they can be restored. */
+import type { Socket } from 'node:net';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { isError } from '../../../conformance/io/realms.ts';
+import type { Broker, BrokerSetting } from './broker.ts';
+import type { Ends, Passage } from './passage.ts';
+import { Site } from './site.ts';
+
+/** Another process may take a free port before the server does. */
+const PORT_TAKEN = /eaddrinuse|address already in use|failed to bind/i;
+const MAX_STARTS = 3;
+
+type AnyPassage = Pick<Passage<never>, keyof Passage<never>>;
+
+export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
+  abstract readonly timers: Broker['timers'];
+  protected readonly setting: BrokerSetting;
+  protected readonly site: Site;
+  protected readonly wires = new Set<Wire>();
+  /** The port of the latest start. */
+  private port: Promise<number> | undefined;
+  private wasEmptyWhenKept: Promise<boolean> | undefined;
+
+  constructor(setting: BrokerSetting) {
+    this.setting = setting;
+    this.site = new Site(setting);
+  }
+
+  get pids(): readonly number[] {
+    return this.site.pids;
+  }
+
+  async start(): Promise<void> {
+    this.port ??= this.launchOnFreePort();
+    await this.port;
+  }
+
+  async restart(): Promise<void> {
+    const crashAndStart = async () => {
+      const killed = this.site.killAll();
+      this.severAll();
+      await killed;
+      return this.launchOnFreePort();
+    };
+    this.port = (this.port ?? Promise.resolve()).then(crashAndStart);
+    await this.port;
+  }
+
+  async pass(near: Socket, deal: Ends['deal']): Promise<void> {
+    near.on('error', () => {});
+    const far = await this.connect().catch((error: unknown) => {
+      near.destroy();
+      throw error;
+    });
+    const wire = this.newWire({ near, far, deal });
+    this.wires.add(wire);
+    await wire.closed;
+    this.wires.delete(wire);
+    if (wire.failure !== undefined) throw wire.failure;
+  }
+
+  async keep(): Promise<void> {
+    this.wasEmptyWhenKept ??= this.isEmpty();
+    await this.wasEmptyWhenKept;
+  }
+
+  async restore(): Promise<boolean> {
+    if ((await this.wasEmptyWhenKept) !== true) return false;
+    /** A connection that is being closed may still give messages back. */
+    await Promise.all([...this.wires].filter(({ isLeaving }) => isLeaving).map(({ closed }) => closed));
+    const areWiresIdle = () => [...this.wires].every(({ isIdle }) => isIdle);
+    return areWiresIdle() && (await this.removeMessages()) && areWiresIdle();
+  }
+
+  async clear(): Promise<void> {
+    this.wasEmptyWhenKept = undefined;
+    if (this.port === undefined) return;
+    for (const wire of this.wires) wire.cut();
+    await Promise.all([...this.wires].map(({ closed }) => closed));
+    await this.removeEverything();
+  }
+
+  abstract noticeJump(ms: number): void;
+
+  async close(): Promise<void> {
+    this.severAll();
+    await this.site.close();
+  }
+
+  /** Starts the server with the data of the site, and resolves when it takes connections at this port. */
+  protected abstract launch(port: number): Promise<void>;
+
+  protected abstract newWire(ends: Ends): Wire;
+
+  /** Whether it is certain that the broker has no message. */
+  protected abstract isEmpty(): Promise<boolean>;
+
+  /** False if some may be left. */
+  protected abstract removeMessages(): Promise<boolean>;
+
+  protected abstract removeEverything(): Promise<void>;
+
+  /** Waits for a start that is under way, also for one that begins while it connects. */
+  protected async connect(): Promise<Socket> {
+    for (;;) {
+      this.port ??= this.launchOnFreePort();
+      const { port } = this;
+      const socket = await this.setting.network.connect(await port).catch((error: Error) => error);
+      const hasRestarted = port !== this.port;
+      if (isError(socket)) {
+        if (!hasRestarted) throw new CouldNotRun('harness', `the broker takes no connection: ${socket.message}`);
+      } else if (hasRestarted) socket.destroy();
+      else return socket.on('error', () => {});
+    }
+  }
+
+  private severAll(): void {
+    for (const wire of this.wires) wire.sever();
+  }
+
+  private async launchOnFreePort(): Promise<number> {
+    for (let starts = 1; ; starts++) {
+      try {
+        const port = await this.site.freePort();
+        await this.launch(port);
+        return port;
+      } catch (error) {
+        await this.site.killAll();
+        if (starts === MAX_STARTS || !PORT_TAKEN.test(String(error))) throw error;
+      }
+    }
+  }
+}

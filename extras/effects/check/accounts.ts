@@ -1,0 +1,173 @@
+/**
+ * An *account* sets what happened to one effect of one order beside what the client was led to expect. For example: the provider
+ * has applied `charge` for order 1, and the client expects it to be reverted, because the program reported failure. Most rules
+ * only compare these two sides.
+ */
+import { type Effect, formOf, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  type Change,
+  callsIn,
+  changesIn,
+  type Event,
+  hasStoredError,
+  isOwnCall,
+  requestsFor,
+} from '../../../conformance/harness/events/events.ts';
+import { countsOf, stateOf, withoutAllowedCopies } from '../history/counts.ts';
+import {
+  type History,
+  isOpen,
+  type Order,
+  operationsFor,
+  recordIn,
+  type Snapshot,
+  snapshotAt,
+} from '../history/history.ts';
+import { conflictOn } from './decisions.ts';
+import { type Expectation, type Expected, expectationOf } from './expectations.ts';
+import { bindingOperations } from './outcomes.ts';
+import { promiseText } from './promise-text.ts';
+
+export interface Account {
+  readonly order: Order;
+  readonly effect: Effect;
+  /** The changes were counted at a provider. Otherwise they are what the program's own records say: a book, or a `list`. */
+  readonly isAtProvider: boolean;
+  /** The program's calls to the provider for this effect and order. */
+  readonly events: readonly Event[];
+  /** What has happened to the effect. */
+  readonly changes: readonly Change[];
+  /** The state in which it must end. */
+  readonly expected: Expected;
+  /** Why that is expected, as a clause: "the program reported failure". */
+  readonly promise: string;
+  /** The client never learnt the outcome, so the expectation comes from the program's own list. */
+  readonly isExpectedByList?: true;
+}
+
+/** For each order, the accounts at providers come before those of the program's own records. */
+export function accountsOf(spec: Spec, history: History): readonly Account[] {
+  return history.orders.flatMap((order) => {
+    const counted = [...spec.effects, ...spec.books].filter(({ name }) => order.effects.includes(name));
+    const atProviders = order.isAmbiguous ? [] : counted.filter(({ at }) => at !== undefined);
+    const wasRead = ({ name }: Effect) => recordIn(snapshotAt('end', history), name, order) !== undefined;
+    const inOwnRecords = counted.filter((effect) => effect.at === undefined && wasRead(effect));
+    return [...atProviders, ...inOwnRecords].map((effect) => accountOf(order, effect, spec, history));
+  });
+}
+
+function accountOf(order: Order, effect: Effect, spec: Spec, history: History): Account {
+  const isAtProvider = effect.at !== undefined;
+  const events = isAtProvider ? history.events.filter((event) => isCallFor(effect, order, event)) : [];
+  const changes = changesAt(snapshotAt('end', history), order, effect, history);
+  const expectation = expectationFor(order, effect, spec, history);
+  const account = { order, effect, isAtProvider, events, changes };
+  if (effect.optional === true) return { ...account, expected: 'open', promise: '' };
+  const byList =
+    isAtProvider && expectation.state === 'open' ? expectedByList(order, events, spec, history) : undefined;
+  if (byList !== undefined) return { ...account, ...byList, isExpectedByList: true };
+  const expected = enforceableState(expectation, order, effect, spec, history);
+  return { ...account, expected, promise: promiseText(expectation, effect, spec) };
+}
+
+const isAbout = (effect: Effect, order: Order, about: { effect: string | null; subject: string }): boolean =>
+  about.effect === effect.name && (order.name === null || about.subject === order.name);
+
+function isCallFor(effect: Effect, order: Order, event: Event): boolean {
+  if (event.type === 'note') return false;
+  const call = event.type === 'late' ? event.call : event;
+  return isOwnCall(call) && isAbout(effect, order, call);
+}
+
+/** What had happened to the effect when the snapshot was taken. At a provider, the snapshot `end` stands for all events. */
+export function changesAt(
+  snapshot: Snapshot | undefined,
+  order: Order,
+  effect: Effect,
+  history: History,
+): readonly Change[] {
+  if (effect.at === undefined)
+    return withoutAllowedCopies(effect, recordIn(snapshot, effect.name, order)?.changes ?? []);
+  const events = snapshot?.moment === 'end' ? history.events : history.events.slice(0, snapshot?.eventCount);
+  const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
+  return withoutAllowedCopies(effect, changes);
+}
+
+function expectationFor(order: Order, effect: Effect, spec: Spec, history: History): Expectation {
+  const operations = bindingOperations(order, spec, history);
+  /** A commit and an abort that both succeeded promise nothing, and EFFECT-EXCLUSIVE reports them. */
+  const nameOfHold = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
+  if (nameOfHold !== undefined && conflictOn(nameOfHold, order, spec, history) !== undefined) return { state: 'open' };
+  const start = snapshotAt('start', history);
+  const initial = start === undefined ? 'gone' : stateOf(changesAt(start, order, effect, history));
+  return expectationOf(effect.name, initial, operations, spec);
+}
+
+/** Adjusts an expectation to what can fairly be demanded: a hold may be invisible or may expire, and a customer may not pay. */
+function enforceableState(
+  { state }: Expectation,
+  order: Order,
+  effect: Effect,
+  spec: Spec,
+  history: History,
+): Expected {
+  /** Without faults, a script that claims only to have ended must have done everything. */
+  if (state === 'settled' && formOf(spec) === 'script' && history.isFaultless) return 'stands';
+  if (state !== 'held' && state !== 'stands') return state;
+  if (formOf(spec) === 'actions' && mayNeverHavePaid(order, history)) return 'open';
+  if (state === 'stands') return state;
+  if (!showsHolds(effect, spec)) return 'open';
+  return mayHaveExpired(order, effect, history) ? 'uncommitted' : 'held';
+}
+
+/**
+ * No response can promise that a customer pays on a payment page. The simulated customer does not pay under the fault
+ * `needs-action`, nor on a page of which the harness cannot tell the order.
+ */
+function mayNeverHavePaid(order: Order, { events }: History): boolean {
+  const pages = callsIn(events).filter(({ isPage }) => isPage);
+  return pages.some(({ fault, subject }) => order.isAmbiguous || (fault === 'needs-action' && subject === order.name));
+}
+
+/** A hold may expire while time passes, if it was there before. */
+function mayHaveExpired(order: Order, effect: Effect, history: History): boolean {
+  if (history.hasClockJumped) return true;
+  const beforeClock = history.snapshots.filter(({ moment }) => moment === 'idle' || moment === 'before-clock');
+  return beforeClock.some((snapshot) => stateOf(changesAt(snapshot, order, effect, history)) === 'held');
+}
+
+/** Whether the harness can see that this effect is held. A resource's hold is in the program, and need not exist at its providers. */
+function showsHolds(effect: Effect, spec: Spec): boolean {
+  if (formOf(spec) === 'resource') return effect.at === undefined;
+  return (effect.at === undefined ? routeOf(effect, 'list')?.held : routeOf(effect, 'prepare')) !== undefined;
+}
+
+/**
+ * What is expected at a provider if the client never learnt the outcome for a resource. Once `recover` has run, or the work behind
+ * a pending response is over, the provider must agree with what the program lists. `calls` are those to that provider.
+ */
+function expectedByList(
+  order: Order,
+  calls: readonly Event[],
+  spec: Spec,
+  history: History,
+): Pick<Account, 'expected' | 'promise'> | undefined {
+  const operations = operationsFor(order, history);
+  const resource = formOf(spec) === 'resource' ? operations[0]?.name : undefined;
+  const listed = recordIn(snapshotAt('end', history), resource ?? '', order);
+  const isWorkOver = history.hasRecovered || operations.some(({ isPending }) => isPending);
+  if (listed === undefined || !isWorkOver || !operations.some(isOpen) || hasStoredError(calls)) return undefined;
+  const programLists = `${history.hasRecovered ? 'after "recover"' : 'in the end'} the program lists`;
+  const { held, stands } = countsOf(listed.changes);
+  if (stands > 0) return { expected: 'stands', promise: `${programLists} ${resource} as done` };
+  if (held === 0) return { expected: 'gone', promise: `${programLists} no ${resource} that stands` };
+  /** The resource is listed as held. That rules out only what was applied for its commit, since the prepare may apply an effect too. */
+  if (!wasAppliedAfterCommitRequest(order, calls, history)) return undefined;
+  return { expected: 'uncommitted', promise: `${programLists} ${resource} as only held` };
+}
+
+function wasAppliedAfterCommitRequest(order: Order, calls: readonly Event[], { events }: History): boolean {
+  const commit = requestsFor(order.name, events).find(({ verb }) => verb === 'commit');
+  const applying = calls.find((event) => changesIn(event).some(({ to }) => to === 'stands'));
+  return commit !== undefined && applying !== undefined && events.indexOf(commit) < events.indexOf(applying);
+}

@@ -1,0 +1,43 @@
+/**
+ * Warns where a file says too little for a bug to be seen, whatever the program does. Each warning goes to `lookups.miss` with
+ * its place in the file, and with `false`, since it does not prevent a pass.
+ */
+import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import {
+  databasesOf,
+  type Effect,
+  isLocal,
+  routeOf,
+  type Spec,
+} from '../../../conformance/harness/effects-file/spec.ts';
+import { mayDoAnythingTo } from './expectations.ts';
+
+export function reportBlindSpots(spec: Spec, lookups: Lookups): void {
+  reportActionsWithoutClaims(spec, lookups);
+  reportUnreadDatabase(spec, lookups);
+}
+
+/** After an action that does not say what it makes or undoes, any state of an effect counts as right. */
+function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
+  const required = [...spec.effects, ...spec.books].filter(({ optional }) => optional !== true);
+  const names = [...new Set(required.map(({ name }) => name))];
+  const actionsThatMaySucceed = spec.actions.filter(({ atMost }) => atMost !== 0);
+  for (const action of actionsThatMaySucceed) {
+    const unseen = names.filter((name) => mayDoAnythingTo(name, action.name, spec));
+    if (unseen.length === 0) continue;
+    const text = `${action.name} claims nothing, so it is not seen if ${unseen.join(' or ')} is lost or left over once it has run: say what it "makes", "undoes" or "leaves"`;
+    lookups.miss(['actions', action.name, 'makes'], text, false);
+  }
+}
+
+/** The file has a database, and no book, invariant or list that would show what is in it. */
+function reportUnreadDatabase(spec: Spec, lookups: Lookups): void {
+  const { actions, effects, books, always } = spec;
+  const [database] = databasesOf(spec);
+  const isListed = (effect: Effect) =>
+    effect.routes.some(isLocal) || (effect.at === undefined && routeOf(effect, 'list') !== undefined);
+  if (database === undefined || books.length + always.length > 0 || effects.some(isListed)) return;
+  const remedy = actions.length > 0 ? '"books", or an invariant under "always"' : 'an effect with a "list"';
+  const text = `nothing reads the database, so a row that is lost, doubled or wrong is not seen: add ${remedy}`;
+  lookups.miss(database.place, text, false);
+}

@@ -1,0 +1,96 @@
+/**
+ * Warnings for a run that ended well only by luck. For example, the program retried a charge under a new idempotency key, and
+ * nothing was doubled only because the first try had been lost.
+ *
+ * The rules look only at what is left in the end. Here every call for an effect is translated into the observations of a saga,
+ * so that the monitors of `properties/saga` can check the way there.
+ */
+import { hasWorker, isFirst, isInverse, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type CallEvent, callsIn, changesIn, type Event } from '../../../conformance/harness/events/events.ts';
+import type { History } from '../history/history.ts';
+import { sentAt, timeOf } from '../history/time.ts';
+import type { Account } from './accounts.ts';
+import { type Observed, violatedBySaga } from './monitors.ts';
+
+const WARNINGS = {
+  'SAGA-DOUBLE': 'took effect a second time, although only one is left in the end',
+  'SAGA-KEY': 'was repeated without the key of its first try',
+  'SAGA-UNKNOWN': 'was undone or reported while the outcome of a call was unknown',
+} as const;
+const PROPERTIES = Object.keys(WARNINGS) as (keyof typeof WARNINGS)[];
+
+/** The saga has two steps: the call that begins the effect (`do` or `prepare`), and the one that commits its hold. */
+const BEGIN = 'begin';
+const COMMIT = 'commit';
+
+const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
+
+export function luckIn(account: Account, spec: Spec, history: History): readonly string[] {
+  const { effect, events } = account;
+  if (effect.atLeastOnce === true) return [];
+  const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
+  const ownEvents = new Set(events);
+  const withWebhooks = history.events.filter((event) => ownEvents.has(event) || isWebhookAbout(account, event));
+  /** A call that the harness has held is recorded after its retry, although the program had given it up before. */
+  const asSent = spec.isSystem ? withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b)) : withWebhooks;
+  const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec)];
+  const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
+
+  /** A fallback to another route rightly has another key. */
+  const beginningCalls = callsIn(events).filter(({ verb }) => isFirst(verb));
+  const hasFallback = new Set(beginningCalls.map(({ label }) => label)).size > 1;
+  const warned = PROPERTIES.filter((id) => violated.includes(id) && !(id === 'SAGA-KEY' && hasFallback));
+  return warned.map((id) => `${effect.name} ${WARNINGS[id]} (${id})`);
+}
+
+function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
+  if (event.type !== 'call' || event.news?.effect !== effect.name) return false;
+  return order.name === null || event.subject === order.name;
+}
+
+/** The end of the saga, if the program has reported an outcome. A program that has given its job up has reported none. */
+function reportedEndOf({ expected }: Account, spec: Spec): readonly Observed[] {
+  const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || (spec.isSystem && spec.server !== undefined));
+  if (expected === 'open' || mayHaveGivenUp) return [];
+  return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
+}
+
+function observationsOf(events: readonly Event[], takesKeys: boolean): readonly Observed[] {
+  const knownIds = new Set<string>();
+  return events.flatMap((event, index): readonly Observed[] => {
+    /** Each new resource at the provider means that the first step has taken effect once more. */
+    const created: Observed[] = [];
+    for (const { id, to } of changesIn(event)) {
+      if (to === 'gone' || knownIds.has(id)) continue;
+      knownIds.add(id);
+      created.push([{ type: 'step.committed' }, BEGIN]);
+    }
+    if (event.type !== 'call') return created;
+
+    const { verb, news } = event;
+    if (news?.isOfHold === true) return resolvedBy(event, BEGIN);
+    if (news !== undefined || isRead(verb)) return [...resolvedBy(event, BEGIN), ...resolvedBy(event, COMMIT)];
+    if (isInverse(verb))
+      return [[{ type: 'inverse.called', key: `undo-${verb}` }, BEGIN], ...resolvedBy(event, COMMIT)];
+
+    const step = verb === 'commit' ? COMMIT : BEGIN;
+    /** If a call should have a key, each try without one counts as having a new key. Otherwise all tries count as having the same. */
+    const shouldHaveKey = takesKeys && isFirst(verb);
+    const key = event.key ?? (shouldHaveKey ? `none-${index}` : `${verb}`);
+    return [[{ type: 'step.called', key }, step], ...created, ...responseTo(event, step)];
+  });
+}
+
+/** After a lookup or an undo that has succeeded, or a webhook that the program has acknowledged, the outcome of the step is no longer unknown. */
+const resolvedBy = ({ outcome }: CallEvent, step: string): readonly Observed[] =>
+  outcome === 'ok' ? [[{ type: 'step.resolved', status: 'committed' }, step]] : [];
+
+function responseTo({ outcome, fault, failure }: CallEvent, step: string): readonly Observed[] {
+  /** Even if its body was cut off, the program has seen the status of the response. */
+  const isSuccess = outcome === 'ok' || (fault === 'reply-cut' && failure === undefined);
+  if (isSuccess) return [[{ type: 'step.answered', outcome: 'ok' }, step]];
+  /** "Try again later" says nothing about earlier tries. */
+  if (outcome === 'busy') return [];
+  if (outcome === 'unknown') return [[{ type: 'step.timed.out' }, step]];
+  return [[{ type: 'step.answered', outcome: 'failed' }, step]];
+}

@@ -1,0 +1,41 @@
+/**
+ * Corrects the outcomes of an order's operations to what they really promise. A success that only shows a payment page promises
+ * less than it seems to, and a `pending` response whose job a worker must do promises more.
+ */
+import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { callsIn } from '../../../conformance/harness/events/events.ts';
+import { type History, hasSucceeded, type Operation, type Order, operationsFor } from '../history/history.ts';
+import { excuseFor, isPromisedJob } from './queued-jobs.ts';
+
+export function bindingOperations(order: Order, spec: Spec, history: History): readonly Operation[] {
+  const operations = operationsFor(order, history);
+  return operations
+    .filter((operation) => !isOutdatedEvent(operation, operations, spec))
+    .map((operation) => withBindingOutcome(operation, spec, history));
+}
+
+function withBindingOutcome(operation: Operation, spec: Spec, history: History): Operation {
+  if (mayBeUnpaid(operation, history)) return { ...operation, outcome: 'unknown', isPending: true };
+  const promisesEffect = hasSucceeded(operation) || isPromisedJob(operation, spec, history);
+  if (!promisesEffect) return operation;
+  /** A job that was declined or given up need not make its effect. `ended` demands only that it leaves no hold. */
+  const isExcused = excuseFor(operation, spec, history) !== undefined;
+  return { ...operation, outcome: isExcused ? 'ended' : 'ok' };
+}
+
+/** An abort with `"event": true` only reports a failed attempt. It does not take back a successful commit, whichever arrives first. */
+function isOutdatedEvent({ name, verb }: Operation, operations: readonly Operation[], spec: Spec): boolean {
+  const resource = spec.effects.find((effect) => effect.name === name);
+  const isEvent = verb === 'abort' && resource !== undefined && routeOf(resource, 'abort')?.event === true;
+  return isEvent && operations.some((each) => each.verb === 'commit' && hasSucceeded(each));
+}
+
+/** The action has shown a payment page, and the customer has put off the payment, or the page may have expired. */
+export function mayBeUnpaid({ isUnpaid, order, claims, began }: Operation, history: History): boolean {
+  if (isUnpaid === true) return true;
+  const isAction = began !== undefined;
+  if (!isAction || !history.hasClockJumped) return false;
+  const pages = callsIn(history.events).filter(({ isPage, subject }) => isPage && subject === order);
+  const holdsOrMakes = (effect: string) => claims[effect] !== undefined && claims[effect] !== 'gone';
+  return pages.some(({ effect }) => holdsOrMakes(effect ?? ''));
+}

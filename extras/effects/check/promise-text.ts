@@ -1,0 +1,28 @@
+/** Puts into words why a state is expected. The text completes a sentence such as "charge is missing although …". */
+import { type Effect, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Expectation } from './expectations.ts';
+
+export function promiseText(expectation: Expectation, effect: Effect, spec: Spec): string {
+  const { success, refusal } = expectation;
+  if (success === undefined && refusal === undefined) return '';
+  switch (formOf(spec)) {
+    case 'script':
+      if (success === undefined) return 'the program reported failure';
+      return success.outcome === 'ended' ? 'the program has ended' : 'the program reported success';
+    case 'resource':
+      return resourceText(expectation, effect);
+    case 'actions':
+      return [success && `${success.name} was acknowledged`, refusal && `${refusal.name} was refused`]
+        .filter((part) => part !== undefined)
+        .join(' and ');
+  }
+}
+
+function resourceText({ state, success, refusal }: Expectation, effect: Effect): string {
+  const resource = (success ?? refusal)?.name;
+  const subject = resource === effect.name ? 'it' : resource;
+  if (success === undefined) return `${subject} was refused`;
+  if (success.verb === 'abort' || success.verb === 'undo') return `its ${success.verb} was acknowledged`;
+  if (state === 'stands') return `${subject} was acknowledged`;
+  return refusal?.verb === 'commit' ? 'its commit was refused' : 'its hold was acknowledged';
+}

@@ -1,0 +1,167 @@
+/**
+ * What a response promises if its work is left for later. A `pending` response or a 202 promises that the job is not lost, so the
+ * checker demands its effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`):
+ * the provider has declined the job, or the program has given up after errors.
+ *
+ * In version 3, a job that is given up must leave a trace (`job-traces.ts`). An older file has jobs only if it has a worker.
+ */
+
+import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
+import { hasWorker, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  type CallEvent,
+  callsIn,
+  isFault,
+  isInternal,
+  isOwnCall,
+  isUnclear,
+} from '../../../conformance/harness/events/events.ts';
+import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { type History, inOrderOfBeginning, type Operation, requestsOf, wasRefused } from '../history/history.ts';
+import { endOf, isDelay, timeOf } from '../history/time.ts';
+import { hasProviderDeclined, isDeclined, isLeftToCustomer } from './declines.ts';
+import { isBookedAsFailed, isFailureRecorded, mayRetryAfterHorizon, unreadStoresOf } from './job-traces.ts';
+
+const ACCEPTED = 202;
+
+export const isPromisedJob = (operation: Operation, spec: Spec, history: History): boolean =>
+  demandOnPending(operation, spec, history) === 'its effects';
+
+/** What the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. */
+export function demandOnPending(
+  operation: Operation,
+  spec: Spec,
+  history: History,
+): 'its effects' | 'a trace that cannot be read' | 'nothing' {
+  if (operation.isPending !== true || operation.hasLateWebhooks) return 'nothing';
+  if (history.operations.some((other) => mayCompete(other, operation, spec))) return 'nothing';
+  if (hasWorker(spec) && isUpToWorker(operation, spec, history)) return 'its effects';
+  if (!spec.isSystem || mayHaveEndedRightly(operation, spec, history)) return 'nothing';
+
+  const errors = callsIn(history.events).filter(isErrorSeenByProgram);
+  const triesOfLast = errors.filter(({ place }) => place === errors.at(-1)?.place);
+  const mayHaveGivenUp = history.hasClockJumped || errors.length > 0;
+  const mayBeKept = unreadStoresOf(spec).length > 0 || mayRetryAfterHorizon(triesOfLast, spec, history);
+  return mayHaveGivenUp && mayBeKept ? 'a trace that cannot be read' : 'its effects';
+}
+
+const isFailedCallOfService = ({ sort, outcome }: CallEvent): boolean => sort === 'call' && outcome !== 'ok';
+
+/** A call to a provider or to another service has failed, and its caller was alive to see that. */
+function isErrorSeenByProgram(call: CallEvent): boolean {
+  if (isInternal(call)) return call.outcome !== 'ok' && (call.sort === 'call' || call.sort === 'read');
+  return isOwnCall(call) && call.fault !== null && !faultNamed(call.fault).kills && isUnclear(call);
+}
+
+/** Nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
+function isUpToWorker(operation: Operation, spec: Spec, history: History): boolean {
+  const calls = callsIn(history.events);
+  const hasFaultOutsideJob = calls.some((call) => call.fault !== null && !call.isOfWorker && !isInternal(call));
+  const hasSignOfAbort = calls.some(isFailedCallOfService) || isBookedAsFailed(operation, history);
+  const mayHaveAbortedSaga = spec.isSystem && history.events.some(isFault) && hasSignOfAbort;
+  return !history.hasClockJumped && !hasFaultOutsideJob && !mayHaveAbortedSaga;
+}
+
+/** The job was declined by a provider or by another service, waits for a customer, or has left its trace in the books. */
+function mayHaveEndedRightly(operation: Operation, spec: Spec, history: History): boolean {
+  const isClientLate = history.hasClockJumped && !history.events.some(isDelay);
+  const isRefusedByService = callsIn(history.events).some(
+    ({ sort, outcome }) => sort === 'call' && outcome === 'refused',
+  );
+  return (
+    isClientLate ||
+    isRefusedByService ||
+    hasProviderDeclined(operation.order, spec, history) ||
+    isLeftToCustomer(operation.order, history) ||
+    isBookedAsFailed(operation, history)
+  );
+}
+
+/** Whether the other operation may have cancelled the pending one, or have taken what it needs. */
+function mayCompete(other: Operation, pending: Operation, spec: Spec): boolean {
+  const action = spec.actions.find(({ name }) => name === pending.name);
+  const isResource = action === undefined;
+  /** Two customers may want the same thing, such as the last seat. The orders of a resource are independent. */
+  if (other.order !== pending.order) return !isResource;
+  if (wasRefused(other) || other === pending) return false;
+  if (isResource) return other.verb === 'abort' || other.verb === 'undo';
+  const isRepeatOrPrerequisite = [action, ...actionsBefore(action, spec)].some(({ name }) => name === other.name);
+  return !isRepeatOrPrerequisite;
+}
+
+/** Why the job of a successful operation may have ended without its effect; undefined if it must have it. */
+export function excuseFor(operation: Operation, spec: Spec, history: History): 'declined' | 'given up' | undefined {
+  const calls = providerWritesOfJob(operation, spec, history);
+  const isOnlyAccepted = promisesOnlyJob(operation, spec, history);
+  if (isOnlyAccepted && calls.some(isDeclined)) return 'declined';
+
+  const finalError = finalErrorIn(calls);
+  if (finalError === undefined) return undefined;
+  const { call, tries, wasRetriedInOutage } = finalError;
+  /** A program that has promised the effect itself may give up only in the long outage. */
+  if (!isOnlyAccepted) return wasRetriedInOutage && history.hasLongOutage ? 'given up' : undefined;
+  /** After `pending`, a program that records the failure may also give up at once. */
+  const mayGiveUp = wasRetriedInOutage || operation.wasPending === true;
+  if (mayGiveUp && isFailureRecorded(call, operation, spec, history)) return 'given up';
+  const mayBeKept = !spec.isSystem || unreadStoresOf(spec).length > 0 || mayRetryAfterHorizon(tries, spec, history);
+  return wasRetriedInOutage && mayBeKept ? 'given up' : undefined;
+}
+
+interface FinalError {
+  readonly call: CallEvent;
+  readonly tries: readonly CallEvent[];
+  readonly wasRetriedInOutage: boolean;
+}
+
+/** The last call with a fault, if it left the program alive and without a clear response, and the program never tried it again. */
+function finalErrorIn(calls: readonly CallEvent[]): FinalError | undefined {
+  const call = calls.findLast(({ fault }) => fault !== null);
+  if (call?.fault == null || !isUnclear(call)) return undefined;
+  const { kills, lasts: isOutage = false } = faultNamed(call.fault);
+  const tries = calls.filter(({ effect, verb }) => effect === call.effect && verb === call.verb);
+  if (kills || tries.at(-1) !== call) return undefined;
+  return { call, tries, wasRetriedInOutage: isOutage && tries.length > 1 };
+}
+
+const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
+  operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
+
+const latestOperationIn = ({ operations }: History): Operation | undefined => inOrderOfBeginning(operations).at(-1);
+
+/** Whether the server has said that the operation which began last only queues a job. */
+export function isQueued(history: History): boolean {
+  const latest = latestOperationIn(history);
+  return latest !== undefined && saysOnlyAccepted(latest, history);
+}
+
+/** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */
+export function promisesOnlyJob(operation: Operation, spec: Spec, history: History): boolean {
+  if (!hasWorker(spec)) return spec.isSystem && saysOnlyAccepted(operation, history);
+  const isCommand = spec.actions.some(({ name, routes }) => name === operation.name && routes[0]?.run !== undefined);
+  const isScript = operation.order === null;
+  return isScript || isCommand || saysOnlyAccepted(operation, history);
+}
+
+/**
+ * The calls of the operation's job: the writes to providers for its order that were made in the background, after its response.
+ * If the response only accepts the job, the worker's calls count from the request on, since a fast worker may overtake the
+ * response.
+ */
+function providerWritesOfJob(operation: Operation, spec: Spec, history: History): readonly CallEvent[] {
+  const requests = requestsOf(operation, history);
+  const answered = requests.find(({ status = Infinity }) => status < 400);
+  const respondedAt = answered === undefined ? (operation.ended ?? Infinity) : endOf(answered);
+  const [firstRequest] = requests;
+  const workerCountsFrom =
+    firstRequest !== undefined && saysOnlyAccepted(operation, history) ? timeOf(firstRequest) : respondedAt;
+  const isOwnWorker = !hasWorker(spec) && promisesOnlyJob(operation, spec, history);
+  const isOfJob = (call: CallEvent) =>
+    call.isOfWorker || isOwnWorker
+      ? timeOf(call) > workerCountsFrom
+      : call.phase === 'background' && timeOf(call) > respondedAt;
+  return callsIn(history.events).filter((call) => {
+    const isWrite = isOwnCall(call) && call.verb !== null && !isRead(call.verb);
+    const isOfOrder = operation.order === null || call.subject === operation.order;
+    return isWrite && isOfOrder && isOfJob(call);
+  });
+}

@@ -1,0 +1,61 @@
+/** What a rule is: a pure function from the history of a run to its violations. */
+
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { FaultName } from '../../../conformance/harness/search/faults.ts';
+import type { History, Operation, Order, Snapshot } from '../history/history.ts';
+import type { Account } from './accounts.ts';
+
+/** What a rule is given. The accounts are derived from the other two. */
+export interface RuleInput {
+  readonly spec: Spec;
+  readonly history: History;
+  readonly accounts: readonly Account[];
+}
+
+/** The effect, book, action or invariant that a case is about; null if it is about the whole program. */
+export type CaseName = string | null;
+
+export interface Rule {
+  /** One sentence that says what must hold. */
+  readonly statement: string;
+  /** The cases that a file has for this rule. A report lists each as `RULE.name`, or as `RULE` for null. */
+  cases(spec: Spec): readonly CaseName[];
+  check(input: RuleInput): readonly RuleViolation[];
+  /** Absent if every run puts the rule to the test. */
+  readonly situation?: Situation;
+  /** It says that a response is untrue, which a write after that response can still mend. */
+  readonly mayResolveLater?: true;
+  /** The id of another rule. If one account breaks both, this one is reported, although it comes later in the list. */
+  readonly reportedBefore?: string;
+}
+
+/** The situation in which a wrong program would break a rule. A case is passed only if that arose in some run. */
+export interface Situation {
+  /** Why a case was not exercised: "no request was repeated with another payload". */
+  readonly otherwise: string;
+  /** The faults that bring it about. */
+  readonly faults?: readonly FaultName[];
+  /** The cases for which it arose in this run. */
+  aroseFor(input: RuleInput): readonly CaseName[];
+}
+
+export interface RuleViolation {
+  readonly name: CaseName;
+  /** What is wrong in the world: "charge took effect twice". */
+  readonly text: string;
+  /** Equal for violations of one case that do the same harm. By default it is the text. */
+  readonly harmKind?: string;
+  /** The order that is affected, if the violation is about one order. */
+  readonly order?: Order | undefined;
+  /** The account whose count is wrong, or the operation whose responses are. */
+  readonly account?: Account;
+  readonly operation?: Operation;
+  /** Of a sum: the services and stores whose terms have changed. */
+  readonly movedAt?: readonly string[];
+  /** The cause, if the rule knows it, as a reason code of `advice/causes.ts` with its facts. Otherwise the advice looks for one. */
+  readonly seen?: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
+  /** The earlier snapshot that shows the violation, if it is no longer there at the end. */
+  readonly seenIn?: Snapshot | undefined;
+  /** It cannot be a consequence of another violation, so it is always reported. */
+  readonly isIndependent?: true;
+}

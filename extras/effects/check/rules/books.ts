@@ -1,0 +1,61 @@
+/** EFFECT-BOOKS: the program's own book of an effect and the provider of that effect disagree, in their count or in the amount. */
+
+import { type Change, hasStoredError } from '../../../../conformance/harness/events/events.ts';
+import { sumOf } from '../../../../conformance/harness/events/money.ts';
+import { countsOf } from '../../history/counts.ts';
+import { type History, isOpen, type Order, operationsFor } from '../../history/history.ts';
+import type { Account } from '../accounts.ts';
+import { namesOf } from '../counting.ts';
+import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
+
+interface Pair {
+  readonly book: Account;
+  readonly provider: Account;
+}
+
+export const BOOKS: Rule = {
+  statement: "In the end the program's own record agrees with the provider.",
+  cases: ({ books, effects }) => namesOf(books).filter((name) => namesOf(effects).includes(name)),
+  check: (input) => comparablePairs(input).flatMap((pair) => otherCount(pair) ?? otherAmount(pair) ?? []),
+  situation: {
+    otherwise: 'the book could never be compared with its provider',
+    aroseFor: (input) => comparablePairs(input).map(({ book }) => book.effect.name),
+  },
+};
+
+function comparablePairs({ accounts, history }: RuleInput): readonly Pair[] {
+  if (hasStoredError(history.events)) return [];
+  const books = accounts.filter(({ isAtProvider, order }) => !isAtProvider && !mayLag(order, history));
+  return books.flatMap((book) => {
+    const provider = accounts.find(
+      ({ isAtProvider, order, effect }) => isAtProvider && order === book.order && effect.name === book.effect.name,
+    );
+    return provider === undefined ? [] : [{ book, provider }];
+  });
+}
+
+/** If the client got no clear outcome, the book may lag behind the provider until `recover` has run. `pending` is no such excuse. */
+const mayLag = (order: Order, history: History): boolean =>
+  !history.hasRecovered && operationsFor(order, history).some((each) => isOpen(each) && each.isPending !== true);
+
+function otherCount({ book, provider }: Pair): RuleViolation | undefined {
+  const { name, at } = provider.effect;
+  const [booked, provided] = [countsOf(book.changes).stands, countsOf(provider.changes).stands];
+  if (booked === provided) return undefined;
+  return { name, order: book.order, text: `${booked} ${name} stands in the books, and ${provided} at ${at}` };
+}
+
+/** After a partial refund, the book may have either what was taken or what is left of it. */
+function otherAmount({ book, provider }: Pair): RuleViolation | undefined {
+  const { name, at: service = '' } = provider.effect;
+  const isStillApplied = ({ id }: Change) => provider.changes.findLast((each) => each.id === id)?.to === 'stands';
+  const applied = provider.changes.filter((change) => change.to === 'stands' && isStillApplied(change));
+  const booked = book.changes.find(({ to }) => to === 'stands')?.amount;
+  const taken = applied.findLast(({ isPart }) => isPart !== true)?.amount;
+  if (booked === undefined || taken === undefined) return undefined;
+  const refunded = sumOf(applied.filter(({ isPart }) => isPart).map(({ amount }) => amount));
+  const left = sumOf([taken, -refunded]);
+  if (booked === taken || booked === left) return undefined;
+  const text = `the books have ${name} with ${booked}, and ${service} with ${left}`;
+  return { name, order: book.order, text, seen: { code: 'books/amount', facts: { service } } };
+}

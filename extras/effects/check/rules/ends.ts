@@ -1,0 +1,40 @@
+/** EFFECT-ENDS: the faults are over, and the program hangs, calls without end, or never reports an outcome. */
+import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
+import { lockedOutAt, requestsFor } from '../../../../conformance/harness/events/events.ts';
+import { type History, isOpen } from '../../history/history.ts';
+import type { Rule, RuleViolation } from '../rule.ts';
+
+export const ENDS: Rule = {
+  statement: 'Once the faults are over, the program comes to an outcome.',
+  cases: () => [null],
+  check({ spec, history }) {
+    if (formOf(spec) === 'script') return scriptWithoutOutcome(history);
+    if (history.limit === undefined) return requestsLockedOut(spec, history);
+    return [
+      { name: null, text: history.limit.kind === 'time' ? 'the server hangs' : 'the server never comes to an answer' },
+    ];
+  },
+};
+
+/** Without faults, such a script breaks EFFECT-WORKS instead. */
+function scriptWithoutOutcome({ operations, isFaultless, limit }: History): readonly RuleViolation[] {
+  if (isFaultless || !operations.some(({ outcome }) => outcome === 'unknown')) return [];
+  return [{ name: null, text: limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome' }];
+}
+
+/** A server may leave an outcome open for a while. With a lock that never expires and no `recover`, it does so for ever. */
+function requestsLockedOut(spec: Spec, { operations, orders, events }: History): readonly RuleViolation[] {
+  if (spec.recover !== undefined) return [];
+  return operations.filter(isOpen).flatMap((operation) => {
+    const lastRequest = requestsFor(operation.order, events).at(-1);
+    const statement = lastRequest && lockedOutAt(events.slice(events.indexOf(lastRequest)));
+    if (statement === undefined) return [];
+    return {
+      name: null,
+      order: orders.find(({ name }) => name === operation.order),
+      operation,
+      text: `${operation.name} never comes to an outcome`,
+      seen: { code: 'redis/lock-left', facts: { statement: statement.label } },
+    };
+  });
+}

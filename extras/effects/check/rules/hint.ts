@@ -1,0 +1,43 @@
+/** EFFECT-HINT: a tool of an MCP server states `idempotentHint`, and its repeat has an effect of its own. */
+import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
+import { requestsFor } from '../../../../conformance/harness/events/events.ts';
+import { type History, type Operation, operationsFor } from '../../history/history.ts';
+import { doubledText, namesOf } from '../counting.ts';
+import { breaks } from '../monitors.ts';
+import type { Rule } from '../rule.ts';
+
+/** Without a key, only the hint makes a client repeat a call. */
+const reliesOnHints = ({ kind, key }: Spec): boolean => kind === 'mcp' && key === undefined;
+
+function isRepeatedOnHint({ isHinted, name, verb, order }: Operation, { events }: History): boolean {
+  const tries = requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
+  return isHinted === true && tries.length > 1;
+}
+
+export const HINT: Rule = {
+  statement: 'A tool that states idempotentHint has no further effect when it is called again.',
+  cases(spec) {
+    if (!reliesOnHints(spec)) return [];
+    const served = formOf(spec) === 'actions' ? spec.actions : spec.effects.filter(({ at }) => at === undefined);
+    return namesOf(served.filter(({ routes }) => routes.some(({ tool }) => tool !== undefined)));
+  },
+  check({ spec, history, accounts }) {
+    if (!reliesOnHints(spec)) return [];
+    const doubled = accounts.filter((account) => breaks('SAGA-DOUBLE', account));
+    return doubled.flatMap((account) => {
+      const { order, effect } = account;
+      const repeated = operationsFor(order, history).find(
+        (operation) => Object.hasOwn(operation.claims, effect.name) && isRepeatedOnHint(operation, history),
+      );
+      if (repeated === undefined) return [];
+      const text = `${doubledText(account)} although its tool states idempotentHint`;
+      return [{ name: repeated.name, text, order, account }];
+    });
+  },
+  situation: {
+    otherwise: 'no tool that states idempotentHint was called again',
+    faults: ['overlap', 'repeat'],
+    aroseFor: ({ history }) => namesOf(history.operations.filter((each) => isRepeatedOnHint(each, history))),
+  },
+  reportedBefore: 'SAGA-DOUBLE',
+};

@@ -1,0 +1,15 @@
+/** SAGA-SUCCESS: the program reported success, and the effect is missing. In a server's own records that is EFFECT-ACK. */
+import { property } from '../../../../properties/registry.ts';
+import { isRecordOfServer, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
+import { breaks } from '../monitors.ts';
+import type { Rule } from '../rule.ts';
+
+export const SUCCESS: Rule = {
+  statement: property('SAGA-SUCCESS').rule,
+  cases: (spec) => namesOf(requiredEffectsOf(spec).filter((effect) => !isRecordOfServer(effect, spec))),
+  check: ({ spec, accounts }) =>
+    accounts
+      .filter((account) => !isRecordOfServer(account.effect, spec) && breaks('SAGA-SUCCESS', account))
+      .map((account) => violationOf(account, missingText(account))),
+  mayResolveLater: true,
+};

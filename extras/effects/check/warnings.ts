@@ -1,0 +1,117 @@
+/** What a user should know about a run that breaks no rule. */
+import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { requestsFor } from '../../../conformance/harness/events/events.ts';
+import { stateOf } from '../history/counts.ts';
+import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
+import type { Account } from './accounts.ts';
+import { isBookedAsFailed, unreadStoresOf } from './job-traces.ts';
+import { luckIn } from './luck.ts';
+import { demandOnPending, excuseFor } from './queued-jobs.ts';
+import type { RuleInput } from './rule.ts';
+import { uncomparedEffectsOf } from './rules/all-or-none.ts';
+
+const AMBIGUOUS =
+  'two orders were open and a call to a provider named neither, so their effects there were not counted';
+const HOW_TO_NAME = ' (a call names an order by {order} or a kept value)';
+
+export function warningsOf({ spec, history, accounts }: RuleInput): readonly string[] {
+  const askedForOnce = accounts.filter((account) => isAskedForOnce(account, history));
+  const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
+  return [
+    ...askedForOnce.flatMap((account) => luckIn(account, spec, history)),
+    ...uncomparedEffectsOf({ spec, history, accounts }).map(
+      (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
+    ),
+    ...history.operations.flatMap((operation) => abandonedJob(operation, { spec, history, accounts })),
+    ...(isEscalated ? ['the program handed the order to a person'] : []),
+    ...history.orders.flatMap((order) => [
+      ...unknownOutcomes(order, { spec, history, accounts }),
+      ...refusedRepeat(order, spec, history),
+    ]),
+    ...ambiguousOrders(spec, history),
+  ];
+}
+
+function ambiguousOrders(spec: Spec, { orders }: History): readonly string[] {
+  if (!orders.some(({ isAmbiguous }) => isAmbiguous)) return [];
+  return [formOf(spec) === 'actions' ? `${AMBIGUOUS}${HOW_TO_NAME}` : AMBIGUOUS];
+}
+
+function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInput): readonly string[] {
+  if (wasRefused(operation)) return [];
+  const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
+  const isGivenUp = excuseFor(operation, spec, history) === 'given up';
+  if (!spec.isSystem) {
+    const warning = `${job} was not tried again after errors of its provider, so only holds, books and invariants were checked: make sure that somebody learns of it`;
+    return isGivenUp ? [warning] : [];
+  }
+  const isUndone = accounts.some(({ order, effect, changes }) => {
+    const claim =
+      operation.order === null || order.name === operation.order ? operation.claims[effect.name] : undefined;
+    return claim !== undefined && claim !== 'held' && effect.optional !== true && stateOf(changes) !== claim;
+  });
+  const isExcused = isGivenUp || demandOnPending(operation, spec, history) === 'a trace that cannot be read';
+  if (!isUndone || !isExcused || isBookedAsFailed(operation, history)) return [];
+  const stores = unreadStoresOf(spec).join(', ');
+  const doubt =
+    stores === '' ? 'A retry may come after the horizon' : `The harness cannot read the dead letters of ${stores}`;
+  return [
+    `${job} was accepted and not done, and no book shows it as failed. ${doubt}, so make sure that somebody learns of it`,
+  ];
+}
+
+/**
+ * Warnings about luck are only for an effect at a provider that the client has asked for once. Otherwise a second call under
+ * another key may be just what the client wanted.
+ */
+function isAskedForOnce({ isAtProvider, effect, order }: Account, history: History): boolean {
+  const operations = operationsFor(order, history);
+  const isAskedAgain = operations.some((each) => each.isRepeat || each.isRepeatedUnsafely);
+  /** An operation that says nothing about the effect may have caused calls for it all the same. */
+  const mayHaveOtherCause = operations.some((each) => !wasRefused(each) && !Object.hasOwn(each.claims, effect.name));
+  return isAtProvider && !isAskedAgain && !mayHaveOtherCause;
+}
+
+const requestText = ({ name, verb }: Pick<Operation, 'name' | 'verb'>): string =>
+  verb === 'do' ? `the request for ${name}` : `the request to ${verb} ${name}`;
+
+/** So many requests without a clear outcome show that retries do not help. */
+const MANY_TRIES = 3;
+
+/** Warns of operations whose outcome the client could not learn. */
+function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): readonly string[] {
+  const open = operationsFor(order, history).filter(isOpen);
+  const consequence = `so its client cannot learn the outcome${whatIsLeft(order, accounts)}`;
+  if (formOf(spec) === 'actions') {
+    const mustBeRefused = ({ name }: Operation) => spec.actions.some((each) => each.name === name && each.atMost === 0);
+    const unanswered = open.filter((operation) => operation.isPending !== true && !mustBeRefused(operation));
+    return unanswered.map(({ name }) => `${name} got no clear answer, ${consequence}`);
+  }
+  const requests = requestsFor(order.name, history.events);
+  const triesOf = ({ verb }: Operation) => requests.filter((each) => each.verb === verb).length;
+  const retried = open.find((operation) => triesOf(operation) >= MANY_TRIES);
+  return retried === undefined ? [] : [`${requestText(retried)} got no clear answer in any retry, ${consequence}`];
+}
+
+/** For the end of a sentence: what the order has at its providers. */
+function whatIsLeft(order: Order, accounts: readonly Account[]): string {
+  const left = accounts
+    .filter((account) => account.order === order && account.isAtProvider && stateOf(account.changes) !== 'gone')
+    .map(
+      ({ effect, changes }) => `${effect.name} ${stateOf(changes) === 'held' ? 'is held' : 'stands'} at ${effect.at}`,
+    );
+  return left.length === 0 ? '' : `, while ${left.join(' and ')}`;
+}
+
+/**
+ * Warns if a request for a resource has succeeded and its duplicate gets an error. A client sends a duplicate because it has missed
+ * the first result, so it needs that result again. An action is not warned of, since it may rightly refuse a second time.
+ */
+function refusedRepeat(order: Order, spec: Spec, history: History): readonly string[] {
+  if (formOf(spec) !== 'resource' || history.clientFault !== 'repeat') return [];
+  const [first, repeat] = requestsFor(order.name, history.events).slice(-2);
+  const operation = operationsFor(order, history).find(({ verb }) => verb === repeat?.verb);
+  const isRefused = first?.outcome === 'ok' && first.verb === repeat?.verb && repeat.outcome !== 'ok';
+  if (operation === undefined || !isRefused) return [];
+  return [`${requestText(operation)} had succeeded, and its repeat gets an error, not the first result`];
+}

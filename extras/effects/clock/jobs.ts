@@ -1,0 +1,52 @@
+/** The commands of a file that a scheduler would run, and whether one of them ever does anything. */
+
+import type { Lookups, Path } from '../../../conformance/harness/effects-file/lookups.ts';
+import { keptNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Event } from '../../../conformance/harness/events/events.ts';
+import { placeholdersIn } from '../../../conformance/io/values.ts';
+import { isChange } from '../history/news.ts';
+import { changedFiles, fileStampsIn } from './turns.ts';
+
+export interface ScheduledJob {
+  readonly name: string;
+  readonly place: Path;
+  readonly command: string;
+}
+
+/** `recover`, and each command among the actions that claims nothing and names no order. */
+export function jobsOf(spec: Spec): readonly ScheduledJob[] {
+  const personal = ['order', 'order.uuid', 'key', ...keptNamesOf(spec)];
+  const actions = spec.actions.flatMap(({ name, place = [], claims, atMost, routes }) => {
+    const command = routes[0]?.run;
+    if (command === undefined || claims.size > 0 || atMost !== undefined) return [];
+    return placeholdersIn(command).some((each) => personal.includes(each)) ? [] : [{ name, place, command }];
+  });
+  return spec.recover === undefined
+    ? actions
+    : [...actions, { name: 'recover', place: ['recover'], command: spec.recover }];
+}
+
+export interface Watched {
+  readonly spec: Spec;
+  readonly events: readonly Event[];
+  readonly lookups: Lookups;
+  readonly deployment: { readonly dir: string };
+}
+
+/** Called before a command starts. The function that is returned, called after it, tells whether it was a job that has acted. */
+export function watchJob({ spec, events, lookups, deployment: { dir } }: Watched, command: string): () => boolean {
+  const jobs = jobsOf(spec).filter((job) => job.command === command);
+  if (jobs.length === 0) return () => false;
+  const [from, files] = [events.length, fileStampsIn(dir)];
+  const remedy =
+    spec.clock === undefined ? 'let more time pass by "clock": "2d"' : `"clock" must be longer than ${spec.clock}`;
+  return () => {
+    const hasActed = events.slice(from).some(isChange) || changedFiles(files, fileStampsIn(dir)).length > 0;
+    for (const { name, place } of jobs) {
+      const text = `the job "${name}" never changed anything that the harness sees: if it waits for an age, ${remedy}`;
+      if (hasActed) lookups.find([...place, 'run']);
+      else lookups.miss([...place, 'run'], text, false);
+    }
+    return hasActed;
+  };
+}

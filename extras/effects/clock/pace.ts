@@ -1,0 +1,55 @@
+/** The two ways in which time can pass for a program: on a clock that the harness moves, or in real time. */
+import type { Followers } from '../../../conformance/harness/clock/followers.ts';
+import type { Timer } from '../../../conformance/harness/clock/sleep-loops.ts';
+
+export interface Pace {
+  readonly isVirtual: boolean;
+  /** In how many ms the first timer of the program is due, as of the last rest. */
+  readonly nextTimerMs: number;
+  readonly timers: readonly Timer[];
+  /** The most that one step can let pass. */
+  readonly longestStepMs: number;
+  /** Why no time can pass in this way, as far as that is known by now. */
+  readonly whyNot: string | undefined;
+  /** Resolves when the program is at rest. False if it was still at work when `isOver` said so. */
+  rest(isOver: () => boolean): Promise<boolean>;
+  step(ms: number): Promise<void> | undefined;
+}
+
+export const virtualPace = (followers: Followers): Pace => ({
+  isVirtual: true,
+  get nextTimerMs() {
+    return followers.nextDeadline - followers.clock.now;
+  },
+  get timers() {
+    return followers.timers;
+  },
+  longestStepMs: Infinity,
+  get whyNot() {
+    return followers.whyNot;
+  },
+  rest: (isOver) => followers.rest(isOver),
+  step: (ms) => void followers.clock.advance(ms),
+});
+
+/** In real time, so much passes between two looks at the processes. */
+const LOOK_MS = 50;
+/** A program that was seen to compute is looked at again sooner. */
+const BUSY_LOOK_MS = 20;
+
+/** The program counts as being at rest while none of its processes uses a processor, or waits for one. */
+export const realPace = (isComputing: () => boolean, pause: (ms: number) => Promise<void>): Pace => ({
+  isVirtual: false,
+  nextTimerMs: Infinity,
+  timers: [],
+  longestStepMs: LOOK_MS,
+  whyNot: undefined,
+  async rest(isOver) {
+    while (isComputing()) {
+      if (isOver()) return false;
+      await pause(BUSY_LOOK_MS);
+    }
+    return true;
+  },
+  step: pause,
+});

@@ -1,0 +1,123 @@
+/** A *stretch* is the time that passes in one wait. It follows what the program does meanwhile, and says how large the next step may be. */
+import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import type { Event } from '../../../conformance/harness/events/events.ts';
+import { isChange, newsIn } from '../history/news.ts';
+import { isClockStep } from '../history/time.ts';
+
+/** What to wait for. The wait ends at the first of `mostMs`, `calmMs`, `until` and `isOver`. */
+export interface Wait {
+  readonly mostMs: number;
+  /** It ends once there has been no news for so long. */
+  readonly calmMs?: number;
+  /** It ends at once when this settles, even if the program is at work. */
+  readonly until?: Promise<unknown> | undefined;
+  /** Asked whenever the program is at rest. */
+  readonly isOver?: (() => boolean) | undefined;
+  /** Awaited whenever the program is at rest, before `isOver` is asked. No time passes for this wait meanwhile. */
+  readonly atRest?: ((stretch: Stretch) => Promise<unknown>) | undefined;
+  /** No step goes beyond this moment of the stretch, so that `atRest` can act then. */
+  readonly nextStopMs?: (() => number) | undefined;
+  /** By default `fine`. */
+  readonly grain?: Grain;
+  /** Whether the history shows its steps: all of them, or only those that news has followed. By default it shows none. */
+  readonly shown?: 'always' | 'before news';
+  /** If the program never comes to rest, the wait just ends. A rival may be spinning on a lock that a held call has. */
+  readonly mayEndRestless?: boolean;
+}
+
+/** Timers that are so close to each other fire in one step. */
+const LEAST_STEP_MS = 250;
+/** For so long after the latest news, fine steps skip no timer, so that a loop of short sleeps takes as long as it really does. */
+const EXACT_MS = 5 * SECOND;
+const LEAST_EXACT_STEP_MS = 10;
+/** While a call is open, a heartbeat may be keeping a lease. So fine and medium steps stay below this for half an hour. */
+const HEARTBEAT_MS = 4 * SECOND;
+/** After so many steps with news, the steps grow although there is more. */
+const MAX_STIRS = 30;
+
+export class Stretch {
+  readonly wait: Wait;
+  passedMs = 0;
+  /** The time since the latest news. The steps grow with it, and so are small again for a retry. */
+  calmMs = 0;
+  /** How many reviews have found a change among the news. */
+  changeCount = 0;
+  private readonly events: readonly Event[];
+  /** A request is open, or a call of the program is held. */
+  private readonly isInCall: boolean;
+  private readonly knownCalls = new Set<string>();
+  private reviewedCount: number;
+  private stepsSinceNews: Event[] = [];
+  private stirs = 0;
+
+  /** `events` is the run's list, which grows. */
+  constructor(wait: Wait, events: readonly Event[], isInCall: boolean) {
+    this.wait = wait;
+    this.events = events;
+    this.isInCall = isInCall;
+    this.reviewedCount = events.length;
+  }
+
+  get isOver(): boolean {
+    const { mostMs, calmMs = Infinity, isOver } = this.wait;
+    return this.passedMs >= mostMs || this.calmMs >= calmMs || isOver?.() === true;
+  }
+
+  /** Not every tick of two days can be played, so a step skips the timers within a share of the calm. */
+  get leastStepMs(): number {
+    const { calmMs, isInCall } = this;
+    const grain = this.wait.grain === 'exact' ? 'fine' : (this.wait.grain ?? 'fine');
+    if (grain === 'fine' && calmMs < EXACT_MS) return LEAST_EXACT_STEP_MS;
+    const inCall = Math.max(Math.min(calmMs / 24, HEARTBEAT_MS), calmMs / 500);
+    const share = isInCall
+      ? { coarse: calmMs * 0.6, medium: inCall, fine: inCall }
+      : { coarse: calmMs * 1.5, medium: calmMs / 3, fine: calmMs / 24 };
+    return Math.max(LEAST_STEP_MS, share[grain]);
+  }
+
+  get mostStepMs(): number {
+    const { mostMs, calmMs = Infinity, nextStopMs } = this.wait;
+    return Math.min(Math.min(mostMs, nextStopMs?.() ?? Infinity) - this.passedMs, calmMs - this.calmMs);
+  }
+
+  /** The timer that is due in `timerMs` would be late by more than the program can be expected to bear. */
+  static isSkipping(stepMs: number, timerMs: number): boolean {
+    return stepMs > Math.max(LEAST_STEP_MS, timerMs) + LEAST_STEP_MS;
+  }
+
+  pass(ms: number): void {
+    this.passedMs += ms;
+    this.calmMs += ms;
+  }
+
+  /**
+   * Looks at what has happened since the last review, and returns the events of which nothing was news. `hasActed` says that the
+   * program has done something that no event shows.
+   */
+  review(hasActed = false): readonly Event[] {
+    const events = this.events.slice(this.reviewedCount);
+    this.reviewedCount = this.events.length;
+    const news = newsIn(events, this.knownCalls);
+    this.changeCount += Number(news.some(isChange));
+    if (news.length > 0 || hasActed) {
+      this.stir();
+      return [];
+    }
+    this.stepsSinceNews.push(...events.filter(isClockStep));
+    return events.filter((event) => !isClockStep(event));
+  }
+
+  /** Like `review`, and keeps the polls out of the report if there was no news. */
+  reviewAndHidePolls(hasActed = false): void {
+    for (const event of this.review(hasActed)) event.isIdle = true;
+  }
+
+  stir(): void {
+    this.stepsSinceNews = [];
+    if (this.stirs++ < MAX_STIRS) this.calmMs = 0;
+  }
+
+  end(): void {
+    if (this.wait.shown === 'before news') for (const step of this.stepsSinceNews) step.isIdle = true;
+  }
+}

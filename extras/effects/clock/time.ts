@@ -1,0 +1,231 @@
+/**
+ * The fault `time-passes`, with the points at which it can strike. Every system has the *default wait*, in which one message is slow.
+ * A written `clock` adds the other ways to wait, and the file's scheduled jobs, which run while time passes there and at the end.
+ *
+ * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or
+ * `together`). If either is left out, so is the point.
+ */
+
+import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { FEW_STOPS, type Grain, JUMPS, msOf, STOPS } from '../../../conformance/harness/effects-file/lengths.ts';
+import {
+  longestDowntimeOf,
+  longestHoldOf,
+  retryWindowOf,
+} from '../../../conformance/harness/effects-file/lifetimes.ts';
+import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import { CLOCK, changesIn, type NoteEvent, PROGRAM } from '../../../conformance/harness/events/events.ts';
+import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import type { Values } from '../../../conformance/io/values.ts';
+import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Program } from '../sandbox/program.ts';
+import { jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
+import type { Scheduled, Scheduler, Waiter } from './scheduler.ts';
+import type { Wait as SchedulerWait, Stretch } from './stretch.ts';
+
+interface Host extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
+  readonly scheduler: Scheduler;
+  readonly grain: Grain;
+  readonly schedule: FaultSchedule;
+  readonly values: Values;
+  readonly faults: { isRetry(purpose: string, place: string): boolean };
+  readonly deployment: { readonly dir: string; readonly front: Instance };
+  readonly races: { releaseHeldJobs(): void };
+  faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
+  start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
+  killCaller(caller: Instance): Promise<void>;
+}
+
+type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
+
+/** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
+export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
+export type Wait =
+  | (typeof WAITS)[number]
+  | 'a slow customer'
+  | 'a slow delivery'
+  | 'a late repeat'
+  | 'a pause'
+  | 'a slow commit';
+
+export const isDefaultWait = (wait: string | undefined): boolean =>
+  wait === 'a slow request' || wait === 'a slow reply' || wait === 'a slow delivery' || wait === 'a slow commit';
+
+export class Time {
+  /** The file has the field `clock`. */
+  readonly isWritten: boolean;
+  /** That field, or else the length of the default wait. */
+  readonly length: number;
+  /** Of the fault, once it has struck. */
+  jumpMs: number | undefined;
+  /** The time of the fault is passing right now. */
+  isJumping = false;
+  /** How much of the jump had passed when the caller gave up, or a provider last changed. */
+  turnMs: number | undefined;
+  /** The program must not be started before this resolves. */
+  downtime: Promise<void> | undefined;
+  /** The form in which the fault has struck. */
+  wait: Wait | undefined;
+  private readonly run: Host;
+  private readonly started: Program[] = [];
+  private readonly stops: readonly number[];
+  /** The stretches that are under way, each with the time from which on its statements get no faults. */
+  private readonly passages = new Map<Stretch, number>();
+  /** The scheduled job that has just been started, until the program is at rest again. */
+  private startedJob: ScheduledJob | undefined;
+  private passed = 0;
+
+  constructor(run: Host) {
+    this.run = run;
+    this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
+    this.isWritten = run.spec.clock !== undefined;
+    this.length = run.spec.clock === undefined ? longestHoldOf(run.spec) : msOf(run.spec.clock);
+  }
+
+  get isPassing(): boolean {
+    return this.passages.size > 0;
+  }
+
+  /** A key may be forgotten by now, so a careful client does not repeat its request. */
+  get isTooLateToRepeat(): boolean {
+    return this.passed > retryWindowOf(this.run.spec);
+  }
+
+  /**
+   * How often a poller asks in a jump depends on the steps of the clock, so no schedule can name one of its calls. Writes to
+   * providers stay fault points, unless `recover` sends them.
+   */
+  spares(point: string): boolean {
+    if (this.startedJob?.place[0] === 'recover') return true;
+    const isInJump = [...this.passages].some(([{ passedMs }, sparedFromMs]) => passedMs >= sparedFromMs);
+    return (isInJump || this.startedJob !== undefined) && !isProviderWrite(parsePoint(point).place);
+  }
+
+  /** A schedule has the fault at most once. */
+  faults(effect?: Effect): readonly 'time-passes'[] {
+    return (this.wait ?? this.jumpMs) === undefined ? allowed(['time-passes'], this.run.spec, effect) : [];
+  }
+
+  /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
+  at<Offered extends Wait>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
+    if (this.run.faults.isRetry('wait', call)) return undefined;
+    const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
+    const wait = waits
+      .filter((each) => (this.isWritten ? mayKill || each !== 'downtime' : isDefaultWait(each)))
+      .find((each) => this.run.faultAt(withCompanion(call, each), this.faults(effect)) !== undefined);
+    this.wait ??= wait;
+    return wait;
+  }
+
+  /** Holds a call during the jump, or until its caller `isGone`. */
+  hold(what: string, isGone?: () => boolean, most = Infinity): Promise<void> {
+    const holdMs = Math.min(most, longestHoldOf(this.run.spec));
+    return this.run.scheduler.holding((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
+  }
+
+  /** Kills the instance, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
+  crash(hangUp: () => void, caller = this.run.deployment.front): Promise<void> {
+    const most = longestDowntimeOf(this.run.spec);
+    this.downtime = this.run.scheduler.holding(async (waiter) => {
+      await this.run.killCaller(caller);
+      hangUp();
+      await this.jump(`keeps ${caller.title} down`, most, {}, waiter);
+    });
+    return this.downtime;
+  }
+
+  jump(why: string, most = Infinity, hooks: Hooks = {}, waiter?: Waiter): Promise<void> {
+    return this.jumpBy(Math.min(this.length, most), why, hooks, waiter);
+  }
+
+  /** A schedule may shorten the jump. */
+  async jumpBy(most: number, why: string, hooks: Hooks, waiter: Waiter = this.run.scheduler): Promise<void> {
+    const { run } = this;
+    const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, most);
+    const isFirst = this.jumpMs === undefined;
+    this.jumpMs ??= ms;
+    const delay: NoteEvent = { type: 'note', kind: 'other', party: CLOCK, text: why, delayMs: 0 };
+    run.record(delay);
+    /** From now on no job is held for a response, and that must not depend on whether it has begun already. */
+    run.races.releaseHeldJobs();
+    this.isJumping = true;
+    const { passed, turn } = await this.pass(ms, hooks, waiter);
+    this.isJumping = false;
+    delay.delayMs = passed;
+    delay.endedAt = preciseTime();
+    if (!isFirst) return;
+    this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
+    this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);
+  }
+
+  /** Lets the horizon pass, and then waits for the scheduled jobs that are still running. */
+  async finish(horizonMs: number, hooks: Hooks): Promise<void> {
+    const { run } = this;
+    await this.pass(horizonMs, hooks, run.scheduler, nearHorizonOf(run.spec));
+    const running = this.started.filter(({ exit }) => exit === undefined);
+    if (running.length === 0) return;
+    const over = Promise.all(running.map(({ exited }) => exited));
+    await run.scheduler.awaiting(Promise.race([over, run.pause(run.spec.limits.runMs)]), horizonMs);
+  }
+
+  /** Returns how much has passed, and how much of that had when a provider last changed. */
+  async pass(
+    ms: number,
+    hooks: Hooks = {},
+    waiter: Waiter = this.run.scheduler,
+    sparedFromMs = 0,
+  ): Promise<{ readonly passed: number; readonly turn: number | undefined }> {
+    const { run } = this;
+    const before = this.passed;
+    const running = new Map<string, Program>();
+    const jobs = this.isWritten ? [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()] : [];
+    const stops = [...this.stops.filter((each) => each < ms), ms];
+    let turn: number | undefined;
+    let reviewedCount: number | undefined;
+    const afterWork = async (stretch: Stretch, hasActed: boolean) => {
+      await hooks.atRest?.(stretch);
+      const events = run.events.slice(reviewedCount ?? run.events.length);
+      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = stretch.passedMs;
+      reviewedCount = run.events.length;
+      stretch.reviewAndHidePolls(hasActed);
+    };
+    const atRest = async (stretch: Stretch) => {
+      this.passages.set(stretch, sparedFromMs);
+      this.passed = Math.max(this.passed, before + stretch.passedMs);
+      await afterWork(stretch, false);
+      if (stretch.passedMs < (stops[0] ?? Infinity)) return;
+      stops.shift();
+      for (const job of jobs) await afterWork(stretch, await this.runJob(job, running, waiter));
+    };
+    const nextStopMs = () => Math.min(stops[0] ?? Infinity, hooks.nextStopMs?.() ?? Infinity);
+    const stretch = await waiter.advance({
+      grain: run.grain,
+      ...hooks,
+      mostMs: ms,
+      shown: 'always',
+      atRest,
+      nextStopMs,
+    });
+    this.passages.delete(stretch);
+    return { passed: stretch.passedMs, turn };
+  }
+
+  /** A job that sleeps, or waits for a lock, goes on while time passes. One that fails has its next turn. True if it has acted. */
+  private async runJob(job: ScheduledJob, running: Map<string, Program>, waiter: Waiter): Promise<boolean> {
+    const { run } = this;
+    const { name, place, command } = job;
+    if (run.signal.aborted || (running.has(command) && running.get(command)?.process.exit === undefined)) return false;
+    const hasActed = watchJob(run, command);
+    run.record({ type: 'note', kind: 'other', party: PROGRAM, job: name, text: `runs its job "${name}"` });
+    const program = run.start(command, place[0] === 'recover' ? {} : (run.spec.server?.env ?? {}), run.values);
+    program.process.child.stdin?.end();
+    for (const list of [this.started, run.deployment.front.commands]) list.push(program);
+    running.set(command, program);
+    this.startedJob = job;
+    await waiter.advance({ mostMs: 0 });
+    this.startedJob = undefined;
+    return hasActed();
+  }
+}

@@ -1,0 +1,93 @@
+/** Commands of Redis as fault points: a name that is the same in every run, and what kind of statement each is. */
+import { createHash } from 'node:crypto';
+import type { StatementResponse } from '../../../conformance/harness/events/events.ts';
+import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
+import type { Kind } from '../../../conformance/harness/stores/statements.ts';
+
+/** Commands about the connection or the server, those that block, and pub/sub. */
+const UPKEEP =
+  /^(AUTH|SELECT|PING|ECHO|TIME|INFO|CLIENT|COMMAND|CONFIG|QUIT|RESET|SCRIPT|FUNCTION|MULTI|DISCARD|(UN)?WATCH|WAIT\w*|B[LRZ]\w+|XREAD\w*|S?PUB\w+)$/;
+/** Every other command is taken for a write. */
+const READ =
+  /^(M?GET|GETRANGE|STRLEN|EXISTS|P?TTL|TYPE|KEYS|[HSZ]?SCAN|H(M?GET|GETALL|EXISTS|LEN|KEYS|VALS)|L(LEN|RANGE|INDEX|POS)|S(MEMBERS|M?ISMEMBER|CARD)|Z(M?SCORE|CARD|COUNT|(REV)?(RANK|RANGE(BY\w+)?))|X(LEN|(REV)?RANGE|INFO|PENDING)|JSON\.M?GET|\w+_RO)$/;
+const OPTION = /^(NX|XX|EX|PX)$/;
+
+export function kindOfCommands(commands: readonly Words[]): Kind {
+  const names = commands.map(([name = '']) => name).filter((name) => !UPKEEP.test(name));
+  return names.length === 0 ? 'upkeep' : names.every((name) => READ.test(name)) ? 'read' : 'write';
+}
+
+/** `key` is scrubbed. Any other part of it that may be an id or a token is left out. */
+export const shapeOfKey = (key: string): string =>
+  key
+    .replace(/order-1[a-z]?/g, '{order}')
+    .replace(/[^:{}]+/g, (part) => (/\d|[^!-~]|^(?=.*[a-z])(?=.*[A-Z]).{16}/.test(part) ? '?' : part));
+
+const optionsOf = ([command, , , ...rest]: Words): Words =>
+  command === 'SET' ? rest.map((word) => word.toUpperCase()).filter((word) => OPTION.test(word)) : [];
+
+const digestOf = (script: string): string => createHash('sha1').update(script, 'latin1').digest('hex');
+
+/** Remembers what each script calls, since a client sends its text once, and from then on only its digest. */
+export class Scripts {
+  private readonly callsByDigest = new Map<string, readonly string[]>();
+
+  /** Client libraries send a digest first, and the text only when the server has answered NOSCRIPT. That try does nothing. */
+  lacks([command = '', digest = '']: Words): boolean {
+    return command.startsWith('EVALSHA') && !this.callsByDigest.has(digest.toLowerCase());
+  }
+
+  /** None for a command that is no script. */
+  callsOf([command = '', first = '', second = '']: Words): readonly string[] {
+    if (command.startsWith('EVALSHA')) return this.callsByDigest.get(first.toLowerCase()) ?? [];
+    if (!/^(EVAL|SCRIPT)/.test(command)) return [];
+    const text = command === 'SCRIPT' ? second : first;
+    const calls = [...new Set(text.match(/(?<=call\(\s{0,40}["'])[a-z.]+/gi))];
+    this.callsByDigest.set(digestOf(text), calls);
+    return calls;
+  }
+}
+
+/** The keys and the values of a command, without the text of its script and the number of that script's keys. */
+export const argumentsOf = (words: Words): Words => words.slice(/^(EVAL|FCALL)/.test(words[0] ?? '') ? 3 : 1);
+
+/** The command with its first key. A script has the same name whether it comes by its text or by its digest. */
+export function shapeOfCommand(words: Words, scrubbed: (text: string) => string): string {
+  const [command = '', first, count, firstOfScript] = words;
+  const shaped = (key: string | undefined) => (key === undefined ? [] : [shapeOfKey(scrubbed(key))]);
+  if (!/^(EVAL|FCALL)/.test(command)) return [command, ...shaped(first), ...optionsOf(words)].join(' ');
+  const isText = /^EVAL(_RO)?$/.test(command);
+  const script = isText ? digestOf(String(first)) : String(first);
+  const name = command.startsWith('EVAL') ? `EVAL ${script.slice(0, 6).toLowerCase()}` : `FCALL ${script}`;
+  return [name, ...shaped(count === '0' ? undefined : firstOfScript)].join(' ');
+}
+
+/** The command with its first key as it is. That tells the heartbeat `SET shop-1` from the work `SET 7f3a`, which has its shape. */
+export function exactNameOf([command = '', first, count, firstOfScript]: Words): string {
+  if (!/^(EVAL|FCALL)/.test(command)) return `${command} ${first}`;
+  return `EVAL ${count === '0' ? '' : firstOfScript}`;
+}
+
+/** The keys from which a blocking command takes an item; none for any other command. */
+export function keysAwaitedBy([command = '', ...rest]: Words): Words {
+  if (/^(BRPOPLPUSH|BLMOVE)$/.test(command)) return rest.slice(0, 1);
+  if (/^B[LZ]MPOP$/.test(command)) return rest.slice(2, 2 + Number(rest[1]));
+  if (/^B([LR]POP|ZPOPM(IN|AX))$/.test(command)) return rest.slice(0, -1);
+  if (command !== 'XREADGROUP') return [];
+  const keysAndIds = rest.slice(rest.findIndex((word) => word.toUpperCase() === 'STREAMS') + 1);
+  return keysAndIds.slice(0, keysAndIds.length / 2);
+}
+
+/** The key that the command sets only if it does not exist. */
+export const claimIn = (words: Words): string | undefined =>
+  words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
+
+/** From the first line of an answer. It shows no stored text, and a count or an amount only if it `showsNumbers`. */
+export function answerOf(line: string, showsNumbers = false): StatementResponse {
+  if (/^([$*]-1|_)$/.test(line)) return { kind: 'nothing', text: 'nil' };
+  if (/^[-!]/.test(line)) return { kind: 'error', text: `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd() };
+  if (line === ':0') return { kind: 'nothing', text: '0' };
+  if (line === '+OK' || line === ':1') return { kind: 'ok', text: line.slice(1) };
+  if (showsNumbers && /^:-?\d{1,7}$/.test(line)) return { kind: 'value', text: line.slice(1) };
+  return line === '' ? { kind: 'other', text: 'nothing' } : { kind: 'value', text: 'a value' };
+}

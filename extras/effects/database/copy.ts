@@ -1,0 +1,91 @@
+/** One database of a deployment, as the harness itself uses it. Its connections do not go through the program's port. */
+
+import type { Account, Engine, Link } from '../../../conformance/harness/stores/engine.ts';
+import type { Routines } from '../../../conformance/harness/stores/statements.ts';
+import { sleep } from '../../../conformance/io/clock.ts';
+import { Snapshot } from './snapshot.ts';
+
+/** MySQL lets another connection decide a branch only once it has noticed that the branch's own connection is closed. */
+const [ROLLBACK_TRIES, ROLLBACK_PAUSE_MS] = [100, 20];
+
+export class Copy {
+  readonly name: string;
+  /** The xids that the program has used here. */
+  readonly xids = new Set<string>();
+  private readonly engine: Engine;
+  private readonly account: Account;
+  private readonly links: Promise<Link>[] = [];
+  private link: Promise<Link> | undefined;
+  private snapshot: Promise<Snapshot | undefined> | undefined;
+  private knownRoutines: Promise<Routines> | undefined;
+
+  constructor(name: string, engine: Engine, account: Account) {
+    this.name = name;
+    this.engine = engine;
+    this.account = account;
+  }
+
+  linked(): Promise<Link> {
+    this.link ??= this.newLink();
+    return this.link;
+  }
+
+  newLink(login = this.account): Promise<Link> {
+    const link = this.engine.connect(login, this.name);
+    this.links.push(link);
+    return link;
+  }
+
+  /** Saves its rows, unless they are saved already. */
+  async keep(): Promise<void> {
+    const taken = async () => {
+      const snapshot = new Snapshot(this.engine, await this.newLink());
+      await snapshot.take();
+      return snapshot;
+    };
+    this.snapshot ??= taken().catch(() => undefined);
+    await this.snapshot;
+  }
+
+  async restore(): Promise<boolean> {
+    return (await (await this.snapshot)?.restore().catch(() => false)) ?? false;
+  }
+
+  async hasTables(): Promise<boolean> {
+    return (await this.engine.tables(await this.linked())).length > 0;
+  }
+
+  async isBlocked(): Promise<boolean> {
+    return this.engine.isBlocked(await this.linked(), this.name).catch(() => false);
+  }
+
+  /** They are read at the first call, since a program may run its migrations when it starts. */
+  routines(): Promise<Routines> {
+    this.knownRoutines ??= this.linked()
+      .then((link) => link.rows(this.engine.routines))
+      .then((rows) => new Set(rows.map(({ name }) => String(name).toLowerCase())));
+    return this.knownRoutines;
+  }
+
+  forgetRoutines(): void {
+    this.knownRoutines = undefined;
+  }
+
+  async prepared(): Promise<readonly string[]> {
+    return this.xids.size === 0 ? [] : this.engine.prepared(await this.linked(), [...this.xids]);
+  }
+
+  /** A branch that is still prepared would keep the database from being dropped. */
+  async rollBackPrepared(): Promise<void> {
+    for (let tries = 0; tries < ROLLBACK_TRIES; tries++) {
+      const left = await this.prepared().catch(() => []);
+      if (left.length === 0) return;
+      if (tries > 0) await sleep(ROLLBACK_PAUSE_MS);
+      for (const xid of left) await (await this.linked()).rows(this.engine.rollbackOf(xid)).catch(() => {});
+    }
+  }
+
+  async close(): Promise<void> {
+    for (const opened of this.links) await opened.then((link) => link.close()).catch(() => {});
+  }
+}

@@ -1,0 +1,246 @@
+/**
+ * The database of one deployment: a copy of its own of the template, and of each *further database* that the setup has created.
+ * A connection that names one of those gets it. Any other name leads to the *first* database.
+ */
+import type { Socket } from 'node:net';
+import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
+import { branchStepOf, xidIn } from '../../../conformance/harness/stores/branches.ts';
+import type { Guard, Link, Statement } from '../../../conformance/harness/stores/engine.ts';
+import { secured } from '../../../conformance/harness/stores/relay.ts';
+import type { DatabaseServer } from '../../../conformance/harness/stores/server.ts';
+import type { Tables } from '../../../conformance/harness/stores/statements.ts';
+import { Transaction } from '../../../conformance/harness/stores/transactions.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { asText, filledText, type Values } from '../../../conformance/io/values.ts';
+import type { Entrance } from '../sandbox/topology.ts';
+import { Copy } from './copy.ts';
+import type { Host, Named } from './host.ts';
+import { StatementNames } from './naming.ts';
+import { Store } from './store.ts';
+
+export interface DatabaseOptions {
+  /** Statements get only the faults that can make a difference. */
+  readonly isPruned: boolean;
+  /** It may serve several runs. */
+  readonly isKeeping: boolean;
+}
+
+/** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
+const SETUP_PATIENCE = 10;
+const CHANGES_DATABASES = /\b(create|replace|drop)\s+(database|schema)\b/i;
+/** A program connects to one of these to wait for the server, or to create its database. */
+const OF_EVERY_SERVER = ['', 'postgres', 'template1', 'mysql', 'information_schema'];
+/** The errors of MySQL and of PostgreSQL. */
+const DUPLICATE_XID = /^error (1440|42710)$/;
+const SHARED_XID =
+  'the program uses one xid in two databases, which the harness keeps on one server: give each branch a qualifier or a name of its own';
+
+export class Database extends Store {
+  private readonly server: DatabaseServer;
+  private readonly options: DatabaseOptions;
+  private readonly names: StatementNames;
+  private readonly lackedRights: boolean;
+  /** The first database comes first. It is empty while the setup runs. */
+  private copies: readonly Copy[] = [];
+  private first = '';
+  private further: readonly string[] = [];
+  /** The name under which the services of a system ask for the first database. */
+  private aliasOfFirst: string | undefined;
+  private isSettingUp = false;
+  /** For the queries of the file, which have no more rights than the program. */
+  private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
+  private refusal: string | undefined;
+
+  constructor(service: InstalledService, server: DatabaseServer, options: DatabaseOptions) {
+    super(service, options.isPruned);
+    this.server = server;
+    this.options = options;
+    this.names = new StatementNames(server.written.kind);
+    this.lackedRights = server.lacksRights;
+  }
+
+  /** Of the statements that were fault points, by their names. */
+  get tables(): ReadonlyMap<string, Tables> {
+    return this.names.tables;
+  }
+
+  get warnings(): readonly string[] {
+    return [...(this.server.tenancy?.warnings ?? [])];
+  }
+
+  async keep(): Promise<void> {
+    if (this.options.isKeeping) await Promise.all(this.copies.map((copy) => copy.keep()));
+  }
+
+  async restore(): Promise<boolean> {
+    if (this.lackedRights !== this.server.lacksRights || (await this.hasPrepared())) return false;
+    return !(await Promise.all(this.copies.map((copy) => copy.restore()))).includes(false);
+  }
+
+  /** The rows of a query of the file, as JSON. It does not go through the port. */
+  async query(name: string, sql: string, values: Values): Promise<{ readonly text: string; readonly json: unknown }> {
+    const escaped: Values = (each) => asText(values(each)) && this.server.engine.escaped(asText(values(each)) ?? '');
+    const [guard, statement] = [this.guard(), filledText(sql, escaped)];
+    try {
+      this.reader ??= this.openReader();
+      const { link, user } = await this.reader;
+      guard?.loggedIn(user);
+      const refusal = guard?.refusalOf(statement);
+      if (refusal !== undefined) throw new Error(refusal);
+      const text = JSON.stringify(await link.rows(statement));
+      return { text, json: JSON.parse(text) };
+    } catch (error) {
+      const { errno, code, message } = Object(error);
+      guard?.failed(String(errno ?? code), message);
+      throw new CouldNotRun('adapter', `the query of ${name} failed: ${message}`);
+    }
+  }
+
+  async hasPrepared(): Promise<boolean> {
+    return (await Promise.all(this.copies.map((copy) => copy.prepared()))).flat().length > 0;
+  }
+
+  async isBlocked(): Promise<boolean> {
+    return (await Promise.all(this.copies.map((copy) => copy.isBlocked()))).includes(true);
+  }
+
+  override async close(): Promise<void> {
+    await super.close();
+    for (const copy of this.copies) await copy.rollBackPrepared();
+    for (const copy of this.copies) await this.server.drop(copy.name);
+    for (const copy of this.copies) await copy.close();
+  }
+
+  /** The queries go to the first database, unless the program keeps all its tables in a further one. */
+  private async openReader(): Promise<{ readonly link: Link; readonly user: string }> {
+    const login = await this.server.login();
+    const haveTables = await Promise.all(this.copies.map((copy) => this.copies.length === 1 || copy.hasTables()));
+    const copy = this.copies[haveTables.indexOf(true)] ?? this.copies[0];
+    if (copy === undefined) throw new Error('the database is not set up');
+    return { user: login.user, link: await (this.server.tenancy ? copy.newLink(login) : copy.linked()) };
+  }
+
+  /** A script that sets up may go on after a refusal, as `psql` does. What is under test is not judged after one. */
+  private guard(): Guard | undefined {
+    return this.server.tenancy?.guard(this.first, (why) => {
+      this.refusal = why;
+      if (this.host?.isTrying) this.host.refuse(new CouldNotRun('adapter', why));
+      else this.server.tenancy?.warnings.add(why);
+    });
+  }
+
+  protected async begin(host: Host): Promise<void> {
+    const { server } = this;
+    const account = await server.account();
+    const entrance = this.listen(host, account.address, (near, far) => this.pass(near, far));
+    const names = await server.copy(async (template) => {
+      await this.leadTo(template, entrance, host);
+      await this.setUp(host);
+    });
+    const [first = '', ...further] = names;
+    this.copies = names.map((name) => new Copy(name, server.engine, account));
+    this.further = further;
+    await this.leadTo(first, entrance, host);
+  }
+
+  /** Makes this database the first, and gives the placeholders their values. */
+  private async leadTo(name: string, entrance: Entrance, host: Host): Promise<void> {
+    const { user, password } = await this.server.login();
+    /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
+    if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
+    const who = [user, password]
+      .filter((part) => part !== '')
+      .map(encodeURIComponent)
+      .join(':');
+    const url = `${this.server.engine.scheme}://${who}@${entrance.host}:${entrance.port}/${name}`;
+    for (const part of Object.entries({ url, ...entrance, name, user, password })) this.parts.set(...part);
+    this.first = name;
+  }
+
+  private async setUp(host: Host): Promise<void> {
+    const { setup, name } = this.service;
+    const title = `setup of ${host.spec.isSystem ? name : 'the database'}`;
+    this.isSettingUp = true;
+    try {
+      if (setup !== undefined) await host.helper(title, setup, undefined, SETUP_PATIENCE);
+    } catch (error) {
+      if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
+      throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);
+    }
+    await this.drained();
+    this.hangUp();
+    this.isSettingUp = false;
+  }
+
+  /** The setup must reach a database as soon as it has created it. */
+  private async noticeNewDatabases(): Promise<void> {
+    if (this.isSettingUp) this.further = await this.server.furtherDatabases();
+  }
+
+  private async pass(near: Socket, plain: Socket): Promise<void> {
+    const { engine } = this.server;
+    const transaction = new Transaction();
+    let database = this.first;
+    await this.noticeNewDatabases();
+    engine.pass({
+      near,
+      far: await secured(engine, await this.server.account(), near, plain),
+      guard: this.guard(),
+      user: this.server.userForEveryLogin,
+      enter: (asked) => {
+        this.refuseMergedNames(asked);
+        database = this.further.includes(asked) ? asked : this.first;
+        return database;
+      },
+      deal: async (statement) => {
+        if (this.isSettingUp && CHANGES_DATABASES.test(statement.text))
+          return statement.send(true).then(() => this.noticeNewDatabases());
+        const copy = this.copies.find(({ name }) => name === database);
+        if (branchStepOf(statement.text) !== undefined) copy?.xids.add(xidIn(statement.text) ?? '');
+        const named = (run: Host) => this.named(statement, transaction, copy, run);
+        const event = await this.deal(transaction.add(statement), near, named);
+        if (event !== undefined && DUPLICATE_XID.test(event.response?.text ?? ''))
+          this.refuseSharedXid(statement, copy);
+        return event;
+      },
+    });
+  }
+
+  /** Two databases that became one would share their tables, such as that of the migrations. */
+  private refuseMergedNames(asked: string): void {
+    const isKnown = [this.first, ...this.further, ...OF_EVERY_SERVER].includes(asked);
+    if (isKnown || this.isSettingUp || this.host?.spec.isSystem !== true) return;
+    this.aliasOfFirst ??= asked;
+    if (asked === this.aliasOfFirst) return;
+    const names = [this.aliasOfFirst, asked].toSorted().join(' and ');
+    const remedy = 'Describe each as a service of its own, or create both in its "setup"';
+    this.host.refuse(
+      new CouldNotRun('adapter', `the services use the databases ${names} of ${this.service.name}. ${remedy}`),
+    );
+  }
+
+  /** A program that is right on two servers may use one xid at both. */
+  private refuseSharedXid({ text }: Statement, own: Copy | undefined): void {
+    const xid = xidIn(text);
+    if (xid !== undefined && this.copies.some((copy) => copy !== own && copy.xids.has(xid)))
+      this.host?.refuse(new CouldNotRun('adapter', SHARED_XID));
+  }
+
+  private async named(
+    { text }: Statement,
+    transaction: Transaction,
+    copy: Copy | undefined,
+    run: Host,
+  ): Promise<Named> {
+    const routines = await copy?.routines().catch((error: unknown) => {
+      copy.forgetRoutines();
+      this.unreachable(error);
+      throw error;
+    });
+    /** A worker that is starting may still be running its migrations. */
+    if (run.polls.isLearningRoutine) copy?.forgetRoutines();
+    const further = copy?.name === this.first ? undefined : copy?.name;
+    const reachable = this.server.written.kind === 'mysql' ? this.further : [];
+    return this.names.nameOf(text, { transaction, routines: routines ?? new Set(), further, reachable }, run);
+  }
+}

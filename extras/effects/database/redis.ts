@@ -1,0 +1,200 @@
+/** The Redis of one deployment: an empty server of its own, which lives as long as the deployment does. */
+
+import type { Socket } from 'node:net';
+import { dirname } from 'node:path';
+import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
+import { fieldsIn } from '../../../conformance/harness/events/content.ts';
+import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
+import { removeFolder } from '../../../conformance/harness/process/janitor.ts';
+import { redisCarriesOut, startRedis } from '../../../conformance/harness/stores/redis-server.ts';
+import { passRedis, type Request, type Words } from '../../../conformance/harness/stores/redis-wire.ts';
+import { nameOf } from '../../../conformance/harness/stores/statements.ts';
+import type { Process } from '../../../conformance/io/launch/process.ts';
+import { removesItem } from '../history/jobs.ts';
+import { placeOfStatement } from '../history/points.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import {
+  answerOf,
+  argumentsOf,
+  claimIn,
+  exactNameOf,
+  keysAwaitedBy,
+  kindOfCommands,
+  Scripts,
+  shapeOfCommand,
+  shapeOfKey,
+} from './commands.ts';
+import type { Host } from './host.ts';
+import { Store } from './store.ts';
+
+/** DEBUG RELOAD puts the keys back. */
+const SETTINGS = ['--port', '0', '--enable-debug-command', 'local'];
+/** A client that gets no clear answer can be expected to ask again for so long. */
+const MAX_LEASE_MS = 15 * 60_000;
+
+export class Redis extends Store {
+  private readonly processes: Process[] = [];
+  /** For each key that was set by NX, the start of an instance that knows that it has set it. */
+  private readonly holders = new Map<string, { readonly caller: Instance; readonly incarnation: number } | undefined>();
+  /** The connections on which a command is being dealt with, and whether another has come since. */
+  private readonly busy = new Map<Socket, boolean>();
+  /** The workers that have removed a job by a blocking command, and have written nothing since. */
+  private readonly poppers = new Set<string>();
+  private readonly scripts = new Scripts();
+  private path = '';
+  private kept: Promise<boolean> | undefined;
+
+  private readonly clock: object | undefined;
+
+  constructor(service: InstalledService, clock?: object) {
+    super(service, true);
+    this.clock = clock;
+  }
+
+  async keep(): Promise<void> {
+    this.kept ??= this.carriesOut(['SAVE']);
+    await this.kept;
+  }
+
+  async restore(): Promise<boolean> {
+    await this.drained();
+    this.holders.clear();
+    this.poppers.clear();
+    return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
+  }
+
+  /** Answers come in order, so a request that shares a connection with the one that is held has to wait for it. */
+  async isBlocked(): Promise<boolean> {
+    return [...this.busy.values()].includes(true);
+  }
+
+  override async close(): Promise<void> {
+    await super.close();
+    await Promise.all(this.processes.map((each) => each.kill()));
+    if (this.path !== '') removeFolder(dirname(dirname(this.path)));
+  }
+
+  protected async begin(host: Host): Promise<void> {
+    const { password = '' } = this.service;
+    const { processes, clock } = this;
+    this.path = await startRedis(dirname(host.site.folder), { password, settings: SETTINGS, processes, clock });
+    const entrance = this.listen(host, { path: this.path }, async (near, far) => {
+      await this.drained(near);
+      const arrived = (words: Words) => {
+        if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
+      };
+      passRedis({ near, far, arrived, deal: (request) => this.dealWith(request, near) });
+    });
+    const login = password === '' ? '' : `:${encodeURIComponent(password)}@`;
+    const url = `redis://${login}${entrance.host}:${entrance.port}`;
+    for (const part of Object.entries({ url, ...entrance })) this.parts.set(...part);
+  }
+
+  private carriesOut(words: Words): Promise<boolean> {
+    return redisCarriesOut(this.path, this.service.password, words);
+  }
+
+  private async dealWith(request: Request, near: Socket): Promise<void> {
+    const { commands, send, refuse, ask } = request;
+    const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
+    const showsValues = this.host?.spec.isSystem === true;
+    const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
+    if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
+    const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
+    const isRefused = request.isAtReplica && kind === 'write';
+    const sent = (isHeard: boolean) => {
+      this.busy.delete(near);
+      return (isRefused ? refuse(isHeard) : send(isHeard)).then((line) => answerOf(line, showsValues));
+    };
+    const failed = async () => {
+      this.busy.delete(near);
+      /** A pipeline may come in pieces. Once the program is at rest, it has sent them all. */
+      await this.host?.scheduler.hold({ mostMs: 0 });
+      request.becomeReplica();
+      return refuse(true);
+    };
+    this.busy.set(near, false);
+    const event = await this.deal(
+      { text, isInTransaction: false, send: sent, fail: failed },
+      near,
+      ({ withNames, deployment }) => {
+        const shapes = commands.map((words) => shapeOfCommand(words, withNames));
+        const label = nameOf(shapes.join('; '));
+        return {
+          call: placeOfStatement('redis', label),
+          identity: commands.map((words) => exactNameOf(words)).join('; '),
+          label,
+          kind,
+          ...(showsValues && { fields: commands.flatMap(argumentsOf).flatMap(fieldsIn), scriptCalls }),
+          followsPop: this.poppers.has(deployment.callerOf(near).name),
+          tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
+        };
+      },
+    );
+    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.from);
+    if (
+      isRefused ||
+      event?.fault === 'request-lost' ||
+      event?.fault === 'error-before' ||
+      event?.fault === 'kill-before'
+    )
+      return this.noticeFailedRelease(commands);
+    const key = claimIn(commands[0] ?? []);
+    if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, near, ask);
+  }
+
+  /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
+  private recordIfJobTaken([words = []]: readonly Words[], response: StatementResponse, near: Socket): void {
+    const { host } = this;
+    const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
+    const keys = keysAwaitedBy(words);
+    if (!isWatched || keys.length === 0 || response.kind !== 'value') return;
+    const caller = host.deployment.callerOf(near);
+    if (!caller.isWorker) return;
+    const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
+    /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
+    const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
+    const event = host.path.eventOf({ caller, callee: this.service.name, label });
+    if (removesItem(event)) this.poppers.add(event.from);
+    host.record({
+      ...event,
+      isStatement: true,
+      access: { isRedis: true, kind: 'write', tables, connection: near.remotePort, isInTransaction: false },
+      outcome: 'ok',
+      response,
+      reply: response.text,
+      isRoutine: true,
+      exposure: { point: undefined, isExcluded: false },
+    });
+  }
+
+  /** A key is a lock if the program removes it again in the run without faults. */
+  private isLock(key: string): boolean {
+    const shape = shapeOfKey(this.host?.withNames(key) ?? key);
+    const removed = (call: string) => [...call.matchAll(/(?:\(|; |>\S+ )(?:DEL|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g)];
+    return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
+  }
+
+  /** A lock whose release has not reached the server has no holder any more. */
+  private noticeFailedRelease(commands: readonly Words[]): void {
+    const releases = commands.filter(([command = '']) => /^(DEL|UNLINK|GETDEL|EVAL)/.test(command));
+    for (const key of releases.flat()) if (this.holders.has(key)) this.holders.set(key, undefined);
+  }
+
+  /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
+  private async watchLock(key: string, event: CallEvent, near: Socket, ask: Request['ask']): Promise<void> {
+    const caller = this.host?.deployment.callerOf(near);
+    if (event.fault !== null || event.response?.kind === 'ok')
+      return void this.holders.set(
+        key,
+        event.fault === null ? caller && { caller, incarnation: event.incarnation } : undefined,
+      );
+    const ttl = Number((await ask(['PTTL', key])).slice(1));
+    const holder = this.holders.get(key);
+    const isOrphan = holder === undefined ? this.holders.has(key) : holder.incarnation < holder.caller.incarnation;
+    if (ttl === -1) Object.assign(event, { lock: 'lasts', reply: `${event.reply}; the key has no expiry` });
+    if (!isOrphan || ttl < 0 || ttl > MAX_LEASE_MS) return;
+    Object.assign(event, { lock: 'lapses', reply: `${event.reply}; its holder is gone, and the key then expires` });
+    await ask(['DEL', key]);
+  }
+}

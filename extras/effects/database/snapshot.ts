@@ -1,0 +1,45 @@
+/**
+ * Puts the rows of a database back under a program that stays connected to it. The copies are temporary tables, which only
+ * this connection sees. Sequences go on counting, so no id comes twice to a program that has cached a row.
+ */
+import type { Engine, Link } from '../../../conformance/harness/stores/engine.ts';
+
+export class Snapshot {
+  private readonly engine: Engine;
+  private readonly link: Link;
+  private checksums: ReadonlyMap<string, string> = new Map();
+
+  constructor(engine: Engine, link: Link) {
+    this.engine = engine;
+    this.link = link;
+  }
+
+  async take(): Promise<void> {
+    const { engine, link } = this;
+    for (const setting of engine.unguarded) await link.rows(setting);
+    this.checksums = await engine.checksums(link);
+    for (const table of this.checksums.keys())
+      await link.rows(`create temporary table ${this.copyOf(table)} as select * from ${table}`);
+  }
+
+  /** False if the database is not as it was: a table has come or gone, or a trigger has changed the rows. */
+  async restore(): Promise<boolean> {
+    const { engine, link, checksums } = this;
+    const now = await engine.checksums(link);
+    if (String([...now.keys()]) !== String([...checksums.keys()])) return false;
+    const changed = [...now.keys()].filter((table) => now.get(table) !== checksums.get(table));
+    if (changed.length === 0) return true;
+    await link.rows('begin');
+    for (const table of changed) {
+      await link.rows(`delete from ${table}`);
+      await engine.copyRows(link, this.copyOf(table), table);
+    }
+    const after = await engine.checksums(link);
+    await link.rows('commit');
+    return [...after].every(([table, sum]) => sum === checksums.get(table));
+  }
+
+  private copyOf(table: string): string {
+    return `finality_kept_${[...this.checksums.keys()].indexOf(table)}`;
+  }
+}

@@ -1,0 +1,219 @@
+/** Makes a message of a statement: says whether it is a fault point, which faults it can get, and how they look on its wire. */
+import type { Socket } from 'node:net';
+import { type InstalledService, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
+import { type CallEvent, isToRedis, type StatementResponse } from '../../../conformance/harness/events/events.ts';
+import { hasChangedRows } from '../../../conformance/harness/events/statements.ts';
+import type { Statement } from '../../../conformance/harness/stores/engine.ts';
+import { faultsAt, isDurable, type StatementFault } from '../../../conformance/harness/stores/statements.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import { WAITS } from '../clock/time.ts';
+import { removesItem } from '../history/jobs.ts';
+import { onEdge, parsePoint } from '../history/points.ts';
+import { unseen } from '../history/unseen.ts';
+import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
+import type { Arrival, Message, Transport } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Host, Named } from './host.ts';
+
+export interface Passing {
+  readonly host: Host;
+  readonly service: InstalledService;
+  /** Statements get only the faults that can make a difference. */
+  readonly isPruned: boolean;
+  readonly statement: Statement;
+  /** The socket to the program. */
+  readonly near: Socket;
+  hangUp(): void;
+}
+
+/** Returns its event, unless it is not recorded. */
+export async function passStatement(
+  passing: Passing,
+  nameIt: (host: Host) => Named | Promise<Named>,
+): Promise<CallEvent | undefined> {
+  const { host, service, statement, near } = passing;
+  const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
+  if (host.isTrying && isIgnored) host.lookups.find(service.place);
+  const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
+  const mayBeRoutine = host.polls.isLearningRoutine && hasRoutine(host.deployment.callerOf(near), host);
+  if (isIgnored || !isRecorded) host.outputs.unrecordedCount++;
+  if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
+
+  const caller = host.deployment.callerOf(near);
+  const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
+  const plain = await host.scheduler.holding(() => nameIt(host));
+  const named = host.spec.isSystem ? namedByEdge(plain, caller, service) : plain;
+  const { label, kind, tables, databases, branch, fields, scriptCalls } = named;
+  const access = {
+    ...(service.kind === 'redis' && { isRedis: true as const }),
+    kind,
+    tables,
+    databases,
+    connection: near.remotePort,
+    isInTransaction: statement.isInTransaction,
+    ...(branch && { branch }),
+  };
+  let event: CallEvent = { ...asSent, label, fields, scriptCalls, isStatement: true, access, outcome: 'ok' };
+  if (host.isTrying && kind !== 'upkeep') host.lookups.find(service.place);
+  if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
+  else noteResponse(event, await statement.send(true));
+  if (mayCommit(passing, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
+  if (mayBeRoutine) learnRoutine(host, named, event);
+  if (hasChangedRows(event)) host.polls.noticeChange(named.call);
+  return isRecorded ? event : undefined;
+}
+
+/** In a system, every service is left alone before the first request. In an older file only the worker is. */
+const hasRoutine = ({ isWorker }: Instance, { spec }: Host): boolean => isWorker || spec.isSystem;
+
+function namedByEdge(named: Named, { service: caller }: Instance, store: InstalledService): Named {
+  const { call, identity = call, transaction, commit } = named;
+  const withEdge = (name: string) => onEdge(caller.name, store.name, name);
+  return {
+    ...named,
+    call: withEdge(store.kind === 'redis' ? named.label : call),
+    identity: withEdge(identity),
+    ...(transaction && { transaction: withEdge(transaction) }),
+    ...(commit && { commit: { ...commit, call: withEdge(commit.call) } }),
+  };
+}
+
+const nameInRoutine = ({ spec }: Host, { transaction, identity, call }: Named): string =>
+  transaction ?? (spec.isSystem ? identity : undefined) ?? call;
+
+/** A service may find its first job in the rows of the setup, and that work is no routine. */
+function learnRoutine(host: Host, named: Named, event: CallEvent): void {
+  const name = nameInRoutine(host, named);
+  const mayHaveWritten = named.kind === 'commit' || (named.kind === 'write' && isToRedis(event));
+  if (host.spec.isSystem && (mayHaveWritten || hasChangedRows(event))) host.polls.noticeIdleWrite(name);
+  else if (!hasChangedRows(event)) {
+    host.polls.learnRoutine(name);
+    Object.assign(event, { isRoutine: true });
+  }
+}
+
+const mayCommit = ({ statement }: Passing, named: Named): boolean =>
+  named.mayCommit === true && statement.hasEndedTransaction !== undefined;
+
+function messageOf(passing: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
+  const { host, service, statement, near } = passing;
+  const { call: place, label, kind, commit } = named;
+  const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
+  const isPollOfSender = () =>
+    (kind === 'read' || kind === 'write') && host.polls.isPollOfSender(place, () => host.deployment.senderOf(near));
+  const isRoutine = hasRoutine(caller, host) ? isOfRoutine(host, named) : isPollOfSender();
+  /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
+  const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
+  const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
+  const isWatched = host.isTrying || facts.phase !== undefined;
+  const waits =
+    isDurable(kind, statement.isInTransaction) || mayCommit(passing, named) ? WAITS : (['a slow request'] as const);
+  const open = (event: CallEvent) => {
+    /** One sender's routine does not make a poll of another's statement. */
+    if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(host, named);
+    const mayMeetBeforeCommit =
+      commit !== undefined && event.fault === null && !statement.isInTransaction && !isRoutine;
+    if (mayMeetBeforeCommit && host.isTrying && service.kind === 'mysql')
+      host.unseen.push(unseen('unheld-statement', { statement: label }));
+    const beforeCommit = mayMeetBeforeCommit
+      ? () => host.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
+      : undefined;
+    return transportOf(passing, event, beforeCommit);
+  };
+  return {
+    ...arrival,
+    callee: service.name,
+    mayBeHeld: isPoint,
+    ...(isPoint && isWatched && { waits }),
+    admit: () => ({
+      faults: faultsFor(passing, named, facts.isOfWorker === true, caller.isWorker),
+      isSpared: !isPoint || near.destroyed,
+      facts: { ...facts, ...(isRoutine && { isRoutine }) },
+      open,
+    }),
+  };
+}
+
+function transportOf(
+  { statement, near, hangUp }: Passing,
+  event: CallEvent,
+  beforeCommit?: () => Promise<void>,
+): Transport {
+  let isReplyHeld = false;
+  if (event.fault !== null) event.endedAt = preciseTime();
+  return {
+    async carryOut(_, reply) {
+      isReplyHeld = reply === 'held';
+      if (isReplyHeld) near.cork();
+      noteResponse(event, await statement.send(reply !== 'lost', beforeCommit));
+      event.doneAt = preciseTime();
+      event.endedAt = event.doneAt;
+    },
+    async answer(what) {
+      if (event.fault === 'serialization-failure') await statement.conflict?.(event.access?.kind === 'commit');
+      else if (what === 'none') hangUp();
+      else if (what !== 'true') await statement.fail();
+      else if (isReplyHeld) {
+        event.endedAt = preciseTime();
+        near.uncork();
+      }
+    },
+  };
+}
+
+function noteResponse(event: CallEvent, response: StatementResponse): void {
+  const isLost = event.fault !== null;
+  const server = isToRedis(event) ? 'Redis' : 'the database';
+  event.response = isLost
+    ? { ...response, kind: 'lost', ...(response.kind === 'error' && { wasError: true }) }
+    : response;
+  event.reply = isLost ? `${server} had answered ${response.text}` : response.text;
+}
+
+const isCommitOfPoll = ({ polls }: Host, { transaction }: Named): boolean =>
+  transaction !== undefined && polls.isKnownPoll(transaction);
+
+/** Tells the run of a statement that an idle program might repeat. One that has got a fault is repeated for that reason. */
+function noticeRepeat({ polls }: Host, { call, commit, transaction }: Named): void {
+  if (transaction !== undefined) polls.noticeCommit(transaction);
+  else for (const place of [call, commit?.call ?? []].flat()) polls.noticeCall(place);
+}
+
+/** A stored failure may name a statement of the worker's routine, which then stays a fault point. */
+function isOfRoutine(host: Host, named: Named): boolean {
+  const { polls, schedule, root } = host;
+  const isStored = schedule.some(
+    ({ at }) => parsePoint(at).place === named.call && !root?.points.some(({ id }) => id === at),
+  );
+  return polls.isRoutine(nameInRoutine(host, named)) && !(isStored && schedule.length === 1);
+}
+
+function faultsFor(passing: Passing, named: Named, isOfJob: boolean, isOfWorker: boolean): readonly StatementFault[] {
+  const { host, service, statement, isPruned } = passing;
+  const kind = mayCommit(passing, named) ? 'commit' : named.kind;
+  /** A stored failure may name a fault that pruning leaves out. */
+  const isScheduled = (name: StatementFault) =>
+    host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === named.call);
+  /** In Redis, most commands of a worker are the bookkeeping of its library. */
+  const isBookkeeping = isOfWorker && service.kind === 'redis' && !writesRecord(host, named);
+  /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */
+  const isKilledBefore = isOfJob && !isBookkeeping && isDurable(kind, statement.isInTransaction);
+  const faults = new Set([
+    ...faultsAt(kind, statement.isInTransaction, isPruned),
+    ...faultsAt(kind, statement.isInTransaction, false).filter(isScheduled),
+    ...(isKilledBefore ? (['kill-before'] as const) : []),
+  ]);
+  const isConflictLeftOut = statement.isXaVerb === true && !isScheduled('serialization-failure');
+  if (statement.conflict === undefined || isConflictLeftOut) faults.delete('serialization-failure');
+  /** Many queues lose a job whose receipt they cannot note, and no code of the user can prevent that. A report names this limit. */
+  if (isBookkeeping && named.followsPop === true && !removesItem(named))
+    for (const fault of ['request-lost', 'error-before'] as const) faults.delete(fault);
+  return [...faults];
+}
+
+/** Whether the command writes a key that a book or a list reads. */
+function writesRecord({ spec }: Host, { tables }: Named): boolean {
+  const queries = countedEffectsOf(spec).map((effect) => routeOf(effect, 'list')?.run);
+  const recordWords = wordsOfQuery(queries.join(' '));
+  return tables.some((key) => recordWords.has(key.replace(/:.*/, '').toLowerCase()));
+}

@@ -1,0 +1,123 @@
+/** What a database and Redis have in common: a port of the harness, through which each statement of the program passes. */
+import { connect, type Socket } from 'node:net';
+import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
+import type { Account, Statement } from '../../../conformance/harness/stores/engine.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import type { Entrance } from '../sandbox/topology.ts';
+import type { Host, Named } from './host.ts';
+import { passStatement } from './statement-messages.ts';
+
+/** A store or a broker, as one deployment has it. */
+export interface InstalledServer {
+  readonly service: InstalledService;
+  /** Its `url`, or a part of that such as `port`. */
+  value(part: string): unknown;
+  /** Notes its contents when the program is ready for the first time, since that may have added some. */
+  keep(): Promise<void>;
+  /** Puts those contents back. False if that cannot be done, for example while the program holds a lock. */
+  restore(): Promise<boolean>;
+  /** Whether a message waits for another one. */
+  isBlocked(): Promise<boolean>;
+  close(): Promise<void>;
+  /** Only of a server that runs in the site's network, and outlives the deployment. */
+  readonly pids?: readonly number[];
+}
+
+export abstract class Store implements InstalledServer {
+  readonly service: InstalledService;
+  /** The run that it serves, or has served last. */
+  protected host: Host | undefined;
+  protected readonly parts = new Map<string, unknown>();
+  /** Statements get only the faults that can make a difference. */
+  private readonly isPruned: boolean;
+  /** The socket to the server for each socket to the program. */
+  private readonly sockets = new Map<Socket, Socket>();
+  private opening: Promise<void> | undefined;
+  private isListening = false;
+
+  constructor(service: InstalledService, isPruned: boolean) {
+    this.service = service;
+    this.isPruned = isPruned;
+  }
+
+  abstract keep(): Promise<void>;
+  abstract restore(): Promise<boolean>;
+  abstract isBlocked(): Promise<boolean>;
+  protected abstract begin(host: Host): Promise<void>;
+
+  value(part: string): unknown {
+    return this.parts.get(part);
+  }
+
+  open(host: Host): Promise<void> {
+    this.host = host;
+    const { name, place } = this.service;
+    /** A system may have a store that its actions do not need. */
+    const [what, isDecisive] = host.spec.isSystem ? [name, false] : [`this ${name}`, true];
+    const unused = `the program neither read nor wrote ${what} while it was tested`;
+    this.opening ??= this.begin(host).then(() => host.lookups.miss(place, unused, isDecisive));
+    return this.opening;
+  }
+
+  async close(): Promise<void> {
+    /** The first run may be ended while the server starts. The search then ends the server. */
+    if (this.isListening) await this.opening?.catch(() => {});
+    this.host?.site.topology.accept(this.service.name, undefined);
+    this.hangUp();
+  }
+
+  /** Returns where the program reaches it. `near` leads to the program, and `far` to the server. */
+  protected listen(
+    { site: { topology } }: Host,
+    address: Account['address'],
+    pass: (near: Socket, far: Socket) => Promise<void>,
+  ): Entrance {
+    this.isListening = true;
+    topology.accept(this.service.name, (near) => {
+      const far = connect(address);
+      near.allowHalfOpen = true;
+      this.sockets.set(near, far);
+      for (const socket of [near, far]) {
+        socket.setNoDelay().on('error', () => {});
+        socket.on('close', () => near.destroyed && far.destroyed && this.sockets.delete(near));
+      }
+      const fail = (error: unknown) => {
+        if (near.readable) this.unreachable(error);
+        this.hangUp([near]);
+      };
+      far.once('error', fail).once('connect', () => pass(near, far.off('error', fail)).catch(fail));
+    });
+    return topology.entranceOf(this.service.name);
+  }
+
+  /** The program is not to blame for what follows. */
+  protected unreachable(error: unknown): void {
+    this.host?.refuse(
+      new CouldNotRun('adapter', `the ${this.service.name} cannot be reached: ${Object(error).message}`),
+    );
+  }
+
+  /** Waits until the server has dealt with all that came on connections which the program has closed, of those `before` one. */
+  protected async drained(before?: Socket): Promise<void> {
+    for (const [near, far] of [...this.sockets]) {
+      if (near === before) return;
+      if (!near.readable && !far.destroyed) await new Promise((done) => far.once('close', done));
+    }
+  }
+
+  protected hangUp(all: Iterable<Socket> = this.sockets.keys()): void {
+    for (const near of all) this.sockets.get(near.destroy())?.destroy();
+  }
+
+  /** Returns the statement's event, unless it is not recorded. `named` is called only if its name is needed. */
+  protected async deal(
+    statement: Statement,
+    near: Socket,
+    named: (host: Host) => Named | Promise<Named>,
+  ): Promise<CallEvent | undefined> {
+    const { host, service, isPruned } = this;
+    if (host === undefined) return void (await statement.send(true));
+    return passStatement({ host, service, isPruned, statement, near, hangUp: () => this.hangUp([near]) }, named);
+  }
+}

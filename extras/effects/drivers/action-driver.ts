@@ -1,0 +1,365 @@
+/**
+ * Drives one action of an application, the *tested action*. A run has four parts:
+ * 1. A customer takes the steps of `given` and the actions that must come first, without faults.
+ * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
+ *    concurrent request, which `meeting.ts` sends; it is called a *rival* if it is sent while a call is held.
+ * 3. The program gets time for its background work, which may get faults too. Then the run's sequel is sent, and the horizon passes.
+ * 4. Late calls arrive, `recover` runs, and the books are read.
+ */
+
+import { actionsBefore, sequelsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
+import type { Action, Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import { hasWorker, mayHaveJobs } from '../../../conformance/harness/effects-file/spec.ts';
+import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
+import type { Sighting } from '../../../conformance/harness/events/records.ts';
+import { decidesBranch } from '../../../conformance/harness/events/statements.ts';
+import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import { accountsOf } from '../check/accounts.ts';
+import { check, type Violation } from '../check/check.ts';
+import { effectsCommittedBy } from '../file/reservations.ts';
+import { stateOf } from '../history/counts.ts';
+import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
+import type { Snapshot } from '../history/history.ts';
+import { isAtTransaction } from '../history/points.ts';
+import { timeOf } from '../history/time.ts';
+import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import type { Arrival } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import { disturbReservationIfDue } from './before-commit.ts';
+import type { ClientOf } from './client.ts';
+import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
+import { type Attempt, ClientPool } from './client-pool.ts';
+import { mayRepeat } from './concurrent-requests.ts';
+import type { ClientHistory, Driver, Recording } from './driver.ts';
+import { Meeting } from './meeting.ts';
+import { isPossible, POSSIBLE_LOGIN } from './queries.ts';
+import { RecordReader } from './record-reader.ts';
+import type { RunContext } from './run-context.ts';
+import { Session } from './session.ts';
+import { deliverLateCalls, recover } from './settling.ts';
+
+export class ActionDriver implements Driver {
+  private readonly context: RunContext;
+  private readonly session: Session;
+  private readonly records: RecordReader;
+  private readonly clients: ClientPool;
+  private readonly tested: Attempt;
+  private readonly meeting: Meeting;
+  /** The readings of the books, except for the one at the start, which `records` keeps. */
+  private readonly snapshots: Snapshot[] = [];
+  private clientFault: ServiceFault | null = null;
+  private spared: Recording['spared'];
+
+  constructor(context: RunContext, clientOf: ClientOf, action: Action) {
+    this.context = context;
+    this.session = new Session(context, clientOf, {
+      recorded: () => this.recorded(),
+      read: (moment) => this.snapshot(moment),
+      keep: (snapshot) => void this.snapshots.push(snapshot),
+      isKeepingBack: () => this.clients.isBuyerAway,
+      logInAgain: () => this.clients.logInAgain(action, POSSIBLE_LOGIN),
+    });
+    this.records = new RecordReader(this.session);
+    this.clients = new ClientPool(this.session, this.records);
+    this.tested = this.clients.newAttempt(this.clients.first, action);
+    this.meeting = new Meeting(this.session, this.clients, this.tested);
+  }
+
+  subjectOf(call: Call, caller?: Instance): string {
+    return this.clients.subjectOf(call, caller?.isWorker === true || this.isInSaga);
+  }
+
+  /** After the responses, any service of a system may be working for any order. */
+  private get isInSaga(): boolean {
+    return this.context.spec.isSystem && this.context.phase === 'background';
+  }
+
+  sight(record: Effect): Promise<Sighting['values']> {
+    return this.records.sight(record, this.clients.customers);
+  }
+
+  meet(arrival: Arrival): Promise<void> | undefined {
+    return this.clientFault === null ? this.meeting.holdForRivalIfDue(arrival) : undefined;
+  }
+
+  async run(): Promise<Recording> {
+    const { context, clients, tested, meeting } = this;
+    await context.supervisor.ensureRunning();
+    const scope = (await meeting.prepare()) ? { name: tested.effect.name } : null;
+    /** The scope has no gap, since a delivery that was held for the response goes on just then. */
+    await context.faults.within(scope, async () => {
+      if (scope !== null) await this.sendTestedAction();
+      if (!context.isOvertaking) context.races.resumeWorker();
+      await clients.letBuyersReturn();
+      if (context.isSequelEarly) await this.sendEarlySequel();
+      await this.watchBackgroundWork();
+    });
+    await deliverLateCalls(context);
+    await recover(context);
+    const last = await this.snapshot('end');
+    this.snapshots.push(last);
+    this.records.lookUpSums(last);
+    await context.tracer?.look();
+    const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
+    const mayBeOvertaken = this.earlySequels.length > 0 && this.session.mayBeOvertaken(tested, context.events);
+    return {
+      ...this.recorded(),
+      ending: JSON.stringify([context.supervisor.restarts, meeting.points.met?.name, outcomes]),
+      warnings: [...meeting.warnings, ...this.unkeptPromises(), ...this.refusedSequel()],
+      isDone: tested.outcomes.do === 'ok',
+      spared: this.spared,
+      sequels: this.sequels.map(({ name }) => name),
+      earlySequels: mayBeOvertaken ? this.earlySequels.map(({ name }) => name) : [],
+    };
+  }
+
+  private async sendTestedAction(): Promise<void> {
+    const { context, session, clients, tested, meeting } = this;
+    const { spec, time, provider } = context;
+    const hasEarlierRequests = tested.effect.after.length + spec.given.length > 0;
+    /** `at` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
+    const isPauseDue = hasEarlierRequests && time?.at('request', ['a pause'], tested.effect);
+    if (isPauseDue) await meeting.letCustomerWait();
+    const isCommit = effectsCommittedBy(tested.effect, spec).length > 0;
+    if (isCommit && (await disturbReservationIfDue(session, tested.effect))) await clients.logInAgain(tested.effect);
+    await meeting.sendBeforeIfDue();
+    if (!clients.begin(tested)) return;
+
+    const step: Step = {
+      session,
+      order: tested,
+      verb: 'do',
+      first: 'do',
+      undo: clients.overtaking(tested),
+      isIntact: () => this.isIntact(),
+    };
+    const faults = faultsAt(step).filter((fault) => fault !== 'repeat' || mayRepeat(tested.effect, spec));
+    this.clientFault = context.faultAt('request', faults) ?? null;
+    /**
+     * The first try leaves in one of four ways: with a fault of the client, with a concurrent request, just before one, or
+     * alone.
+     */
+    if (this.clientFault !== null) await injectClientFault(this.clientFault, step);
+    else if (!(await meeting.sendTogetherIfDue()) && !(await meeting.sendWhilePendingIfDue()))
+      await session.sendOnce(tested, 'do');
+    await meeting.rivalEnded;
+    /** The client now retries until the outcome is clear, and the webhooks are delivered. */
+    await clients.carryOut(tested);
+    /** A rival may also have met the handler of a webhook. */
+    await meeting.rivalEnded;
+
+    if (provider.pages.isSlow) {
+      await meeting.letCustomerWait();
+      provider.pages.payLate();
+    }
+    await meeting.finishOrFollow();
+    session.deliveries.repeatEarlier();
+  }
+
+  /**
+   * Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. But if a
+   * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`. What a
+   * transaction of SQLite makes cannot be told, so it keeps its faults, and so does all that a system sends beside its routine.
+   */
+  private async watchBackgroundWork(): Promise<void> {
+    const { context, session } = this;
+    const { faults, time } = context;
+    const { points } = faults.injector;
+    const [firstPoint, respondedAt] = [points.length, preciseTime()];
+    await this.awaitBackgroundWork();
+    if (context.sequel !== undefined) {
+      /** The fault may be at a job that a timer has yet to begin. */
+      await session.background.awaitPromises();
+      await faults.within(null, () => this.sendSequel());
+    }
+    const beforeDowntime = points.slice(firstPoint);
+    /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
+    if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
+      await time.crash(() => {});
+      await context.supervisor.ensureRunning();
+    }
+    const firstPointOfHorizon = points.length;
+    if (!context.isHurried || (await faults.within(null, () => this.violationsNow())).length > 0) {
+      if (context.isHurried) await context.supervisor.awaitIdle();
+      await session.background.passHorizon();
+      /** A rival may have met a late job. */
+      await faults.within(null, () => this.finishMeeting());
+    }
+    if (!hasWorker(context.spec) && !context.spec.isSystem && !this.hasMadeEffectSince(respondedAt))
+      this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)]
+        .map(({ id }) => id)
+        .filter((id) => !isAtTransaction(id));
+  }
+
+  /** The order goes on if the tested action was accepted, and no other request has met it. Its customer has paid by then. */
+  private get nextActions(): readonly Action[] {
+    const { context, tested, meeting } = this;
+    const { spec, faults, schedule } = context;
+    const isAccepted = tested.outcomes.do === 'ok' || tested.isPending === true;
+    const { met } = meeting.points;
+    const isAlone = met === undefined || met.kind === 'copy' || met.kind === 'webhook';
+    const hasLeft = schedule.some(({ fault }) => fault === 'never-returns' || fault === 'needs-action');
+    if (faults.injectedCount === 0 || !isAccepted || !isAlone || hasLeft) return [];
+    return sequelsOf(tested.effect, spec).filter((action) => !this.isTaken(action) && action.unpaid !== true);
+  }
+
+  private readonly isTaken = (action: Action): boolean => this.clients.attempts.some(({ effect }) => effect === action);
+
+  /** Those that can follow the background work. */
+  private get sequels(): readonly Action[] {
+    const { spec, gaps } = this.context;
+    if (this.tested.outcomes.do !== 'ok' && !mayHaveJobs(spec)) return [];
+    const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
+    return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
+  }
+
+  /** Those that need no further action before them. What is only pending may yet be declined, so nothing but an undo follows it. */
+  private get earlySequels(): readonly Action[] {
+    const { context, tested } = this;
+    return this.nextActions
+      .filter((action) => actionsBefore(action, context.spec).every(this.isTaken))
+      .filter((action) => tested.wasPending !== true || undoesAction(action, tested.effect));
+  }
+
+  private async sendEarlySequel(): Promise<void> {
+    const { context, session, clients } = this;
+    await session.background.awaitFault();
+    const sequel = this.earlySequels.find(({ name }) => name === context.sequel);
+    const send = async () => {
+      if (sequel === undefined) return;
+      if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
+      if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
+      const attempt = clients.newAttempt(clients.first, sequel);
+      if (clients.begin(attempt)) await session.overtake(attempt, 'do');
+      await clients.carryOut(attempt);
+    };
+    await context.faults.within(null, () => context.log.recordingStatements(send));
+    context.endOvertaking();
+  }
+
+  private async sendSequel(): Promise<void> {
+    const { context, clients } = this;
+    const sequel = this.sequels.find(({ name }) => name === context.sequel);
+    if (sequel === undefined || !(await this.isTestedActionDone())) return;
+    if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
+    if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
+    await clients.takeAhead(clients.first, sequel, 'in time');
+    await clients.letBuyersReturn();
+    await this.awaitBackgroundWork();
+  }
+
+  /** An action that was only accepted may have been declined since. It is done if its effects are as it claims. */
+  private async isTestedActionDone(): Promise<boolean> {
+    const { context, tested } = this;
+    if (tested.outcomes.do === 'ok') return true;
+    const accounts = accountsOf(context.spec, context.history(await this.recordedWithReading()));
+    const claimed = accounts.filter(
+      ({ order, effect }) => order.name === tested.name && tested.effect.claims.has(effect.name),
+    );
+    return claimed.every(
+      ({ effect, changes }) => effect.optional || stateOf(changes) === tested.effect.claims.get(effect.name),
+    );
+  }
+
+  /** A refusal is truthful, so it breaks no rule. But the order may be stuck. */
+  private refusedSequel(): readonly string[] {
+    const { context, clients, tested } = this;
+    const { effect: sequel, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
+    const shouldSucceed = sequel?.after.includes(tested.effect.name) && sequel.atMost !== 0 && !context.isClientLate;
+    const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
+    return isStuck && !context.isSequelEarly
+      ? [`${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`]
+      : [];
+  }
+
+  /**
+   * Whether the program has gone on with the order after that time: it has changed something at a provider, decided a branch, or
+   * exchanged the order's id at a port, or all writes to some book came then.
+   */
+  private hasMadeEffectSince(time: number): boolean {
+    const { spec, events, polls, faults } = this.context;
+    const isLater = (call: CallEvent) => timeOf(call) > time;
+    const isAfterPreparation = (call: CallEvent) => timeOf(call) > faults.firstTriedAt;
+    const books = countedEffectsOf(spec).filter(({ at }) => at === undefined);
+    const writesByBook = books.map((book) => writersOf(book, events, polls.isPoll).filter(isAfterPreparation));
+    const isWork = (call: CallEvent) =>
+      call.changes.length > 0 || decidesBranch(call) || call.exchange === 'order' || call.exchange === 'push';
+    return (
+      callsIn(events).filter(isLater).some(isWork) ||
+      writesByBook.some((writes) => writes.length > 0 && writes.every(isLater))
+    );
+  }
+
+  /**
+   * Waits for webhooks, the worker and the server. A rival may be sent during this wait; it is then finished, and the wait
+   * repeated.
+   */
+  private async awaitBackgroundWork(): Promise<void> {
+    const { context, session, clients, meeting } = this;
+    do {
+      if (meeting.unfinished !== undefined) {
+        await clients.carryOut(meeting.unfinished);
+        /** The rival may have been the checkout of another buyer. */
+        await clients.letBuyersReturn();
+      }
+      clients.acting = clients.customers;
+      await session.deliveries.drain();
+      await session.awaitWorker();
+      const hasSettled = context.isHurried || hasWorker(context.spec);
+      await (hasSettled ? context.supervisor.ensureRunning() : context.supervisor.awaitIdle());
+      await meeting.rivalEnded;
+    } while (meeting.unfinished !== undefined);
+  }
+
+  private async finishMeeting(): Promise<void> {
+    const { meeting, session } = this;
+    await meeting.rivalEnded;
+    if (meeting.unfinished === undefined) return;
+    await this.awaitBackgroundWork();
+    await session.background.passNearHorizon();
+  }
+
+  /** Whether the books still have all that was acknowledged. */
+  private async isIntact(): Promise<boolean> {
+    const violations = await this.context.faults.within(null, () => this.violationsNow());
+    return !violations.some(({ rule }) => rule === 'EFFECT-ACK');
+  }
+
+  /** What the checker would find if the run ended here. It only decides how the run goes on. */
+  private async violationsNow(): Promise<readonly Violation[]> {
+    const { context } = this;
+    const recorded = await this.recordedWithReading();
+    return check(context.spec, context.history(recorded, await context.deployment.hasPrepared())).violations;
+  }
+
+  private async recordedWithReading(): Promise<ClientHistory> {
+    const end = await this.snapshot('end');
+    const soFar = this.recorded();
+    return { ...soFar, snapshots: [...soFar.snapshots, end] };
+  }
+
+  private snapshot(moment: Snapshot['moment']): Promise<Snapshot> {
+    return this.records.snapshot(moment, this.clients.customers);
+  }
+
+  private recorded(): ClientHistory {
+    const { orders, operations } = this.clients;
+    const snapshots = [this.records.start ?? [], this.snapshots].flat();
+    return { orders, operations, snapshots, clientFault: this.clientFault };
+  }
+
+  /** After a pause a program may accept a request and then decline it, so this is only a warning. */
+  private unkeptPromises(): readonly string[] {
+    const { spec, time, events } = this.context;
+    const { effect: action, isPending } = this.tested;
+    if (time?.wait !== 'a pause' || isPending !== true) return [];
+    const wasCalled = (name: string) => callsIn(events).some(({ effect }) => effect === name);
+    return spec.effects
+      .filter(({ name }) => action.claims.has(name) && !wasCalled(name))
+      .map(
+        ({ name }) =>
+          `after a pause ${action.name} stayed pending, and no call for ${name} came: if its answer is a promise, remove "pending"`,
+      );
+  }
+}

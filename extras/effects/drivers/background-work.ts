@@ -1,0 +1,305 @@
+/**
+ * The long waits of a run, in which a worker, or the server itself, works without a request. The harness knows no queue library, so
+ * it cannot ask whether jobs are left. It waits for three things, which docs/reference/effects-checks.md explains:
+ * - for the effects that the responses so far have promised (`awaitPromises`);
+ * - for some turns of the program, before the client's next step (`awaitGap`);
+ * - for the horizon, at the end (`passHorizon`).
+ */
+
+import { horizonOf, nearHorizonOf, repairTimeOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { type Grain, lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../../../conformance/harness/events/events.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { mayResolveLater, type Violation } from '../check/check.ts';
+import { isQueued } from '../check/queued-jobs.ts';
+import { jobsOf } from '../clock/jobs.ts';
+import type { Stretch, Wait } from '../clock/stretch.ts';
+import { Turns } from '../clock/turns.ts';
+import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
+import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
+import { type Observer, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
+import { RecordWatch } from './record-watch.ts';
+import type { RunContext } from './run-context.ts';
+import { deliverLateCalls } from './settling.ts';
+import { settle } from './short-waits.ts';
+
+/** Work that is still under way may look like these violations. */
+const isUnfinished = (violation: Violation): boolean =>
+  mayResolveLater(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
+
+const isUnmended = (violation: Violation): boolean => isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
+
+/** No wait can make a run pass that has one of these. */
+const isFinal = ({ rule }: Violation): boolean => rule === 'EFFECT-WORKS' || rule === 'SAGA-DOUBLE';
+
+export class BackgroundWork {
+  private readonly context: RunContext;
+  private readonly observer: Observer;
+  /** How far the run had got at the end of the latest wait for promises. */
+  private awaitedProgress = -1;
+  private hasWaitedInVain = false;
+
+  constructor(context: RunContext, observer: Observer) {
+    this.context = context;
+    this.observer = observer;
+  }
+
+  /** Waits until the effects that were promised are there, and the program has settled. Its calls get faults meanwhile. */
+  async awaitPromises(): Promise<void> {
+    const { context } = this;
+    if (context.isOvertaking) return;
+    context.races.resumeWorker();
+    context.provider.pages.letCustomersPay();
+    const hasNothingHappened = this.progress + context.supervisor.restarts === this.awaitedProgress;
+    if (hasNothingHappened) return;
+    await this.awaitEndOf(isUnfinished, () => this.patienceMs);
+    this.awaitedProgress =
+      this.observer.isKeepingBack() || context.isOvertaking ? -1 : this.progress + context.supervisor.restarts;
+  }
+
+  /** Waits for the run's gap before a request of this action or resource. */
+  async awaitGap(name: string): Promise<void> {
+    const { context, observer } = this;
+    const gap = gapBefore(name, context.gaps);
+    if (gap === 0 || isBeforeEnd(gap) || context.isOvertaking) return;
+    const turns = new Turns(context.deployment.dir);
+    const isOver = () => gap !== 'last' && turns.count >= gap;
+    const atRest = async (stretch: Stretch) => {
+      turns.hasEnded(stretch);
+      await observer.tend();
+    };
+    /** A hold may expire in the gap, and this reading shows whether it was there. */
+    const reading = await readMidway(context, observer);
+    if (!(reading instanceof CouldNotRun)) observer.keep({ ...reading, moment: 'before-clock' });
+    turns.ignoreFilesSoFar();
+    await this.advance({ mostMs: this.longestGapMs, atRest, isOver }, { awaitsJob: true });
+    if (gap !== 'last' && !isOver()) context.isGapTooLong = true;
+    await settle(context);
+  }
+
+  /** Waits for the fault of the schedule, which may be at a job that a timer has yet to begin. */
+  async awaitFault(): Promise<void> {
+    const { faults } = this.context;
+    await this.advance({ mostMs: this.longestGapMs, isOver: () => faults.injectedCount > 0 }, { awaitsJob: true });
+  }
+
+  /** A step of `given` may begin a saga of its own, as when a new customer gets an account at another service. */
+  async awaitSteps(): Promise<void> {
+    const { spec, scheduler, deployment } = this.context;
+    if (!spec.isSystem || spec.given.length === 0) return;
+    const mayGoOnLater = scheduler.isVirtual && deployment.routine.size > 0;
+    const calmMs = mayGoOnLater ? repairTimeOf(spec) : spec.limits.settleMs;
+    await this.advance({ calmMs, mostMs: nearHorizonOf(spec) });
+  }
+
+  /** The client's long pause before a retry. */
+  async letTimePass(ms: number): Promise<void> {
+    const { context, observer } = this;
+    const { time, scheduler, watchdog } = context;
+    const hooks = { atRest: () => observer.tend(), grain: this.grainFor(false) };
+    if (context.isOvertaking) context.endOvertaking();
+    watchdog.stopWatching();
+    await context.inBackground<unknown>(() =>
+      time?.isWritten ? time.pass(ms, hooks) : scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }),
+    );
+    watchdog.throwIfHalted();
+  }
+
+  /** The end of a run. Its late calls arrive too. */
+  async passHorizon(): Promise<void> {
+    const { context } = this;
+    const { time, spec, events } = context;
+    if (!time?.isWritten) {
+      await this.passNearHorizon();
+      const eventCount = events.length;
+      await deliverLateCalls(context);
+      if (events.length > eventCount) await this.passNearHorizon();
+    } else {
+      await deliverLateCalls(context);
+      const watch = new RecordWatch(context, this.observer);
+      context.watchdog.stopWatching();
+      await context.inBackground(() =>
+        time.finish(horizonOf(spec), { ...this.hooksOf(watch), grain: this.grainFor(false) }),
+      );
+      await context.faults.within(null, () => settle(context));
+    }
+    /** The horizon may end in the middle of a periodic job. So a run that is to confirm a failure lets such a job end. */
+    if (context.scheduler.isVirtual && context.grain !== 'coarse')
+      await context.faults.within(null, () => this.advanceWhile(isUnmended, () => repairTimeOf(spec)));
+  }
+
+  /** Lets the program do all that it will do by itself. After a fault, the horizon passes anew. */
+  async passNearHorizon(): Promise<void> {
+    const { context } = this;
+    if (!context.scheduler.isVirtual) return this.awaitInRealTime();
+    const mostMs = nearHorizonOf(context.spec);
+    for (let faults = -1; faults < this.faultCount; ) {
+      faults = this.faultCount;
+      const isOver = () => this.faultCount > faults;
+      await this.advance({ mostMs, isOver, ...this.hooksOf(new RecordWatch(context, this.observer)) });
+    }
+  }
+
+  private hooksOf(watch: RecordWatch): Pick<Wait, 'atRest' | 'nextStopMs'> {
+    return {
+      nextStopMs: () => watch.dueAtMs,
+      atRest: async (stretch) => {
+        await this.observer.tend();
+        await watch.atRest(stretch);
+      },
+    };
+  }
+
+  /**
+   * Real time is dear, so the horizon passes only if something may come: a job that was announced, a fault of the schedule, the retry
+   * after a fault in the background, or the repair of a violation.
+   */
+  private async awaitInRealTime(): Promise<void> {
+    const { context, observer } = this;
+    const { spec, events, faults, schedule } = context;
+    const { repairMs, runMs } = spec.limits;
+    const atRest = () => observer.tend();
+    const background = () => callsIn(events).filter(({ phase }) => phase === 'background');
+    const awaitsFirstJob = () =>
+      context.isFaultless &&
+      hasWorker(spec) &&
+      isQueued(context.history(observer.recorded())) &&
+      firstJobCallIn(events) === undefined;
+    const mayWorkLater = hasWorker(spec) || spec.isSystem;
+    const awaitsFault = () => mayWorkLater && faults.injectedCount === 0 && schedule.length > 0;
+    if (!this.hasWaitedInVain && (awaitsFirstJob() || awaitsFault())) {
+      await this.advance({
+        mostMs: Math.max(repairMs, runMs),
+        atRest,
+        isOver: () => !awaitsFirstJob() && !awaitsFault(),
+      });
+      await settle(context);
+    }
+    if (this.hasWaitedInVain) return;
+    if (hasFaultAtWorker(events) || background().some(({ fault }) => fault !== null))
+      await this.advance({ mostMs: repairMs, atRest });
+    else if (spec.isSystem && context.root?.hasBackground === true) {
+      /** A sum is balanced before its saga has begun too, so that gets twice the time that it took to begin without faults. */
+      const calmMs = spec.limits.settleMs + 2 * (context.root.jobTimes?.pickupMs ?? 0);
+      await this.advance({ mostMs: repairMs, calmMs, atRest });
+    }
+    /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
+    const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
+    if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.patienceMs);
+    const mayRepair = mayWorkLater || background().some(({ isStatement }) => !isStatement);
+    if (mayRepair && !this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
+  }
+
+  /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
+  private async awaitEndOf(isAwaited: (violation: Violation) => boolean, patienceMs: () => number): Promise<void> {
+    await settle(this.context);
+    for (let progress = -1; progress < this.progress; ) {
+      const waited = await this.advanceWhile(isAwaited, patienceMs);
+      this.hasWaitedInVain = waited === 'in vain';
+      if (waited === 'in vain') this.noteWaitInVain(patienceMs());
+      if (waited !== 'until it was mended') return;
+      progress = this.progress;
+      await settle(this.context);
+    }
+  }
+
+  /** The time begins anew after each fault, and after each effect that was missing. */
+  private async advanceWhile(
+    isAwaited: (violation: Violation) => boolean,
+    patienceMs: () => number,
+  ): Promise<'not at all' | 'until it was mended' | 'in vain'> {
+    const { context, observer } = this;
+    let isBehind = await context.inBackground(() => observer.tend().then(() => this.isBehind(isAwaited)));
+    if (!isBehind) return 'not at all';
+    for (let progress = -1; isBehind && progress < this.progress; ) {
+      progress = this.progress;
+      const turns = new Turns(context.deployment.dir);
+      /** A change in the program's memory makes no turn, so the records are also read whenever the time has doubled. */
+      let readAtMs = context.spec.limits.settleMs;
+      const atRest = async (stretch: Stretch) => {
+        await observer.tend();
+        const hasChanged = turns.hasEnded(stretch) || this.progress > progress;
+        if (!hasChanged && stretch.passedMs < Math.min(readAtMs, stretch.wait.mostMs)) return;
+        readAtMs = 2 * stretch.passedMs + 1;
+        isBehind = await this.isBehind(isAwaited);
+        turns.ignoreFilesSoFar();
+      };
+      const isOver = () => !isBehind || this.progress > progress;
+      await this.advance({ mostMs: patienceMs(), atRest, isOver }, { awaitsJob: true });
+    }
+    return isBehind ? 'in vain' : 'until it was mended';
+  }
+
+  private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {
+    const { context, observer } = this;
+    if (observer.isKeepingBack() || context.isOvertaking) return false;
+    const awaitsSums = isAwaited === isUnmended && context.spec.always.some(({ terms }) => terms !== undefined);
+    const reading = await readMidway(context, observer, awaitsSums ? 'end' : 'idle');
+    if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
+    observer.keep({ ...reading, moment: 'before-clock' });
+    /** Without a worker, `pending` may promise nothing after a fault. Until then it does, since nothing else can stop the work. */
+    const countsPendingAsDone = !hasWorker(context.spec) && context.faults.injectedCount === 0;
+    const hasPrepared = await context.deployment.hasPrepared();
+    const violations = violationsAt(reading, context, observer, { countsPendingAsDone, hasPrepared });
+    return violations.some(isAwaited) && !violations.some(isFinal);
+  }
+
+  /** A job may need many wakes of its process, and a race is timed by when it began. So its steps are not coarse. */
+  private grainFor(awaitsJob: boolean): Grain {
+    const { grain, spec } = this.context;
+    return grain === 'coarse' && (awaitsJob || hasWorker(spec)) ? 'medium' : grain;
+  }
+
+  /** A long wait in the background. */
+  private async advance(wait: Wait, { awaitsJob = false } = {}): Promise<void> {
+    const { context } = this;
+    const grain = this.grainFor(awaitsJob);
+    const shown = context.time?.isWritten ? 'always' : 'before news';
+    context.watchdog.stopWatching();
+    await context.inBackground(() => context.scheduler.advance({ ...wait, grain, shown }));
+    context.watchdog.throwIfHalted();
+  }
+
+  /** How long a promised effect is waited for. */
+  private get patienceMs(): number {
+    const { spec, time, faults, scheduler } = this.context;
+    if (!scheduler.isVirtual) return Math.max(spec.limits.repairMs, spec.limits.runMs);
+    if (!time?.isWritten) return horizonOf(spec);
+    /** The scheduled jobs run only in the horizon of a written `clock`. They must not miss their turn, and no key may expire before. */
+    if (jobsOf(spec).length > 0) return spec.limits.repairMs;
+    return faults.injectedCount === 0 ? horizonOf(spec) : nearHorizonOf(spec);
+  }
+
+  private get longestGapMs(): number {
+    const { spec, scheduler } = this.context;
+    return scheduler.isVirtual ? nearHorizonOf(spec) : spec.limits.repairMs;
+  }
+
+  private get faultCount(): number {
+    const { log, faults } = this.context;
+    return faults.injectedCount + callsIn(log.landmarks).filter(isFault).length;
+  }
+
+  /** Grows with each fault and each request, and when an effect of an order gets a new state at its provider. */
+  private get progress(): number {
+    const { landmarks } = this.context.log;
+    const states = new Set(landmarks.flatMap(changesIn).map(({ effect, subject, to }) => `${effect} ${subject} ${to}`));
+    const requests = callsIn(landmarks).filter(({ to }) => to === PROGRAM);
+    return this.faultCount + states.size + requests.length;
+  }
+
+  /** Tells the reader of a failure that the harness has waited in vain. Under a written `clock`, its steps show that. */
+  private noteWaitInVain(ms: number): void {
+    const { log, time, events } = this.context;
+    const isNoted = events.some((event) => event.type === 'note' && event.isEndOfWait);
+    if (time?.isWritten || isNoted) return;
+    log.record({
+      type: 'note',
+      kind: 'other',
+      party: CLIENT,
+      text: `waits ${lengthText(ms)} for a repair`,
+      isEndOfWait: true,
+    });
+  }
+}

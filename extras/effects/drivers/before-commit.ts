@@ -1,0 +1,39 @@
+/** The faults between a successful prepare and its commit, which show whether the program keeps its promise. Only version 3 has them. */
+import { HOUR } from '../../../conformance/harness/effects-file/lengths.ts';
+import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import { reservationLifetimeOf } from '../file/reservations.ts';
+import { BEFORE_COMMIT } from '../history/points.ts';
+import type { Session } from './session.ts';
+
+/** Of `expires.hold`. The rest is for the requests themselves. */
+const SHARE_OF_LIFETIME = 0.95;
+
+/** `effect`: the resource, or the action that commits. Returns whether a fault was injected, after which a login may have ended. */
+export async function disturbReservationIfDue(session: Session, effect: Effect): Promise<boolean> {
+  const { context } = session;
+  const { spec, time, faults } = context;
+  if (!spec.isSystem || faults.injectedCount > 0) return false;
+
+  /** The fault `restart` at the prepare repeats that request, which would make a forgotten reservation anew. */
+  if (session.canKill && context.faultAt(BEFORE_COMMIT, allowed(['restart'], spec, effect)) !== undefined) {
+    context.log.noteInjection('restart', 'the server is killed and started again before the commit');
+    await context.supervisor.kill();
+    await context.supervisor.ensureRunning();
+    return true;
+  }
+
+  /** Under a written `clock`, `a pause` has the whole length already. */
+  const isPauseEnough = time?.isWritten === true && time.length < reservationLifetimeOf(spec);
+  if (isPauseEnough || time?.at(BEFORE_COMMIT, ['a slow commit'], effect) === undefined) return false;
+  await waitWithinReservation(session);
+  return true;
+}
+
+/** The client waits for nearly all of `expires.hold`, but without `clock` for at most an hour. Without that field, it takes the default wait. */
+export async function waitWithinReservation({ context: { spec, time }, deliveries }: Session): Promise<void> {
+  if (time === undefined) return;
+  const lifetimeMs = reservationLifetimeOf(spec);
+  const longestMs = lifetimeMs === Infinity || time.isWritten ? time.length : Math.max(time.length, HOUR);
+  const ms = Math.min(longestMs, Math.floor(SHARE_OF_LIFETIME * lifetimeMs));
+  await time.jumpBy(ms, 'lets the client wait', { atRest: deliveries.tend });
+}

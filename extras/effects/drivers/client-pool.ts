@@ -1,0 +1,376 @@
+/**
+ * The simulated customers of one run with actions. The first customer sends the tested action, and a second one exists only to
+ * send a concurrent request. Before an action, a customer takes the *steps* of `given`, such as a login, and the actions that
+ * it comes `after`.
+ *
+ * The pool keeps each action that a customer sends as an `Attempt`. It also tells whose order a call to a provider is for.
+ */
+
+import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
+import { type Action, allowed, isFirst, isRefusedLater } from '../../../conformance/harness/effects-file/spec.ts';
+import { CLIENT, changesIn, type State } from '../../../conformance/harness/events/events.ts';
+import type { Thing } from '../../../conformance/harness/mocks/ledger.ts';
+import type { Call, Request } from '../../../conformance/harness/mocks/request.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import { gapBefore } from '../history/gaps.ts';
+import type { Operation, Order } from '../history/history.ts';
+import { type ClientOrder, orderOf } from './client-order.ts';
+import { Customer } from './customer.ts';
+import { isPossible, logInAgain, take } from './queries.ts';
+import type { RecordReader } from './record-reader.ts';
+import type { RunContext } from './run-context.ts';
+import type { Session } from './session.ts';
+import { settle } from './short-waits.ts';
+
+/** One action of one customer, with all its tries. It becomes an `Operation` of the history once it is sent. */
+export interface Attempt extends ClientOrder {
+  readonly effect: Action;
+  readonly customer: Customer;
+  /** The customer has taken this action before, under another key. */
+  readonly isRepeat: boolean;
+  /** Its webhooks were withheld, so that they can meet the tested action. */
+  hasLateWebhooks?: boolean;
+  /** It has opened a payment page, on which the customer has not paid. */
+  isUnpaid?: boolean;
+  /** When it was first sent, and when the client was through with it. The checker orders a customer's actions by these times. */
+  began?: number;
+  ended?: number;
+}
+
+/**
+ * How an action before the tested one is taken:
+ * - `in time`: to its end, with its webhooks and its job.
+ * - `late`: its webhooks are withheld.
+ * - `unpaid`: the customer does not pay on its payment page.
+ * - `pending`: the client does not wait for its job.
+ */
+type Timing = 'in time' | 'late' | 'unpaid' | 'pending';
+
+const AS_REFUSED = { outcome: 'refused', isPending: false } as const;
+
+export class ClientPool {
+  readonly first: Customer;
+  readonly customers: Customer[] = [];
+  readonly attempts: Attempt[] = [];
+  /** Those whose requests may be making calls at the moment. */
+  acting: readonly Customer[] = [];
+  /** A call began an effect and named no customer while two were acting, so the effect may be counted for the wrong one. */
+  private isAmbiguous = false;
+  private readonly context: RunContext;
+  private readonly session: Session;
+  private readonly records: RecordReader;
+  /** It is no real customer, and only takes the steps of `given` that have `once`. */
+  private readonly staff: Customer;
+  /** What `subjectOf` has said for each call, so that it says the same when it is asked again. */
+  private readonly subjects = new WeakMap<Request, string>();
+  /** The payments whose buyer has had the chance to come back to the return page. */
+  private readonly paymentsWithReturnDecided = new Set<Thing>();
+
+  constructor(session: Session, records: RecordReader) {
+    this.context = session.context;
+    this.session = session;
+    this.records = records;
+    this.staff = new Customer(this.context.order);
+    this.first = new Customer(`${this.context.order}a`, this.staff);
+  }
+
+  get orders(): readonly Order[] {
+    const { spec } = this.context;
+    const effects = [...spec.effects, ...spec.books].map(({ name }) => name);
+    return this.customers.map(({ name }) => ({ name, effects, isAmbiguous: this.isAmbiguous }));
+  }
+
+  get operations(): readonly Operation[] {
+    return this.attempts
+      .filter(({ began }) => began !== undefined)
+      .map((attempt) => ({
+        name: attempt.effect.name,
+        verb: 'do',
+        order: attempt.name,
+        claims: Object.fromEntries(attempt.effect.claims),
+        outcome: attempt.outcomes.do ?? 'unknown',
+        began: attempt.began,
+        ended: attempt.ended,
+        ids: [...attempt.ids],
+        isPending: attempt.isPending === true,
+        ...(attempt.wasPending && { wasPending: true }),
+        isRepeat: attempt.isRepeat,
+        ...(attempt.isEarly && { isEarly: true }),
+        hasLateWebhooks: attempt.hasLateWebhooks === true,
+        isUnpaid: attempt.isUnpaid === true,
+        isHinted: this.session.isHinted(attempt, 'do'),
+        ...(attempt.isPending && isRefusedLater(attempt.effect, this.context.spec) && AS_REFUSED),
+      }));
+  }
+
+  /**
+   * The order that a call to a provider is for. It is that of the customer whom the call names, or else of the one who is acting.
+   * A call of the worker may also be for any customer who has sent a request earlier.
+   */
+  subjectOf({ request, route }: Call, isOfWorker: boolean): string {
+    const known = this.subjects.get(request);
+    if (known !== undefined) return known;
+    const named = this.customersNamedIn(request);
+    const sent = this.attempts.filter(({ began }) => began !== undefined);
+    const senders = isOfWorker ? sent.map(({ customer }) => customer) : [];
+    const candidates = named.length === 1 ? named : [...this.acting, ...senders];
+    if (isFirst(route.verb) && new Set(candidates).size > 1) this.isAmbiguous = true;
+    const { name } = candidates[0] ?? this.first;
+    this.subjects.set(request, name);
+    return name;
+  }
+
+  /** Creates the customers, takes their steps of `given`, and reads the books. Returns the second customer, if there is one. */
+  async admit(isOtherWanted: boolean): Promise<Customer | undefined> {
+    await this.takeSteps(this.staff);
+    this.customers.push(this.first);
+    await this.takeSteps(this.first);
+    if (isOtherWanted) {
+      const other = new Customer(`${this.context.order}b`, this.staff);
+      this.customers.push(other);
+      /** What the first customer has taken may be sold out for the second. */
+      if (!(await isPossible(this.takeSteps(other)))) this.customers.pop();
+    }
+    await this.session.deliveries.flush();
+    await this.session.background.awaitSteps();
+    await this.records.readStart(this.customers);
+    return this.customers[1];
+  }
+
+  /**
+   * A login may not have outlasted a pause or a restart. `next` is the action for which it is needed, and `pattern` says which steps are
+   * logins. Returns whether some customer has logged in.
+   */
+  async logInAgain(next: Action, pattern?: RegExp): Promise<boolean> {
+    let hasLoggedIn = false;
+    for (const customer of this.customers) {
+      const logIn = () => isPossible(logInAgain(this.session, orderOf(customer, next), pattern));
+      hasLoggedIn = (await this.context.faults.within(null, logIn)) || hasLoggedIn;
+    }
+    return hasLoggedIn;
+  }
+
+  newAttempt(customer: Customer, action: Action): Attempt {
+    const isRepeat = this.attemptsOf(customer, action).length > 0;
+    const keyName = isRepeat ? `${action.name}-again` : action.name;
+    const attempt: Attempt = { ...orderOf(customer, action), effect: action, customer, keyName, isRepeat };
+    this.attempts.push(attempt);
+    return attempt;
+  }
+
+  /**
+   * Takes the actions and steps that must come before this action, each after its gap. Returns false if one of those actions does
+   * not succeed. `late` may name one of them, whose webhooks are then withheld.
+   */
+  async prepareFor(customer: Customer, action: Action, late?: Action): Promise<boolean> {
+    if (!(await this.takeEarlierActions(customer, action, late))) return false;
+    await this.awaitGap(action);
+    await this.takeSteps(customer, action);
+    return true;
+  }
+
+  /** The same without the last gap, for an action that is sent as a rival at a given moment. */
+  async prepareAtOnceFor(customer: Customer, action: Action): Promise<void> {
+    if (await this.takeEarlierActions(customer, action)) await this.takeSteps(customer, action);
+  }
+
+  /** The job that runs in the gap may be to blame for a violation, so its statements are recorded. */
+  private awaitGap({ name }: Action): Promise<void> {
+    return this.context.log.recordingStatements(() => this.session.background.awaitGap(name));
+  }
+
+  private async takeEarlierActions(customer: Customer, action: Action, late?: Action): Promise<boolean> {
+    for (const earlier of actionsBefore(action, this.context.spec)) {
+      if (this.attemptsOf(customer, earlier).length > 0) continue;
+      await this.awaitGap(earlier);
+      await this.takeSteps(customer, earlier);
+      if (!(await this.takeAhead(customer, earlier, this.timingOf(earlier, action, late)))) return false;
+    }
+    if (action.unpaid === true) this.lookUpUnpaidPage(action);
+    return true;
+  }
+
+  /** How `earlier` must be taken, so that `action` can follow it. */
+  private timingOf(earlier: Action, action: Action, late: Action | undefined): Timing {
+    const { spec, gaps } = this.context;
+    const isCancelledWhilePending = gapBefore(action.name, gaps) === 'pending' && undoesAction(action, earlier);
+    if (isCancelledWhilePending) return 'pending';
+    if (earlier === late) return 'late';
+    const needsItUnpaid = (each: Action) => each.unpaid === true && actionsBefore(each, spec).includes(earlier);
+    return [...actionsBefore(action, spec), action].some(needsItUnpaid) ? 'unpaid' : 'in time';
+  }
+
+  /** An action with `unpaid` is tested as the file asks only if a payment page is open. */
+  private lookUpUnpaidPage({ name, place = [] }: Action): void {
+    const { lookups, provider } = this.context;
+    if (provider.pages.hasUnpaid) lookups.find([...place, 'unpaid']);
+    else lookups.miss([...place, 'unpaid'], `no action before ${name} has left a payment page open`, true);
+  }
+
+  /**
+   * Carries out an action that is not under test, and returns whether it has succeeded. Its statements are recorded, since one
+   * may be to blame.
+   */
+  async takeAhead(customer: Customer, action: Action, timing: Timing): Promise<boolean> {
+    const { log, provider, races } = this.context;
+    const isLate = timing === 'late';
+    const isSentAhead = timing === 'pending';
+    /** The next action is refused once this one's job is done, so the worker must not begin that job. */
+    if (isSentAhead) races.pauseWorker();
+    const attempt = Object.assign(this.newAttempt(customer, action), {
+      hasLateWebhooks: isLate,
+      isLeft: isLate,
+      isSentAhead,
+    });
+    const work = () =>
+      log.recordingStatements(async () => {
+        await this.carryOut(attempt);
+        if (timing === 'in time') await this.session.awaitWorker();
+      });
+    if (timing === 'unpaid') attempt.isUnpaid = await provider.pages.putOff(work);
+    else if (isLate) await this.session.deliveries.withhold(work);
+    else await work();
+    /** Without its webhooks or its job, an action may stay pending. */
+    return attempt.outcomes.do === 'ok' || ((isLate || isSentAhead) && attempt.isPending === true);
+  }
+
+  /**
+   * For the fault `overtaken`: a function that sends the action which undoes this attempt, ahead of it. Undefined if there is
+   * none.
+   */
+  overtaking(attempt: Attempt): (() => Promise<void>) | undefined {
+    const { effect: action, customer } = attempt;
+    const undoesIt = ({ claims, sum }: Action) =>
+      sum === undefined && [...action.claims].some(([name, state]) => state !== 'gone' && claims.get(name) === 'gone');
+    const namesTheOrderByItself = (each: Action) =>
+      each.after.length === 0 &&
+      /\{order(\.uuid)?\}|:order\b/.test(JSON.stringify(each.routes)) &&
+      this.session.requests.canSend(orderOf(customer, each));
+    const undo = this.context.spec.actions.find((each) => undoesIt(each) && namesTheOrderByItself(each));
+    if (undo === undefined || action.after.length > 0) return undefined;
+    return async () => {
+      const sentAt = preciseTime();
+      const early = this.newAttempt(customer, undo);
+      this.begin(early);
+      /**
+       * The client has sent the undo second, although it arrives first. So a successful undo is recorded as following the
+       * attempt.
+       */
+      if ((await this.session.sendOnce(early, 'do')) === 'ok') attempt.ended = sentAt;
+      early.ended = preciseTime();
+    };
+  }
+
+  /** Marks the attempt as sent. False if its request lacks a value. */
+  begin(attempt: Attempt): boolean {
+    const { lookups } = this.context;
+    const { name, place = [], routes } = attempt.effect;
+    if (!this.session.requests.canSend(attempt)) {
+      const [missing] = this.session.requests.missingValuesIn(routes, attempt);
+      lookups.miss(place, `no step or action before ${name} has kept {${missing}}`, true);
+      return false;
+    }
+    lookups.find(place);
+    attempt.began ??= preciseTime();
+    this.acting = [attempt.customer];
+    return true;
+  }
+
+  /** Sends the attempt unless its outcome is clear already, and retries it as far as that is safe. */
+  async carryOut(attempt: Attempt): Promise<void> {
+    if (!this.begin(attempt)) return;
+    const outcome = await this.session.sendUntilClear(attempt, 'do');
+    const isUnclear = outcome !== 'ok' && outcome !== 'refused' && attempt.isPending !== true;
+    if (isUnclear && attempt.effect.retry !== undefined) await this.retryUnlessBooked(attempt);
+    attempt.ended ??= preciseTime();
+  }
+
+  /**
+   * Each buyer who has paid at a provider without a webhook now sends the return page, unless the fault `never-returns` is due. A
+   * further call concerns only the payments that have been made since.
+   */
+  async letBuyersReturn(): Promise<void> {
+    const { spec, provider, faults, log } = this.context;
+    provider.pages.letCustomersPay();
+    for (const payment of this.newPayments) {
+      this.paymentsWithReturnDecided.add(payment);
+      const { buyer, page } = this.returnAfter(payment) ?? {};
+      if (buyer === undefined || page === undefined) continue;
+      if (faults.offer(page.name, allowed(['never-returns'], spec, page)) !== undefined) {
+        log.noteInjection('never-returns', `the buyer has paid, and never sends ${page.name}`);
+        continue;
+      }
+      await this.awaitGap(page);
+      await faults.within(null, async () => {
+        if (await isPossible(this.takeSteps(buyer, page))) await this.takeAhead(buyer, page, 'in time');
+      });
+    }
+  }
+
+  /** Until a buyer has returned, the program may know nothing of the payment. */
+  get isBuyerAway(): boolean {
+    return this.newPayments.some((payment) => this.returnAfter(payment) !== undefined);
+  }
+
+  private get newPayments(): readonly Thing[] {
+    return this.context.provider.pages.paid.filter((payment) => !this.paymentsWithReturnDecided.has(payment));
+  }
+
+  /** Undefined if a webhook tells the program of the payment, or if its buyer has no return page to send. */
+  private returnAfter({ effect, subject, state, call }: Thing): { buyer: Customer; page: Action } | undefined {
+    const { services } = this.context.spec;
+    const buyer = this.customers.find(({ name }) => name === subject);
+    const hasWebhook = services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
+    const page = buyer === undefined || hasWebhook ? undefined : this.returnPageFor(buyer, effect, state);
+    return buyer && page && { buyer, page };
+  }
+
+  /** The return page that this buyer can send next. */
+  private returnPageFor(buyer: Customer, effect: string, state: State | string): Action | undefined {
+    const { spec } = this.context;
+    const hasSent = (action: Action) => this.attemptsOf(buyer, action).some(({ began }) => began !== undefined);
+    const isNext = (action: Action) => !hasSent(action) && actionsBefore(action, spec).every(hasSent);
+    return spec.actions.find((action) => isReturnPage(action, effect, state) && isNext(action));
+  }
+
+  /** A request names a customer by the order, by a value that only this customer has kept, or by the id of a payment of theirs. */
+  private customersNamedIn({ raw, text: body }: Request): readonly Customer[] {
+    const text = `${raw.url} ${JSON.stringify(raw.headers)} ${body}`;
+    const words = text.split(/[^\w-]+/);
+    const namedPayments = this.context.events.flatMap(changesIn).filter(({ id }) => words.includes(id));
+    const owners = namedPayments.map(({ subject }) => subject);
+    const otherThan = (customer: Customer) => this.customers.find((each) => each !== customer);
+    return this.customers.filter((each) => owners.includes(each.name) || each.isNamedIn(text, otherThan(each)));
+  }
+
+  private attemptsOf(customer: Customer, action: Action): readonly Attempt[] {
+    return this.attempts.filter((each) => each.customer === customer && each.effect === action);
+  }
+
+  /** Takes the steps of `given` for the start, or those that come just before an action. */
+  private async takeSteps(customer: Customer, action?: Action): Promise<void> {
+    this.acting = [customer];
+    const isStaff = customer === this.staff;
+    const steps = this.context.spec.given.filter(
+      ({ once = false, before }) => once === isStaff && before === action?.name,
+    );
+    for (const step of steps) await take(this.session, { ...orderOf(customer, step), keyName: step.name });
+  }
+
+  /**
+   * For an action with `retry` whose outcome is unclear. Like a person in a back office, the client sends it again only if the
+   * books lack it.
+   */
+  private async retryUnlessBooked(attempt: Attempt): Promise<void> {
+    const { context, session } = this;
+    const isBooked = await context.faults.within(null, async () => {
+      await context.supervisor.ensureRunning();
+      await settle(context);
+      return this.records.isBooked(attempt.effect, attempt.customer);
+    });
+    context.log.note(CLIENT, `${isBooked ? 'finds' : 'does not find'} ${attempt.effect.name} in the books`);
+    if (isBooked) attempt.outcomes.do = 'ok';
+    else delete attempt.outcomes.do;
+    await session.sendUntilClear(attempt, 'do');
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * A command that reads a record may be slow, and the waits of a run ask for the records again and again. So in the middle of a run, such
+ * a command is run only if something may have changed since its last output. The reading at the end is always made anew, since the
+ * passing of time may change a record too.
+ */
+
+import { callsIn, type Event } from '../../../conformance/harness/events/events.ts';
+import { hasFoundNothing } from '../../../conformance/harness/events/statements.ts';
+import { fileStampsIn } from '../clock/turns.ts';
+import type { RunParts } from './run-parts.ts';
+
+function mayChangeRecords(event: Event): boolean {
+  if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other' || event.job !== undefined;
+  const { access, sort, isRoutine } = event;
+  if (access === undefined) return sort !== 'read';
+  const isIdlePoll = isRoutine === true && hasFoundNothing(event);
+  return access.kind === 'commit' || (access.kind === 'write' && !isIdlePoll);
+}
+
+export class CommandOutputs {
+  /** How many statements have passed without an event. */
+  unrecordedCount = 0;
+  private readonly run: RunParts;
+  private readonly latest = new Map<string, { readonly state: string; readonly output: string }>();
+
+  constructor(run: RunParts) {
+    this.run = run;
+  }
+
+  /** `key` tells the command from others, with its values. */
+  async outputOf(key: string, runIt: () => Promise<string>): Promise<string> {
+    const { faults, events, spec } = this.run;
+    if (!faults.isQuerying) return runIt();
+    const stateBefore = this.state;
+    const known = this.latest.get(key);
+    if (known?.state === stateBefore) return known.output;
+    const firstEvent = events.length;
+    const output = await runIt();
+    /** Any other command may ask a server for what it has in its memory. */
+    const readsStore = callsIn(events.slice(firstEvent)).some(
+      (call) => call.access?.kind === 'read' && !call.isOfWorker && !call.isRoutine,
+    );
+    const hasNoServer = spec.ownServices.every(({ kind }) => kind !== 'server') && spec.allow === undefined;
+    if (readsStore || hasNoServer) this.latest.set(key, { state: stateBefore, output });
+    return output;
+  }
+
+  /** The next readings are made anew. */
+  forget(): void {
+    this.latest.clear();
+  }
+
+  /** Equal at two moments if no write, no request and no change of a file lies between them. */
+  private get state(): string {
+    const { events, deployment } = this.run;
+    return JSON.stringify([
+      events.filter(mayChangeRecords).length,
+      this.unrecordedCount,
+      [...fileStampsIn(deployment.dir)],
+    ]);
+  }
+}

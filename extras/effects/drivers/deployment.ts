@@ -1,0 +1,248 @@
+/**
+ * A *deployment* is one installation of the program: its folder, its stores, and its processes. It lives at a *site*,
+ * which has the network and the ports of the providers. Starting a server is slow, so a deployment may be reused for the next run.
+ * This class holds whatever outlives a run, and knows whether reuse is still safe.
+ */
+import { mkdirSync, mkdtempSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import type { Followers } from '../../../conformance/harness/clock/followers.ts';
+import { isComputing } from '../../../conformance/harness/clock/threads.ts';
+import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
+import { instanceNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
+import type { Machine } from '../../../conformance/harness/power/machine.ts';
+import { removeFolder } from '../../../conformance/harness/process/janitor.ts';
+import { killFound, pidsFrom } from '../../../conformance/io/launch/tree.ts';
+import type { SqliteWatch } from '../../../conformance/io/power/sqlite-watch.ts';
+import { Database } from '../database/database.ts';
+import type { InstalledServer } from '../database/store.ts';
+import type { Host } from '../edges/host.ts';
+import { ServiceEdge } from '../edges/service-edge.ts';
+import { CAN_TELL_CALLERS, hasConnection, senderAmong } from '../sandbox/callers.ts';
+import { Instance } from '../sandbox/instance.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+import { Credentials } from './credentials.ts';
+
+/** Every run under the clock moves it further ahead. Beyond this, a new deployment is started. */
+const MAX_CLOCK_OFFSET_MS = 100 * DAY;
+
+export type OpenableServer = InstalledServer & { open(host: Host): Promise<void> };
+
+export class Deployment {
+  readonly site: Site;
+  readonly dir: string;
+  /** With the brokers. */
+  readonly stores: readonly OpenableServer[];
+  readonly databases: readonly Database[];
+  /** The processes that follow its virtual clock; undefined in real time. */
+  readonly followers: Followers | undefined;
+  /** One for the whole search. Once the program was seen never to rest, its use of the processor says nothing. */
+  readonly processor: { isAlwaysBusy: boolean };
+  /** Connects to a service that the harness has started, by its name. */
+  readonly upstreams = new Map<string, () => Promise<Socket>>();
+  readonly credentials = new Credentials();
+  /** Every command that was started here. */
+  readonly programs: Program[] = [];
+  /** The servers and workers among them, which should run until the harness ends them, each with its name in a warning. */
+  readonly lasting = new Map<Program, string>();
+  /** Those that are not under test, such as a `list`, or a service without faults. */
+  readonly bystanders: Program[] = [];
+  readonly instances: readonly Instance[];
+  /** The instance that the client drives. */
+  readonly front: Instance;
+  /** What has been looked up about each connection. */
+  private readonly callers = new WeakMap<Socket, Instance>();
+  private readonly senders = new WeakMap<Socket, string | undefined>();
+  private readonly bystanderConnections = new WeakMap<Socket, boolean>();
+  /** The statements and transactions that the worker, or any service of a system, has sent before the first request. */
+  readonly routine = new Set<string>();
+
+  /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
+  isMixed = false;
+  /** Only with `--power-loss`: the simulated machine, which can cut the power of this folder and these programs. */
+  machine: Machine | undefined;
+  /** Only if the program is known to use SQLite: it shows the transactions in this folder. */
+  sqlite: SqliteWatch | undefined;
+  /** The server is starting. Its syncs get no faults meanwhile, since the harness could not restart it from there. */
+  isStarting = false;
+  /** The nonces of earlier runs. Each name and id of a run contains its nonce. */
+  private readonly nonces: string[] = [];
+  private readonly firstOffset: number;
+  private edges: readonly ServiceEdge[] | undefined;
+
+  constructor(
+    spec: Spec,
+    site: Site,
+    stores: readonly OpenableServer[],
+    followers: Followers | undefined,
+    processor: Deployment['processor'],
+  ) {
+    this.processor = processor;
+    this.followers = followers;
+    this.firstOffset = this.offset;
+    this.site = site;
+    this.stores = stores;
+    this.databases = stores.filter((store) => store instanceof Database);
+    this.dir = mkdtempSync(join(site.folder, 'run-'));
+    this.instances = spec.isSystem ? this.instancesOfSystem(spec) : this.instancesOfProgram(spec);
+    this.front = this.instances[0] as Instance;
+  }
+
+  /** How far its clock is ahead, in ms. */
+  get offset(): number {
+    return this.followers?.clock.offset ?? 0;
+  }
+
+  /** Whether it can serve another run: its instances are up, and no earlier run has left a mark. */
+  get isServing(): boolean {
+    if (this.offset - this.firstOffset > MAX_CLOCK_OFFSET_MS) return false;
+    const isAsAtStart = ({ isSpare, program, isRunning }: Instance) => (isSpare ? program === undefined : isRunning);
+    return !this.isMixed && this.instances.every(isAsAtStart);
+  }
+
+  get workers(): readonly Instance[] {
+    return this.instances.filter(({ isWorker }) => isWorker);
+  }
+
+  /** Those of the service with this name, or else of the first one. */
+  replicasOf(name: string = this.front.service.name): readonly Instance[] {
+    return this.instances.filter(({ service, isSpare }) => service.name === name && !isSpare);
+  }
+
+  /** The database of this name, or else the first one. */
+  databaseAt(name: string | undefined): Database | undefined {
+    return this.databases.find(({ service }) => service.name === name) ?? this.databases[0];
+  }
+
+  /** Whether some database has a prepared transaction that nobody has decided. */
+  async hasPrepared(): Promise<boolean> {
+    return (await Promise.all(this.databases.map((database) => database.hasPrepared()))).includes(true);
+  }
+
+  /** From now on, the calls between the services of a system belong to this run. */
+  openEdges(host: Host): void {
+    const callees = host.spec.ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined);
+    this.edges ??= callees.map((service) => new ServiceEdge(service, host));
+    for (const edge of this.edges) edge.serve(host);
+  }
+
+  /** The instance that has opened this connection to the harness. A connection that no other one has counts as the front's. */
+  callerOf(socket: Socket | null): Instance {
+    const { front, callers } = this;
+    const { topology } = this.site;
+    if (socket === null || !CAN_TELL_CALLERS) return front;
+    const isCaller = (each: Instance) => {
+      if (topology.hasOwnHosts) return each.name === topology.originOf(socket);
+      const isBystander = this.bystanders.some((program) => program === each.program);
+      return each !== front && !isBystander && hasConnection(each.pids, socket);
+    };
+    const caller = callers.get(socket) ?? this.instances.find(isCaller) ?? front;
+    callers.set(socket, caller);
+    return caller;
+  }
+
+  /** One command may start several services. This tells which of them has the connection; undefined if there is only one. */
+  senderOf(socket: Socket): string | undefined {
+    if (!this.senders.has(socket))
+      this.senders.set(socket, senderAmong(this.callerOf(socket).program?.process.tree() ?? [], socket));
+    return this.senders.get(socket);
+  }
+
+  isOfBystander(socket: Socket): boolean {
+    const isCaller = ({ isRunning, process }: Program) => isRunning && hasConnection(process.tree(), socket);
+    const isOfBystander = this.bystanderConnections.get(socket) ?? this.bystanders.some(isCaller);
+    this.bystanderConnections.set(socket, isOfBystander);
+    return isOfBystander;
+  }
+
+  /** Whether any of its programs uses a processor, or waits for one. */
+  get isComputing(): boolean {
+    if (this.processor.isAlwaysBusy) return false;
+    return this.programs.some(({ exit, process }) => exit === undefined && process.tree().some(isComputing));
+  }
+
+  /** Returns a warning for each server or worker that has ended by itself since the last call. */
+  takeDeaths(): readonly string[] {
+    const dead = [...this.lasting].filter(([{ isKilled, process }]) => !isKilled && process.exit !== undefined);
+    for (const [program] of dead) this.lasting.delete(program);
+    return dead.map(
+      ([{ process, said }, name]) =>
+        `${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
+    );
+  }
+
+  /** Saves the contents of the stores, unless they are saved already. */
+  async keep(): Promise<void> {
+    for (const store of this.stores) await store.keep();
+  }
+
+  /** Puts the saved contents back for the next run. Returns false if some store cannot do that. */
+  async restore(): Promise<boolean> {
+    return !(await Promise.all(this.stores.map((store) => store.restore()))).includes(false);
+  }
+
+  /** Whether a statement is waiting for another one in some store. */
+  async isBlocked(): Promise<boolean> {
+    return (await Promise.all(this.stores.map((store) => store.isBlocked()))).includes(true);
+  }
+
+  /** Told of each call to a provider or to another service. One that names an order or an id of an earlier run is late work of that run. */
+  notice({ url, body }: RawRequest): void {
+    this.isMixed ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
+  }
+
+  /** Called at the end of a run. Until the next one, every call to a provider is cut off, and all but a GET count as late work. */
+  leave(nonce: string): void {
+    const markAsMixed = () => {
+      this.isMixed = true;
+    };
+    for (const instance of this.instances) instance.incarnation = 1;
+    this.nonces.push(nonce, nonce.toUpperCase());
+    this.site.visitor = {
+      request: (_, { method }, response) => {
+        if (method !== 'GET') markAsMixed();
+        response.destroy();
+      },
+      unknownHost: markAsMixed,
+      refused: markAsMixed,
+    };
+  }
+
+  async end(): Promise<void> {
+    await this.machine?.end();
+    this.sqlite?.close();
+    await Promise.all(this.programs.map((program) => program.kill().then(() => program.process.killTree())));
+    /** A process may have left its parent's tree. It is found as one that is younger than our first, and in the site's network. */
+    const firstPid = this.programs[0]?.process.child.pid;
+    const isLeftOver = (pid: number) =>
+      this.site.topology.has(pid) && !this.stores.some(({ pids }) => pids?.includes(pid));
+    if (firstPid !== undefined) killFound(() => pidsFrom(firstPid).filter(isLeftOver));
+    for (const edge of this.edges ?? []) edge.close();
+    this.site.clear();
+    removeFolder(this.dir);
+    for (const store of this.stores) await store.close();
+  }
+
+  /** They share the folder. The second replica of a worker is a spare. */
+  private instancesOfProgram({ ownServices }: Spec): readonly Instance[] {
+    const spares = ownServices.filter(({ replicas }) => replicas > 1);
+    return [...ownServices, ...spares].map((service, index) => {
+      const isSpare = index >= ownServices.length;
+      const name = isSpare ? `second ${service.name}` : service.name;
+      const host = this.site.topology.hostOf(service.name);
+      return new Instance(service, { name, title: `the ${name}`, host, dir: this.dir, isSpare });
+    });
+  }
+
+  /** The first has the deployment's folder, and each other one a folder in that. */
+  private instancesOfSystem({ ownServices }: Spec): readonly Instance[] {
+    const named = ownServices.flatMap((service) => instanceNamesOf(service).map((name) => ({ service, name })));
+    return named.map(({ service, name }, index) => {
+      const dir = index === 0 ? this.dir : join(this.dir, '.hosts', name);
+      mkdirSync(dir, { recursive: true });
+      return new Instance(service, { name, title: name, host: this.site.topology.hostOf(name), dir });
+    });
+  }
+}

@@ -1,0 +1,45 @@
+/**
+ * A driver takes the program through one run, and records what happens. It gives no verdict. There is one for each form of file:
+ * scripts, resources and actions. The run calls `run` once, and the other methods as the program's calls arrive.
+ */
+import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Sighting } from '../../../conformance/harness/events/records.ts';
+import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import type { History } from '../history/history.ts';
+import type { Arrival } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
+
+export interface Driver {
+  run(): Promise<Recording>;
+  /** The order that a call to a provider is for; undefined if the call does not say. */
+  subjectOf(call: Call, caller?: Instance): string | undefined;
+  /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
+  meet?(arrival: Arrival): Promise<void> | undefined;
+  /** Reads a book, a list or an invariant at this moment, for each order. Only the replay of a failure asks for that. */
+  sight?(record: Effect): Promise<Sighting['values']>;
+}
+
+/** The part of a history that only the driver knows. */
+export type ClientHistory = Pick<History, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
+
+export interface Recording extends ClientHistory {
+  /** How the run ended, as a text that is only compared. Pruning treats two runs as alike only if their endings are equal. */
+  readonly ending: string;
+  /** What the driver could not do as planned. */
+  readonly warnings?: readonly string[];
+  /** The actions or verbs with which the order could go on after its fault. */
+  readonly sequels?: readonly string[];
+  /** Those that could come before the background work that has followed the fault. */
+  readonly earlySequels?: readonly string[];
+  /** The action that the run is about has succeeded. */
+  readonly isDone?: boolean;
+  /**
+   * The ids of the fault points that are likely the program's housekeeping, so that the search skips them.
+   */
+  readonly spared?: readonly string[] | undefined;
+  /** Of a script's run without faults: for each effect, the orders that it asked for. */
+  readonly ordersByEffect?: Record<string, string[]>;
+}
+
+/** Of a run that was ended before its client had learnt anything. */
+export const EMPTY_RECORDING: Recording = { orders: [], operations: [], snapshots: [], clientFault: null, ending: '' };

@@ -1,0 +1,74 @@
+/**
+ * How a command of the file is started: with its placeholders filled, in its folder, and with variables that lead it to the
+ * harness.
+ */
+import { resolve } from 'node:path';
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { secretsOf } from '../../../conformance/harness/mocks/webhooks.ts';
+import { announceTag } from '../../../conformance/harness/process/janitor.ts';
+import { filledCommand } from '../../../conformance/io/launch/filled-command.ts';
+import type { Launch } from '../../../conformance/io/launch/process.ts';
+import { filledText, PLACEHOLDER, type Values } from '../../../conformance/io/values.ts';
+import { environmentOf } from '../sandbox/environment.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Deployment } from './deployment.ts';
+
+/** Environment variables by their names. */
+export type Variables = Readonly<Record<string, string>>;
+
+/** What all commands of one run have in common. */
+export interface Setting {
+  readonly spec: Spec;
+  /** The folder of the effects file. */
+  readonly here: string;
+  readonly deployment: Deployment;
+  /** The values of the run's placeholders, such as `{dir}`. */
+  readonly values: Values;
+}
+
+/** A variable whose whole value is the order or its id. */
+const NAMES_ORDER = /^\{(order|id)\}$/;
+
+/**
+ * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is
+ * asked for. In a system, a command with an `instance` runs on the host of that, and any other in the hub.
+ */
+export function launchOf(
+  setting: Setting,
+  command: string,
+  extraVariables: Variables,
+  commandValues: Values,
+  instance?: Instance,
+): Omit<Launch, 'kind'> {
+  const { spec, here, deployment } = setting;
+  const { site } = deployment;
+  const { dir = deployment.dir, host, service } = (spec.isSystem && instance) || {};
+  const local = new Map<string, unknown>(host && Object.entries({ dir, port: host.port }));
+  const runValues: Values = (name) => local.get(name) ?? setting.values(name);
+  const values: Values = (name) => local.get(name) ?? commandValues(name);
+  const written = { ...(host?.hostname && { HOSTNAME: host.hostname }), ...spec.env, ...extraVariables };
+  const variables = filledVariables(written, spec, runValues, values);
+  const ofHarness = { secrets: secretsOf(spec), clock: deployment.followers?.clock.environment };
+  /** The command may contain a credential, which reports must hide. */
+  deployment.credentials.addCommand(filledText(command, values));
+  return {
+    command: filledCommand(command, PLACEHOLDER, values),
+    cwd: resolve(here, filledText(service?.cwd ?? spec.cwd ?? '.', runValues)),
+    env: environmentOf(spec, site, here, dir, variables, ofHarness),
+    dataDir: deployment.dir,
+    prefix: (host ?? site).network.prefix,
+    tag: announceTag(site.folder),
+  };
+}
+
+/**
+ * A variable has the same value in all commands of a run. The exception is in files of version 1, where a variable that names the
+ * order tells a `list` command which order it is asked for.
+ */
+function filledVariables(variables: Variables, spec: Spec, runValues: Values, commandValues: Values): Variables {
+  const filled = Object.entries(variables).map(([name, text]) => {
+    const isPerCommand = spec.version === 1 && NAMES_ORDER.test(text);
+    return [name, filledText(text, isPerCommand ? commandValues : runValues)];
+  });
+  return Object.fromEntries(filled);
+}

@@ -1,0 +1,70 @@
+/** Waits until an instance of a system takes requests, and says what is wrong with one that never does. */
+import { request } from 'node:http';
+import type { Socket } from 'node:net';
+import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import { listeningPortsOf } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { RunParts } from './run-parts.ts';
+
+/** A system that never rests is looked at so often. */
+const LOOK_MS = 100;
+const READY_REQUEST_MS = 2_000;
+
+/**
+ * False if the program has ended first, or if its time is over. The sleeps of its start are skipped. It is asked before each step of
+ * the clock, so no more time passes for those that wait for it than it needs.
+ */
+export async function becomesReady(run: RunParts, instance: Instance, program: Program): Promise<boolean> {
+  const { scheduler, spec, signal, deployment } = run;
+  /** All instances may be starting at once, on few processors. */
+  const giveUpAt = preciseTime() + spec.limits.runMs * Math.max(1, deployment.instances.length / 2);
+  let leftMs = scheduler.isVirtual ? nearHorizonOf(spec) : Infinity;
+  let isReady = false;
+  const look = async () => {
+    isReady ||= await takesRequests(instance);
+  };
+  const isOver = () => isReady || !program.isRunning;
+  return scheduler.holding(async (waiter) => {
+    while (!isOver() && !signal.aborted && leftMs > 0 && preciseTime() < giveUpAt) {
+      const wait = { mostMs: leftMs, until: run.pause(LOOK_MS), atRest: look, isOver, mayEndRestless: true };
+      leftMs -= (await waiter.advance(wait)).passedMs;
+      run.disturbed(0);
+      await look();
+    }
+    return isReady && program.isRunning;
+  });
+}
+
+async function takesRequests(instance: Instance): Promise<boolean> {
+  const { ready } = instance.service;
+  const socket = await instance.connect();
+  if (socket === undefined) return false;
+  const isReady = ready === undefined || (await succeeds(ready, socket));
+  socket.destroy();
+  return isReady && [...instance.usedPorts].every((port) => listeningPortsOf(instance.pids).includes(port));
+}
+
+function succeeds(call: string, socket: Socket): Promise<boolean> {
+  const [method, path] = call.split(' ');
+  socket.setTimeout(READY_REQUEST_MS, () => socket.destroy());
+  return new Promise((resolve) => {
+    request({ method, path, createConnection: () => socket }, ({ statusCode = 500 }) => resolve(statusCode < 400))
+      .on('error', () => resolve(false))
+      .end();
+  });
+}
+
+export const lastOutputOf = ({ said }: Program): string => (said ? `Its last output: ${said}` : 'It printed nothing');
+
+/** For a program that is still running. */
+export function whyNotReady({ name, host, service, pids }: Instance, program: Program): string {
+  const ports = listeningPortsOf(pids);
+  const output = lastOutputOf(program);
+  if (ports.includes(host.port))
+    return `${name} did not start: its "ready", ${service.ready}, never succeeded. ${output}`;
+  const others = ports.length === 0 ? '' : `, but at ${ports.join(' and ')}: correct its "port"`;
+  const port = service.port ?? 'the port that it was given';
+  return `${name} did not start: it does not listen at ${port}${others}. ${output}`;
+}

@@ -1,0 +1,77 @@
+/**
+ * Reads the program's records in the middle of a run, and says what the checker would find if the run ended there. That only decides
+ * how the run goes on.
+ */
+
+import { isLocal, queriesOf } from '../../../conformance/harness/effects-file/spec.ts';
+import { isSql } from '../../../conformance/harness/events/records.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { check, type Violation } from '../check/check.ts';
+import type { Operation, Snapshot } from '../history/history.ts';
+import { countedEffectsOf } from '../history/writers.ts';
+import type { ClientHistory } from './driver.ts';
+import type { RunParts } from './run-parts.ts';
+
+/** What the waits need of a driver. */
+export interface Observer {
+  /** All that it has recorded so far. */
+  recorded(): ClientHistory;
+  read(moment: Snapshot['moment']): Promise<Snapshot>;
+  /** Adds a reading to the history. */
+  keep(snapshot: Snapshot): void;
+  /** Restarts the server if it has ended, and delivers the webhooks that are due. */
+  tend(): Promise<void>;
+  /** The program cannot go on, because the harness keeps something back: a payment, a buyer's return, or a webhook. */
+  isKeepingBack(): boolean;
+}
+
+/** The books, lists and invariants. */
+export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
+  ...countedEffectsOf(spec).filter(({ at }) => at === undefined),
+  ...spec.always,
+];
+
+/** Returns the error if a query fails, as it may until a job has made what it reads. Sums, and invariants with `eventually`, are read only as if at the `end`. */
+export async function readMidway(
+  context: RunParts,
+  observer: Observer,
+  moment: 'idle' | 'end' = 'idle',
+): Promise<Snapshot | CouldNotRun> {
+  const { faults, log, watchdog } = context;
+  const read = () => observer.read(moment);
+  const records = recordsOf(context).flatMap(queriesOf);
+  try {
+    if (records.every(isSql)) return await read();
+    const asksProgram = records.some(({ routes }) => routes.some((route) => route.verb === 'list' && !isLocal(route)));
+    return await log.aside('query', faults.duringQuery(read, asksProgram));
+  } catch (error) {
+    if (error instanceof CouldNotRun) return error;
+    throw error;
+  } finally {
+    watchdog.stopWatching();
+  }
+}
+
+const asSuccess = (operation: Operation): Operation =>
+  operation.isPending === true ? { ...operation, outcome: 'ok', isPending: false } : operation;
+
+/** With `countsPendingAsDone`, a `pending` response is taken to promise its effects. */
+export function violationsAt(
+  reading: Snapshot,
+  context: RunParts,
+  observer: Observer,
+  { countsPendingAsDone = false, hasPrepared = false } = {},
+): readonly Violation[] {
+  const soFar = observer.recorded();
+  const operations = countsPendingAsDone ? soFar.operations.map(asSuccess) : soFar.operations;
+  const snapshots = [...soFar.snapshots, { ...reading, moment: 'end' } as const];
+  const history = context.history({ ...soFar, operations, snapshots }, hasPrepared);
+  const { violations, consequences } = check(context.spec, history);
+  return [...violations, ...consequences];
+}
+
+/** What the responses and the providers show by themselves, for a moment at which the records cannot be read. */
+export function violationsWithoutRecords(context: RunParts, observer: Observer): readonly Violation[] {
+  const empty: Snapshot = { moment: 'end', eventCount: context.events.length, records: [], invariants: [] };
+  return violationsAt(empty, context, observer);
+}

@@ -1,0 +1,125 @@
+/**
+ * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of
+ * them all, and goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
+ */
+import type { Action, Effect, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
+import { isNothing, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';
+import { stateOf } from '../history/counts.ts';
+import type { InvariantReading, RecordReading, Snapshot } from '../history/history.ts';
+import { isComplete, movesOf } from '../history/sums.ts';
+import { unseen } from '../history/unseen.ts';
+import { orderOf } from './client-order.ts';
+import type { Customer } from './customer.ts';
+import { invariantValue, readRecord, sightOf } from './queries.ts';
+import type { RunContext } from './run-context.ts';
+import type { Session } from './session.ts';
+import { readSum } from './sums.ts';
+
+export class RecordReader {
+  /** What the steps of `given` have left. It is undefined until they are taken. */
+  start: Snapshot | undefined;
+  private readonly context: RunContext;
+  private readonly session: Session;
+
+  constructor(session: Session) {
+    this.context = session.context;
+    this.session = session;
+  }
+
+  /** Without `given` the books are empty, and only a sum or an invariant with `unchangedAfter` needs its first value. */
+  async readStart(customers: readonly Customer[]): Promise<void> {
+    const { spec, events } = this.context;
+    const eventCount = events.length;
+    const records = spec.given.length === 0 ? [] : await this.readBooks(customers);
+    const compared = spec.always.filter(({ unchangedAfter, terms }) => (unchangedAfter ?? terms) !== undefined);
+    const invariants = await this.readInvariants(compared, customers);
+    this.start = { moment: 'start', eventCount, records, invariants };
+  }
+
+  async snapshot(moment: Snapshot['moment'], customers: readonly Customer[]): Promise<Snapshot> {
+    const { spec, events, lookups } = this.context;
+    const eventCount = events.length;
+    const records = await this.readBooks(customers);
+    for (const { name, place = [], unchangedAfter } of spec.always) {
+      const hasFirstValue = this.start?.invariants.some((each) => each.name === name);
+      if (unchangedAfter !== undefined && !hasFirstValue)
+        lookups.miss([...place, 'unchangedAfter'], `${name} needs a value that no step has kept`, true);
+    }
+    /** A saga is rightly unbalanced until it has ended. */
+    const due = spec.always.filter(({ eventually, terms }) => moment !== 'idle' || (!eventually && !terms));
+    return { moment, eventCount, records, invariants: await this.readInvariants(due, customers) };
+  }
+
+  /** Told of the last reading of a run. A sum that never moves would hold whatever the program does. */
+  lookUpSums({ invariants }: Snapshot): void {
+    const { lookups, isFaultless } = this.context;
+    for (const last of invariants.filter(({ terms }) => terms !== undefined)) {
+      const { name } = last;
+      const first = this.start?.invariants.find((each) => each.name === name);
+      if (first === undefined) continue;
+      if (!isComplete(last)) this.context.unseen.push(unseen('sum-unread', { sum: name }));
+      if (!isFaultless) continue;
+      const remedy = 'give it a term for each place that an action takes from, or adds to';
+      if (movesOf(first, last).some(({ from, to }) => from !== to)) lookups.find(['always', name, 'sum']);
+      else lookups.miss(['always', name, 'sum'], `no term of ${name} moved in any run without faults: ${remedy}`, true);
+    }
+  }
+
+  /** Whether the books have what the action claims. */
+  async isBooked({ claims }: Action, customer: Customer): Promise<boolean> {
+    const books = await this.readBooks([customer]);
+    return books.some(({ effect, changes }) => claims.get(effect) === stateOf(changes));
+  }
+
+  /** For the tracer: what one book or invariant says at the moment. */
+  async sight(record: Effect, customers: readonly Customer[]): Promise<Sighting['values']> {
+    const invariant = this.context.spec.always.find((each) => each === record);
+    if (invariant === undefined) {
+      const orders = customers.map((customer) => orderOf(customer, record));
+      return sightOf(this.session, orders);
+    }
+    const values = (await this.readInvariants([invariant], customers)).map(({ value }) => value);
+    if (values.length === 0) return new Map();
+    if ((invariant.unchangedAfter ?? invariant.terms) !== undefined)
+      return new Map([['', { text: oneLine(values[0]) }]]);
+    const isBroken = !values.every(isNothing);
+    return new Map([['', { text: isBroken ? 'broken' : 'true', isBroken }]]);
+  }
+
+  private async readBooks(customers: readonly Customer[]): Promise<readonly RecordReading[]> {
+    const readings: RecordReading[] = [];
+    for (const customer of customers)
+      for (const book of this.context.spec.books) {
+        const reading = this.canRead(book, customer)
+          ? await readRecord(this.session, orderOf(customer, book))
+          : undefined;
+        if (reading !== undefined) readings.push(reading);
+      }
+    return readings;
+  }
+
+  /** An invariant that is compared with its first value is read only for the first customer. */
+  private async readInvariants(invariants: readonly Invariant[], customers: readonly Customer[]) {
+    const readings: InvariantReading[] = [];
+    for (const sum of invariants.filter(({ terms }) => terms !== undefined))
+      readings.push(await readSum(this.session, sum, customers));
+    for (const invariant of invariants.filter(({ terms }) => terms === undefined))
+      for (const customer of invariant.unchangedAfter === undefined ? customers : customers.slice(0, 1))
+        if (this.canRead(invariant, customer))
+          readings.push({
+            name: invariant.name,
+            value: await invariantValue(this.session, orderOf(customer, invariant)),
+          });
+    return readings;
+  }
+
+  /** Whether the customer has the values that the query needs. If that is so in no run, nothing was checked, and no case passes. */
+  private canRead(query: Effect, customer: Customer): boolean {
+    const { lookups } = this.context;
+    const { name, place = [] } = query;
+    const canSend = this.session.requests.canSend(orderOf(customer, query));
+    if (canSend) lookups.find(place);
+    else lookups.miss(place, `${name} was never read: it needs a value that no answer had`, true);
+    return canSend;
+  }
+}

@@ -1,0 +1,126 @@
+/**
+ * A violation may expire unseen while the horizon passes. For example, a seat is held twice, and both holds have lapsed five minutes
+ * later. So the records are read at the start of the horizon, and after each turn of the program. A double counts at once. An invariant
+ * counts once it has been false for the repair time, and all else only at the end.
+ */
+
+import { repairTimeOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { CLIENT } from '../../../conformance/harness/events/events.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import type { Violation } from '../check/check.ts';
+import type { Stretch } from '../clock/stretch.ts';
+import { Turns } from '../clock/turns.ts';
+import type { Snapshot } from '../history/history.ts';
+import { hasPolledInVain } from '../history/jobs.ts';
+import { type Observer, readMidway, recordsOf, violationsAt } from './readings.ts';
+import type { RunContext } from './run-context.ts';
+import { deliverLateCalls, recover } from './settling.ts';
+
+const isDoubleInRecord = ({ rule, account }: Violation): boolean =>
+  rule === 'SAGA-DOUBLE' && account?.isAtProvider === false;
+
+const isBrokenInvariant = ({ rule }: Violation): boolean => rule === 'EFFECT-INVARIANT';
+
+/** Watches during one stretch. */
+export class RecordWatch {
+  /** When the records are read next, if no turn ends before. */
+  dueAtMs = 0;
+  private readonly context: RunContext;
+  private readonly observer: Observer;
+  private readonly turns: Turns | undefined;
+  /** The invariants that every reading has found false. */
+  private alwaysFalse: readonly (string | null)[] | undefined;
+  private lastTurnAtMs = 0;
+  /** Since when every reading has found some invariant false. */
+  private falseSinceMs: number | undefined;
+  private isDone = false;
+
+  constructor(context: RunContext, observer: Observer) {
+    this.context = context;
+    this.observer = observer;
+    this.turns = recordsOf(context).length > 0 ? new Turns(context.deployment.dir) : undefined;
+  }
+
+  async atRest(stretch: Stretch): Promise<void> {
+    const { context, observer, turns } = this;
+    const { passedMs } = stretch;
+    /** After the fault `time-passes`, whatever is false may be waiting for a timer that has missed its turn. */
+    if (this.isDone || context.time?.jumpMs !== undefined) return this.stop();
+    const hasTurnEnded = turns?.hasEnded(stretch) === true;
+    if (hasTurnEnded) this.lastTurnAtMs = passedMs;
+    else if (passedMs < this.dueAtMs) return;
+
+    /** A false invariant may be one that time alone mends. */
+    if (this.falseSinceMs !== undefined) context.outputs.forget();
+    const reading = await readMidway(context, observer);
+    turns?.ignoreFilesSoFar();
+    const repairMs = repairTimeOf(context.spec);
+    /** A job that leaves no trace may still be at work after a turn, so the records are then read once more. */
+    const readAgainAtMs = this.lastTurnAtMs + repairMs;
+    this.dueAtMs = this.lastTurnAtMs > 0 && readAgainAtMs > passedMs ? readAgainAtMs : Infinity;
+    if (reading instanceof CouldNotRun) return this.noteUnreadable(reading);
+    /** A hold may rightly expire from now on, and this reading shows whether it was there. */
+    observer.keep({ ...reading, moment: 'before-clock' });
+    if (turns === undefined) return this.stop();
+
+    const violations = violationsAt(reading, context, observer);
+    const broken = violations.filter(isBrokenInvariant).map(({ name }) => name);
+    this.alwaysFalse = broken.filter((name) => this.alwaysFalse?.includes(name) ?? true);
+    /** The reading may have caught a job halfway, and large steps would keep it there. */
+    if (broken.length > 0 && this.falseSinceMs === undefined) stretch.stir();
+    this.falseSinceMs = broken.length === 0 ? undefined : (this.falseSinceMs ?? passedMs);
+    const suspectSinceMs = Math.max(this.lastTurnAtMs, this.falseSinceMs ?? passedMs);
+    const countsAtMs = suspectSinceMs + repairMs;
+    if (violations.some(isDoubleInRecord)) return this.count(reading, broken.length > 0 && passedMs >= countsAtMs);
+    if (broken.length === 0) return;
+    if (passedMs < countsAtMs) this.dueAtMs = Math.min(countsAtMs, passedMs + 2 * (passedMs - suspectSinceMs) + SECOND);
+    else if (broken.every((name) => this.awaitsFirstPoll(name))) this.dueAtMs = 2 * passedMs + 1;
+    else await this.count(reading, true);
+  }
+
+  private stop(): void {
+    this.isDone = true;
+    this.dueAtMs = Infinity;
+  }
+
+  /** Late calls and `recover` may still mend what the reading shows. What is wrong after them goes into the history. */
+  private async count(reading: Snapshot, areInvariantsDue: boolean): Promise<void> {
+    const { context, observer } = this;
+    const { faults, log, spec } = context;
+    const [{ phase }, eventCount] = [log, context.events.length];
+    await faults.within(null, async () => {
+      await deliverLateCalls(context);
+      await recover(context);
+    });
+    log.phase = phase;
+    const hasAnythingHappened = spec.recover !== undefined || context.events.length > eventCount;
+    const after = hasAnythingHappened ? await readMidway(context, observer) : reading;
+    if (after instanceof CouldNotRun) return this.noteUnreadable(after);
+    const counted = areInvariantsDue ? after : { ...after, invariants: [] };
+    const isStillWrong = (violation: Violation) => isDoubleInRecord(violation) || isBrokenInvariant(violation);
+    if (!violationsAt(counted, context, observer).some(isStillWrong)) return;
+    observer.keep(counted);
+    this.stop();
+  }
+
+  /**
+   * Under a written `clock`, a worker may poll very rarely. An invariant that is false from the response until such a poll, even
+   * without faults, gets a warning in place of a failure.
+   */
+  private awaitsFirstPoll(name: string | null): boolean {
+    const { spec, events, root, isFaultless, invariantsAwaitingPoll } = this.context;
+    if (name === null || spec.clock === undefined || !hasWorker(spec)) return false;
+    const isSoWithoutFaults = isFaultless || root?.invariantsAwaitingPoll?.includes(name) === true;
+    const latestRequest = events.findLastIndex((event) => event.type === 'call' && event.from === CLIENT);
+    if (!isSoWithoutFaults || !this.alwaysFalse?.includes(name) || hasPolledInVain(events, latestRequest)) return false;
+    invariantsAwaitingPoll.add(name);
+    return true;
+  }
+
+  private noteUnreadable({ message }: CouldNotRun): void {
+    const text = `the records could not be read before time passed, so a violation that expires is not seen: ${message}`;
+    this.context.lookups.miss(['clock'], text, false);
+  }
+}

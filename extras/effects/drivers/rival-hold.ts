@@ -1,0 +1,26 @@
+/** Holds a call of the program while a rival's request runs, and tells whether the two have really met. */
+import { CLIENT, callsIn, isOwnCall } from '../../../conformance/harness/events/events.ts';
+import type { RunContext } from './run-context.ts';
+import { holdForRival } from './short-waits.ts';
+
+const IDLE_RIVAL =
+  'a rival could not begin, as if the program had one worker, one connection or a lock in memory, so races between two of its processes are not seen';
+
+export class RivalHold {
+  private wasRivalIdle = false;
+
+  get warnings(): readonly string[] {
+    return this.wasRivalIdle ? [IDLE_RIVAL] : [];
+  }
+
+  /** Returns true once the rival has `ended`, and false if it seems to wait for the held call. `name` is that of its request. */
+  async until(context: RunContext, ended: Promise<unknown>, name: string, heldLabel: string): Promise<boolean> {
+    const firstEvent = context.events.length;
+    if (await holdForRival(context, ended, name)) return true;
+    /** With a database, a rival that neither ends nor sends a statement was kept waiting inside the program. */
+    const hasCalled = callsIn(context.events.slice(firstEvent)).some(isOwnCall);
+    this.wasRivalIdle = !hasCalled && context.deployment.databases.length > 0;
+    context.log.note(CLIENT, `lets ${heldLabel} go on, since the second request waits`);
+    return false;
+  }
+}

@@ -1,0 +1,353 @@
+/**
+ * A *run* is one execution of the program under one schedule of faults. Its context has what every run needs, whatever its driver:
+ * a new order, the providers, the stores, the scheduler, the log, the fault points, the watchdog and the supervisor. Each of these has a
+ * file of its own. This class creates them and connects them to each other.
+ *
+ * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
+ * hand each message of the program to the `path`.
+ */
+import { randomBytes } from 'node:crypto';
+import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
+import { Lookups, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Event, orderCountIn, type Phase } from '../../../conformance/harness/events/events.ts';
+import { queryFor } from '../../../conformance/harness/events/records.ts';
+import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import { refuseDaemonOfSetup } from '../../../conformance/harness/power/run.ts';
+import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import { wallTime } from '../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import type { Values } from '../../../conformance/io/values.ts';
+import { realPace, virtualPace } from '../clock/pace.ts';
+import { Scheduler } from '../clock/scheduler.ts';
+import { Time } from '../clock/time.ts';
+import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
+import type { Gaps } from '../history/gaps.ts';
+import type { History } from '../history/history.ts';
+import type { Unseen } from '../history/unseen.ts';
+import { FaultPath } from '../messages/fault-path.ts';
+import type { Arrival } from '../messages/message.ts';
+import { Provider } from '../provider/provider.ts';
+import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Program } from '../sandbox/program.ts';
+import type { Site } from '../sandbox/site.ts';
+import { CommandOutputs } from './command-outputs.ts';
+import type { Deployment } from './deployment.ts';
+import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from './driver.ts';
+import { EventLog } from './event-log.ts';
+import { FaultPoints } from './fault-points.ts';
+import { scrubbedIn, valueIn, withKeptNames } from './placeholders.ts';
+import { Polls } from './polls.ts';
+import { PortMessages } from './port-messages.ts';
+import type { Baseline, ClientVariant, RunOptions, Watcher } from './run-options.ts';
+import { Supervisor } from './supervisor.ts';
+import { offerSyncs } from './sync-points.ts';
+import { Tracer } from './tracer.ts';
+import { Halted, Watchdog } from './watchdog.ts';
+import { WorkerRaces } from './worker-races.ts';
+
+function unknownHostText(name: string, caller: string, { isSystem, services, ownServices, installed }: Spec): string {
+  const hosts = services.flatMap(({ host }) => host ?? []);
+  const tried = `${caller} tried to reach ${name}`;
+  if (!isSystem)
+    return `${tried}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host". A second service of your own needs version 3: see docs/guides/services.md`;
+  const names = [...ownServices, ...installed].map((each) => each.name);
+  if (services.some((mock) => mock.name === name)) return `${tried}, which is a mock: give it "host": "${name}"`;
+  if (names.includes(name))
+    return `${tried}, which has no port, or no host of its own: give it "port", and lead the others there by {${name}.url}`;
+  return `${tried}, which is no service${nearestOf(name, [...names, ...hosts])}: add it under "services", as your own, or as a mock with this "host"`;
+}
+
+export class RunContext {
+  // These come from `RunOptions`, which explains them.
+  readonly spec: Spec;
+  readonly here: string;
+  readonly deployment: Deployment;
+  readonly schedule: FaultSchedule;
+  readonly root: Baseline | undefined;
+  readonly action: Action | undefined;
+  readonly beside: string | undefined;
+  readonly isHurried: boolean;
+  readonly isOutageLong: boolean;
+  readonly gaps: Gaps;
+  readonly isClientLate: boolean;
+  readonly isPatient: boolean;
+  private readonly variant: ClientVariant | undefined;
+  /** The variants in which this run would have taken another course. */
+  readonly openVariants = new Set<ClientVariant>();
+  readonly sequel: string | undefined;
+  readonly isSequelEarly: boolean;
+  readonly grain: Grain;
+
+  /** It makes the names and ids of this run differ from those of every other. */
+  readonly nonce = randomBytes(5).toString('hex');
+  readonly order = `order-${this.nonce}`;
+  readonly log = new EventLog(() => this.now());
+  readonly faults: FaultPoints;
+  readonly watchdog: Watchdog;
+  readonly scheduler: Scheduler;
+  readonly supervisor: Supervisor = new Supervisor(this);
+  readonly path: FaultPath = new FaultPath(this);
+  readonly races: WorkerRaces = new WorkerRaces(this);
+  readonly outputs: CommandOutputs = new CommandOutputs(this);
+  readonly polls: Polls;
+  readonly lookups: Lookups;
+  readonly provider: Provider;
+  /** Undefined in real time, and in an older file without `clock`. */
+  readonly time: Time | undefined;
+  /** Only in the replay of a failure. */
+  readonly tracer: Tracer | undefined;
+  /** These two are explained in `Baseline`. */
+  readonly requestMs = new Map<string, number>();
+  readonly invariantsAwaitingPoll = new Set<string>();
+  /** The actions and resources on which the client has given up after a fault, although it could safely ask again. */
+  readonly unanswered = new Set<string>();
+  /** What this run has met, and could not test. */
+  readonly unseen: Unseen[] = [];
+  /** The values that the steps of `given` have kept, each with its name. */
+  readonly keptBySteps: (readonly [name: string, value: unknown])[] = [];
+  /** The program has had fewer turns than one of the `gaps` asks for. */
+  isGapTooLong = false;
+  /** A slow timer has caused the `problem` of the watchdog. */
+  isProblemLate = false;
+  private hasOvertaken = false;
+  private driver: Driver | undefined;
+
+  /** The values of the placeholders. */
+  readonly values: Values = (name) => valueIn(this, name);
+  /** Takes the names, ports and folders that are new in every run out of a text. */
+  readonly scrubbed = (text: string): string => scrubbedIn(this, text);
+  /** Only in a system do the names of fault points have the names of kept values. */
+  readonly withNames = (text: string): string =>
+    this.scrubbed(this.spec.isSystem ? withKeptNames(text, this.keptBySteps) : text);
+  /** What the program's clock shows, in ms since 1970. */
+  readonly now = (): number => wallTime() + this.deployment.offset;
+
+  constructor(options: RunOptions) {
+    const { spec, deployment, schedule, root } = options;
+    this.spec = spec;
+    this.here = options.here;
+    this.deployment = deployment;
+    this.schedule = schedule;
+    this.root = root;
+    this.action = options.action;
+    this.beside = options.beside;
+    this.isHurried = options.isHurried ?? false;
+    this.isOutageLong = options.isOutageLong ?? false;
+    this.gaps = options.gaps ?? root?.gaps ?? {};
+    this.variant = options.variant;
+    this.isPatient = options.isPatient ?? false;
+    this.isClientLate = options.isClientLate === true || this.isPatient;
+    this.sequel = options.sequel;
+    this.isSequelEarly = options.isSequelEarly ?? false;
+    this.grain = options.grain ?? 'coarse';
+    this.faults = new FaultPoints(schedule, {
+      isSpared: (place) => this.time?.spares(place) === true,
+      isLate: () => this.scheduler.isLate,
+    });
+    this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
+    const { followers } = deployment;
+    const pace = followers === undefined ? realPace(() => deployment.isComputing, this.pause) : virtualPace(followers);
+    this.scheduler = new Scheduler(this, pace);
+    this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
+      isFaultless: this.isFaultless,
+      isSystem: spec.isSystem,
+      now: this.now,
+      offset: () => (this.scheduler.isVirtual ? deployment.offset : undefined),
+      isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
+      isLate: () => this.scheduler.isLate,
+      orderCount: () => orderCountIn(this.events),
+    });
+    this.lookups = new Lookups(spec);
+    this.provider = new Provider(this);
+    this.time = followers !== undefined && (spec.isSystem || spec.clock !== undefined) ? new Time(this) : undefined;
+    const traced = queryFor(options.traced ?? null, spec);
+    this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
+    this.takeOverSite(options.watcher);
+  }
+
+  /** This is the first run of a search, which has no faults. Every later one is given its result as `root`. */
+  get isFaultless(): boolean {
+    return this.root === undefined;
+  }
+
+  /** From the fault until an early sequel has its response, the client waits for no background work, and no job begins. */
+  get isOvertaking(): boolean {
+    return this.isSequelEarly && this.faults.injectedCount > 0 && !this.hasOvertaken;
+  }
+
+  endOvertaking(): void {
+    this.hasOvertaken ||= this.isOvertaking;
+    this.races.resumeWorker();
+  }
+
+  get site(): Site {
+    return this.deployment.site;
+  }
+
+  /** The latest start of the instance that the client drives. */
+  get target(): Program | undefined {
+    return this.deployment.front.program;
+  }
+
+  /** Opens the stores, starts the services, and lets the driver run. If that cannot be done, the watchdog has the reason. */
+  async run(driver: Driver): Promise<Recording> {
+    const { spec, deployment } = this;
+    this.driver = driver;
+    try {
+      const isNew = deployment.instances.every(({ program }) => program === undefined);
+      if (spec.isSystem) deployment.openEdges(this);
+      for (const store of deployment.stores) await this.until(store.open(this));
+      if (!spec.isSystem) await this.supervisor.startCallees();
+      if (spec.setup !== undefined && isNew) {
+        await this.helper('setup', spec.setup);
+        await refuseDaemonOfSetup(deployment.dir);
+      }
+      deployment.machine?.settle();
+      offerSyncs(this);
+      if (spec.isSystem) await this.supervisor.openSystem();
+      return await driver.run();
+    } catch (error) {
+      if (error instanceof CouldNotRun) this.refuse(error);
+      else if (!(error instanceof Halted) && !this.signal.aborted) throw error;
+      return EMPTY_RECORDING;
+    }
+  }
+
+  /** Whether this run takes the variant. If not, the search learns that the variant needs a run. */
+  takes(variant: ClientVariant): boolean {
+    if (variant !== this.variant) this.openVariants.add(variant);
+    return variant === this.variant;
+  }
+
+  /** The history up to now. */
+  history({ orders, operations, snapshots, clientFault }: ClientHistory, hasPreparedTransaction = false): History {
+    return {
+      events: [...this.log.events],
+      orders,
+      operations,
+      snapshots,
+      asides: this.log.asides,
+      isFaultless: this.isFaultless,
+      clientFault,
+      hasClockJumped: this.time?.jumpMs !== undefined || this.isClientLate,
+      ...(this.isOutageLong && { hasLongOutage: true }),
+      ...(!this.scheduler.isVirtual && { isInRealTime: true }),
+      hasRecovered: this.phase === 'recover',
+      hasPreparedTransaction,
+      limit: this.watchdog.limit,
+    };
+  }
+
+  end(): void {
+    this.races.resumeWorker();
+    this.watchdog.stopWatching();
+    this.watchdog.halt();
+    this.log.phase = undefined;
+    this.deployment.leave(this.nonce);
+  }
+
+  subjectOf(call: Call, caller?: Instance): string | undefined {
+    return this.driver?.subjectOf(call, caller);
+  }
+
+  /**
+   * Awaited before a call of the program is carried out. The call may be held here for three things, in this order: a reading
+   * of the tracer; the end of open requests, if it is a delivery or the worker has made it; and a race.
+   */
+  async meet(arrival: Arrival): Promise<void> {
+    const { scheduler, tracer, races } = this;
+    const holdForRace = () =>
+      scheduler.holding(() => {
+        this.faults.noticeCaller(arrival);
+        return this.driver?.meet?.(arrival) ?? races.holdIfDue(arrival);
+      });
+    if (arrival.holdsLock) return holdForRace();
+    const beginsJob = arrival.caller.isWorker || arrival.isDelivery === true;
+    const hold = beginsJob ? () => races.awaitResponses().then(holdForRace) : holdForRace;
+    await (tracer?.holding(hold) ?? hold());
+  }
+
+  /** All instances are killed if the machine cannot tell who has made a call. The kills of a script are for its worker too. */
+  killCaller(caller = this.deployment.front): Promise<void> {
+    const victims = caller.service.kind === 'script' ? [caller, ...this.deployment.workers] : [caller];
+    return this.scheduler.holding(() => this.supervisor.kill(CAN_TELL_CALLERS ? victims : undefined));
+  }
+
+  outageLimitsOf(fault: FaultName): OutageLimits {
+    return this.isOutageLong ? longOutageOf(this.spec, fault, this.scheduler.isVirtual) : usualOutageOf(this.spec);
+  }
+
+  /** Waits for work of the program, whose sleeps are skipped meanwhile. With a `name`, it is a request, whose duration is noted. */
+  async awaiting<T>(work: Promise<T>, name?: string): Promise<T> {
+    const beganAt = this.now();
+    const result = await this.scheduler.awaiting(work, horizonOf(this.spec));
+    if (name !== undefined) this.requestMs.set(name, Math.max(this.requestMs.get(name) ?? 0, this.now() - beganAt));
+    return result;
+  }
+
+  /** Providers let things expire only under a written `clock`. */
+  get expiring(): Provider | undefined {
+    return this.time?.isWritten ? this.provider : undefined;
+  }
+
+  /** From now on, what the program sends to the ports of the site belongs to this run. */
+  private takeOverSite(watcher: Watcher | undefined): void {
+    const { deployment, spec } = this;
+    this.site.visitor = {
+      request: (service, raw, response) => {
+        watcher?.request(service, raw, this.order);
+        deployment.notice(raw);
+        if (raw.method !== 'GET') deployment.machine?.committed(`${service} was called`);
+        deployment.credentials.addCall(raw, spec.services.find(({ name }) => name === service)?.key);
+        this.provider.receive(service, raw, response);
+      },
+      unknownHost: (name, instance) => {
+        watcher?.unknownHost(name);
+        this.refuse(new CouldNotRun('adapter', unknownHostText(name, instance ?? 'the program', spec)));
+      },
+      refused: (why, fault = 'target') => this.refuse(new CouldNotRun(fault, why)),
+      exchanges: new PortMessages(this),
+    };
+  }
+
+  // The providers, the stores and the clock each declare what they need of a run, as an interface `Host`.
+  // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the supervisor.
+
+  readonly record: EventLog['record'] = (event) => this.log.record(event);
+  readonly inBackground: EventLog['inBackground'] = (work) => this.log.inBackground(work);
+  readonly faultAt: FaultPoints['offer'] = (place, faults) => this.faults.offer(place, faults);
+  readonly until: Watchdog['until'] = (work) => this.watchdog.until(work);
+  readonly pause: Watchdog['pause'] = (ms) => this.watchdog.pause(ms);
+  readonly disturbed: Watchdog['disturbed'] = (ms) => this.watchdog.disturbed(ms);
+  readonly refuse: Watchdog['refuse'] = (problem) => {
+    if (this.watchdog.problem === undefined) this.isProblemLate = this.scheduler.isLate;
+    this.watchdog.refuse(problem);
+  };
+  readonly halt: Watchdog['halt'] = (problem) => this.watchdog.halt(problem);
+  readonly flooded = (): void => this.watchdog.endAt({ kind: 'calls' });
+  readonly start: Supervisor['launch'] = (...args) => this.supervisor.launch(...args);
+  readonly helper: Supervisor['runHelper'] = (...args) => this.supervisor.runHelper(...args);
+
+  get events(): readonly Event[] {
+    return this.log.events;
+  }
+
+  get phase(): Phase | undefined {
+    return this.log.phase;
+  }
+
+  get isRecordingStatements(): boolean {
+    return this.log.isRecordingStatements;
+  }
+
+  get isTrying(): boolean {
+    return this.faults.isTrying;
+  }
+
+  get signal(): AbortSignal {
+    return this.watchdog.signal;
+  }
+}

@@ -1,0 +1,89 @@
+/** What the search gives to one run. Its first run has no faults, and is called the *root*. Later runs get what that has learnt. */
+
+import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
+import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
+import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { LastingWrite } from '../history/edges.ts';
+import type { Gaps } from '../history/gaps.ts';
+import type { JobTimes } from '../history/job-times.ts';
+import type { Deployment } from './deployment.ts';
+
+/** What may happen after a fault just as well as the usual course. Each gets a run of its own, since one could cover up the other. */
+export const CLIENT_VARIANTS = ['webhooks before the retry', 'a repeat of the accepted request'] as const;
+export type ClientVariant = (typeof CLIENT_VARIANTS)[number];
+
+export interface RunOptions {
+  readonly spec: Spec;
+  readonly deployment: Deployment;
+  /** The folder of the file. */
+  readonly here: string;
+  readonly schedule: FaultSchedule;
+  /** Undefined if this is the run without faults. */
+  readonly root: Baseline | undefined;
+  readonly watcher: Watcher | undefined;
+  /** The action that this run is about, if the file has actions. */
+  readonly action?: Action | undefined;
+  /**
+   * The name of a concurrent request that is prepared but not sent. Such a run finds the points at which it could be sent.
+   * Without a `root`, it is a cancel, and is sent at each call until it is accepted.
+   */
+  readonly beside?: string | undefined;
+  /** Nothing is expected after the last response, so the run waits for the program only if it finds a violation. */
+  readonly isHurried?: boolean;
+  /** The fingerprints of the transactions that are polls. By default, those that `root` has found. */
+  readonly pollingTransactions?: readonly string[] | undefined;
+  /** The schedule's outage lasts longer than usual, so that the program gives up. */
+  readonly isOutageLong?: boolean;
+  /** How long the client waits before its steps. By default, the base gaps that `root` has found. */
+  readonly gaps?: Gaps | undefined;
+  /** One of those gaps is longer than it has to be. A hold may then have expired, and a request may rightly be refused. */
+  readonly isClientLate?: boolean | undefined;
+  /** The client lets time pass before it gives up on a request. */
+  readonly isPatient?: boolean;
+  readonly variant?: ClientVariant | undefined;
+  /** The action or verb with which the order goes on after its fault. */
+  readonly sequel?: string;
+  /** It is sent before the background work that follows the fault. */
+  readonly isSequelEarly?: boolean;
+  /** How large the steps of the clock are. */
+  readonly grain?: Grain;
+  /** The name of a book, list or invariant that is read at each step. */
+  readonly traced?: string | undefined;
+}
+
+/** What the run without faults, the root of the search, has learnt about the program. */
+export interface Baseline {
+  /** Only of a system: for each action, its lasting writes. */
+  readonly lastingWrites?: Readonly<Record<string, readonly LastingWrite[]>> | undefined;
+  readonly points: readonly Point[];
+  /** The program called its services after it had responded. */
+  readonly hasBackground: boolean;
+  /** The shapes of its successful responses (see `response-shapes.ts`), and the forms of key that the server took. */
+  readonly answers: readonly string[];
+  /** How long responses took on the program's clock: by action or resource, under `WEBHOOK` or `PROGRAM`, or by a place at a port. */
+  readonly requestMs?: Readonly<Record<string, number>> | undefined;
+  /** For each effect, the orders that a script asked for. */
+  readonly orders: Readonly<Record<string, readonly string[]>>;
+  /** The kinds of calls that came while no request was open. */
+  readonly jobs: readonly string[];
+  /** These two are explained in `RunOptions`. */
+  readonly pollingTransactions?: readonly string[] | undefined;
+  readonly gaps?: Gaps | undefined;
+  /** The reads that the file does not name, and that a slow timer sends even without faults. They cause no violation. */
+  readonly unknownTimerReads?: readonly string[] | undefined;
+  /** The lengths of the sleeps that the idle program repeats. */
+  readonly idleSleepsMs?: readonly number[] | undefined;
+  readonly jobTimes?: JobTimes | undefined;
+  /** The invariants that are false until the worker's first poll, for longer than the repair time. */
+  readonly invariantsAwaitingPoll?: readonly string[] | undefined;
+  /** The program did not respond, or end, while its job was held. */
+  readonly waitsForJob?: boolean | undefined;
+}
+
+/** Is told of every call that the program makes to the outside, even of one that the harness refuses. */
+export interface Watcher {
+  request(service: string, raw: RawRequest, order: string): void;
+  unknownHost(name: string): void;
+}

@@ -1,0 +1,38 @@
+/**
+ * The view of a run that `Supervisor`, `WorkerRaces` and the short waits have. `RunContext` implements it, and explains its
+ * fields. Those files cannot import `RunContext` itself, because it creates them, and the imports would form a cycle.
+ */
+
+import type { Action } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Event } from '../../../conformance/harness/events/events.ts';
+import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
+import type { Time } from '../clock/time.ts';
+import type { History } from '../history/history.ts';
+import type { Provider } from '../provider/provider.ts';
+import type { ClientHistory } from './driver.ts';
+import type { EventLog } from './event-log.ts';
+import type { FaultPoints } from './fault-points.ts';
+import type { Setting } from './launch.ts';
+import type { Polls } from './polls.ts';
+import type { Baseline } from './run-options.ts';
+import type { Watchdog } from './watchdog.ts';
+
+export interface RunParts extends Setting, Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
+  readonly schedule: FaultSchedule;
+  readonly root: Baseline | undefined;
+  readonly action: Action | undefined;
+  readonly isFaultless: boolean;
+  readonly isOvertaking: boolean;
+  readonly events: readonly Event[];
+  readonly log: EventLog;
+  readonly faults: FaultPoints;
+  readonly watchdog: Watchdog;
+  readonly polls: Polls;
+  readonly provider: Provider;
+  readonly scheduler: Scheduler;
+  readonly time: Time | undefined;
+  now(): number;
+  inBackground<T>(work: () => Promise<T>): Promise<T>;
+  history(recorded: ClientHistory, hasPreparedTransaction?: boolean): History;
+}

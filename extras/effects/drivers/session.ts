@@ -1,0 +1,313 @@
+/**
+ * The client of the server under test, for resources and for actions. It behaves as a careful real client would: it retries a
+ * request under the same key until the outcome is *clear*, that is a success or a refusal, and only while a retry is safe. After a
+ * `pending` response it waits for the work behind it. Each try becomes an event of the history.
+ */
+
+import { retryDelaysOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import {
+  allowed,
+  hasWorker,
+  isAskedFor,
+  isFirst,
+  isRefusedLater,
+  type Route,
+  routeText,
+  type ServerSpec,
+  type WritingVerb,
+} from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  BLANK_CALL,
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  hasStoredError,
+  isFault,
+  isInternal,
+  NO_REPLY,
+  type Outcome,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import { hasFaultAtWorker } from '../history/jobs.ts';
+import { hasWorkAfterFault } from '../history/news.ts';
+import { unseen } from '../history/unseen.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import { BackgroundWork } from './background-work.ts';
+import { type Client, type ClientOf, httpClient, type Message, pathOf, type Sending } from './client.ts';
+import type { ClientOrder, Variation } from './client-order.ts';
+import { Deliveries } from './deliveries.ts';
+import type { Observer } from './readings.ts';
+import { RequestBuilder, requiredRoute } from './request-builder.ts';
+import { isLoggedOut } from './response-meanings.ts';
+import { ResponseReader } from './response-reader.ts';
+import type { RunContext } from './run-context.ts';
+import { pauseClient, settle } from './short-waits.ts';
+
+/** The pause before each try. */
+const RETRY_MS = [0, 20, 100, 300, 800];
+
+/** The session knows how to tend the server, and whether it keeps back a payment or a webhook. */
+export interface SessionObserver extends Omit<Observer, 'tend'> {
+  /** A login may have expired during a long pause. False if there is none. */
+  logInAgain?(): Promise<boolean>;
+}
+
+export class Session {
+  readonly context: RunContext;
+  readonly server: ServerSpec;
+  readonly client: Client;
+  readonly requests: RequestBuilder;
+  readonly responses: ResponseReader;
+  /** The webhooks that the providers send to the server. */
+  readonly deliveries: Deliveries;
+  readonly background: BackgroundWork;
+  private readonly driver: SessionObserver;
+
+  constructor(context: RunContext, clientOf: ClientOf, driver: SessionObserver) {
+    this.context = context;
+    this.driver = driver;
+    this.server = context.spec.server ?? {};
+    this.client = clientOf(context, this.server);
+    context.supervisor.greet = () => this.client.open();
+    this.requests = new RequestBuilder(context);
+    this.responses = new ResponseReader(context, this.requests, this.client.isMcp);
+    this.deliveries = new Deliveries(context, () => context.supervisor.ensureRunning());
+    context.provider.outbox = this.deliveries;
+    this.background = new BackgroundWork(context, {
+      ...driver,
+      tend: this.deliveries.tend,
+      isKeepingBack: () => context.provider.pages.hasUnpaid || this.deliveries.hasHeldBack || driver.isKeepingBack(),
+    });
+  }
+
+  /** Only the first service can be an MCP server. */
+  clientFor({ at, call }: Route): Client {
+    return at !== undefined && call !== undefined ? httpClient(this.context, this.server) : this.client;
+  }
+
+  /** A server that was running already is not ours to kill. */
+  get canKill(): boolean {
+    return this.server.url === undefined;
+  }
+
+  /** Whether the tool for this request states `idempotentHint`. */
+  isHinted({ effect }: ClientOrder, verb: WritingVerb): boolean {
+    return this.client.isMcp && this.client.isIdempotent(requiredRoute(effect, verb)) === true;
+  }
+
+  /** Whether the file, a key or the server itself promises that a retry does no harm. */
+  mayRepeat({ effect }: ClientOrder, verb: WritingVerb): boolean {
+    const { time, spec } = this.context;
+    if (time?.isTooLateToRepeat) return false;
+    return (
+      effect.idempotent ?? (spec.key !== undefined || this.client.isIdempotent(requiredRoute(effect, verb)) === true)
+    );
+  }
+
+  /** Connects, and returns a function that sends the request at once. So several requests can leave at the same moment. */
+  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => Sending<Outcome>> {
+    const { context } = this;
+    await context.supervisor.ensureRunning();
+    await context.tracer?.step();
+    const message = this.requests.message(order, verb, variation);
+    const receiver = context.supervisor.replicaOf(message.route.at);
+    const send = await this.clientFor(message.route).prepare({ ...message, receiver });
+    const sendWebhookAlong = await this.deliveries.prepareAlong(order.effect.name);
+    return () => {
+      const request = this.eventFor(order, verb, message, receiver, variation);
+      context.record(request);
+      context.watchdog.watch(`the request ${routeText(message.route)}`);
+      sendWebhookAlong();
+      const { answer, hangUp } = send();
+      const outcome = context.awaiting(answer, order.effect.name).then((response) => {
+        request.endedAt = preciseTime();
+        context.provider.endOutages();
+        const read = this.responses.read(order, verb, request, response);
+        return context.tracer?.step().then(() => read) ?? read;
+      });
+      return { answer: context.races.track(outcome, order.effect.name), hangUp };
+    };
+  }
+
+  async sendOnce(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<Outcome> {
+    const send = await this.prepare(order, verb, variation);
+    return this.context.until(send().answer);
+  }
+
+  /** Sends the request unless its outcome is clear already, and retries while that is safe and the outcome is not clear. */
+  async sendUntilClear(order: ClientOrder, verb: WritingVerb): Promise<Outcome> {
+    for (const pauseMs of RETRY_MS) {
+      if (!this.needsTry(order, verb)) break;
+      await pauseClient(this.context, pauseMs);
+      if (order.outcomes[verb] !== undefined) await this.letWebhooksOvertakeRetry();
+      await this.sendOnce(order, verb);
+    }
+    if (this.wasKeyRejected() && this.requests.tryNextKeyForm()) {
+      delete order.outcomes[verb];
+      return this.sendUntilClear(order, verb);
+    }
+    await this.deliveries.flush();
+    await this.askAgainLater(order, verb);
+    if (order.isPending === true) await this.awaitPendingOutcome(order, verb);
+    return order.outcomes[verb] ?? 'unknown';
+  }
+
+  /** Sends the first try of an early sequel. */
+  async overtake(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const { context } = this;
+    await settle(context);
+    const text = `sends ${context.sequel} before the background work is done`;
+    context.record({ type: 'note', kind: 'other', party: CLIENT, text, isInjection: true });
+    order.isEarly = true;
+    await this.sendOnce(order, verb);
+    context.endOvertaking();
+  }
+
+  /** Whether these events of an order have work that its next request could come before. An older file only says so. */
+  mayBeOvertaken({ effect }: ClientOrder, events: readonly Event[]): boolean {
+    const { context } = this;
+    const isPossible = isAskedFor('rival', context.spec, effect) && hasWorkAfterFault(events);
+    if (isPossible && !context.spec.isSystem) context.unseen.push(unseen('early-sequel'));
+    return isPossible && context.spec.isSystem;
+  }
+
+  /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
+  async awaitWorker(): Promise<void> {
+    if (hasWorker(this.context.spec)) await this.background.awaitPromises();
+  }
+
+  private async letWebhooksOvertakeRetry(): Promise<void> {
+    const { context, deliveries } = this;
+    if (!context.spec.isSystem || !deliveries.hasDue || !context.takes('webhooks before the retry')) return;
+    await deliveries.flush();
+    /** A handler may acknowledge first, and do its work afterwards. */
+    await settle(context);
+  }
+
+  private needsTry(order: ClientOrder, verb: WritingVerb): boolean {
+    /** It is undefined until the request has been sent. A fault of the client may have sent it already. */
+    const known = order.outcomes[verb];
+    const isClear = known === 'ok' || known === 'refused';
+    const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);
+    return !isClear && !isUnsafeRetry && order.isPending !== true;
+  }
+
+  /**
+   * A fault may have left a lock behind, or have opened a circuit breaker. No wait helps against an error that is stored under a key.
+   * And if two requests have only met, a 409 is the usual word for the one that has lost.
+   */
+  private async askAgainLater(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const { events, schedule, isPatient, spec, unanswered } = this.context;
+    const wasDisturbed = events.some(isFault) || schedule.some(({ fault }) => fault === 'hang-up');
+    if (!this.needsTry(order, verb) || !wasDisturbed || hasStoredError(events)) return;
+    for (const delayMs of isPatient ? retryDelaysOf(spec) : []) {
+      await this.background.letTimePass(delayMs);
+      await this.sendAfterPause(order, verb);
+      await this.deliveries.flush();
+      if (!this.needsTry(order, verb)) return;
+    }
+    unanswered.add(order.effect.name);
+  }
+
+  /**
+   * A key may be known only within its session, so the client first keeps that. If it is refused, the pause may have ended the session.
+   * It then logs in, and sends the request once more. To be turned away as a stranger says nothing about the earlier tries.
+   */
+  private async sendAfterPause(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const before = order.outcomes[verb] ?? 'unknown';
+    const wasTurnedAway = () =>
+      isLoggedOut(callsIn(this.context.events).findLast(({ from }) => from === CLIENT)?.status);
+    const isRefused = (await this.sendOnce(order, verb)) === 'refused';
+    if ((isRefused || wasTurnedAway()) && (await this.driver.logInAgain?.()) === true) {
+      order.outcomes[verb] = before;
+      await this.sendOnce(order, verb);
+    }
+    if (wasTurnedAway() && order.outcomes[verb] === 'refused') order.outcomes[verb] = before;
+  }
+
+  /** Without faults, the server has just refused a request because of the form of its key. */
+  private wasKeyRejected(): boolean {
+    const { isFaultless, events } = this.context;
+    const last = callsIn(events).findLast(({ from }) => from === CLIENT);
+    return isFaultless && last?.outcome === 'refused' && last.demands === 'key' && last.key !== null;
+  }
+
+  /**
+   * Waits for the work behind a `pending` response. Without a fault, the request then counts as a success, and the checker
+   * demands its effects. After a fault it stays pending, unless the client repeats it.
+   */
+  private async awaitPendingOutcome(order: ClientOrder, verb: WritingVerb): Promise<void> {
+    const { context } = this;
+    if (order.isSentAhead === true) return;
+    await this.background.awaitPromises();
+    if (order.isLeft === true || context.isOvertaking || isRefusedLater(order.effect, context.spec)) return;
+    /** With actions, a concurrent request is a fault too, although no event is marked with it. */
+    const mayHaveMetRequest = order.customer !== undefined && context.faults.injectedCount > 0;
+    const wasUndisturbed = !mayHaveMetRequest && !context.events.some(isFault);
+    if (wasUndisturbed) {
+      order.outcomes[verb] = 'ok';
+      order.isPending = false;
+    } else if (this.mayRepeat(order, verb) && !this.isLeftToWorker(order) && this.repeatsAccepted(order)) {
+      await this.sendOnce(order, verb);
+      await settle(context);
+    }
+  }
+
+  /**
+   * A repeat would queue a lost job anew. So in version 3 the run is judged without one, and the fault `repeat` follows in a run of its
+   * own. If two requests have met, either job may have lost to the other, and only the response to a repeat tells which has won.
+   */
+  private repeatsAccepted(order: ClientOrder): boolean {
+    const { context } = this;
+    if (!context.spec.isSystem || this.hasMetOtherRequest(order)) return true;
+    return (
+      allowed(['repeat'], context.spec, order.effect).length > 0 && context.takes('a repeat of the accepted request')
+    );
+  }
+
+  private hasMetOtherRequest({ name, effect }: ClientOrder): boolean {
+    const requests = callsIn(this.context.events).filter(({ from }) => from === CLIENT);
+    const isOwn = (request: CallEvent) => request.subject === name && request.effect === effect.name;
+    return !requests.slice(requests.findIndex(isOwn)).every(isOwn);
+  }
+
+  /**
+   * Whether the client must not send a pending request again. A duplicate would queue the job anew, and so hide that the worker has
+   * lost it. It is sent only if no fault has hit the worker, and something else may have decided the request.
+   */
+  private isLeftToWorker(order: ClientOrder): boolean {
+    const { spec, events, time } = this.context;
+    if (!hasWorker(spec)) return false;
+    const hasFaultAtProvider = callsIn(events).some((call) => call.fault !== null && !isInternal(call));
+    const hasTimePassed = time?.jumpMs !== undefined;
+    const mayBeDecidedOtherwise = this.hasMetOtherRequest(order) || hasFaultAtProvider || hasTimePassed;
+    return hasFaultAtWorker(events) || !mayBeDecidedOtherwise;
+  }
+
+  private eventFor(
+    order: ClientOrder,
+    verb: WritingVerb,
+    message: Message,
+    receiver: Instance,
+    variation?: Variation,
+  ): CallEvent {
+    const route = routeText({ ...message.route, path: pathOf(message) });
+    const namesOrder = this.context.spec.isSystem && route.includes(order.name);
+    return {
+      ...BLANK_CALL,
+      from: CLIENT,
+      to: PROGRAM,
+      ...(this.context.spec.isSystem && { receiver: receiver.name }),
+      label: isFirst(verb) && !namesOrder ? `${route} for ${order.name}` : route,
+      effect: order.effect.name,
+      verb,
+      subject: order.name,
+      key: message.key,
+      incarnation: receiver.incarnation,
+      reply: NO_REPLY,
+      variation: variation && (variation.key === undefined ? 'payload' : 'key'),
+    };
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * Each transaction that writes to SQLite has two fault points. Before its first write, the program can be killed, or held for a rival,
+ * which then reads what was there before. When it gives up its write lock, the program can be killed. The harness does not see the
+ * statements, so a transaction is known only by its number, and is no event of the history.
+ */
+
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
+import { procFile } from '../../../conformance/io/launch/tree.ts';
+import type { SqliteStep } from '../../../conformance/io/power/sqlite-watch.ts';
+import { placeOfTransaction } from '../history/points.ts';
+import { type Unseen, unseen } from '../history/unseen.ts';
+import { hasUnreadRequest } from '../sandbox/callers.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { RunContext } from './run-context.ts';
+
+/** So many transactions of one scope are points, and so many of those may come in the background, where a heartbeat has no end. */
+export const MAX_TRANSACTIONS = 24;
+export const MAX_IN_BACKGROUND = 8;
+
+const KILL_AT = { write: 'kill-before', unlock: 'kill-after' } as const;
+
+interface Writer {
+  readonly pid: number;
+  readonly caller: Instance;
+}
+
+export class SqlitePoints {
+  /** The server did not read a rival's request while one of its threads was held. */
+  wasRivalUnread = false;
+  /** A transaction got no faults, since there were too many. */
+  wereTooMany = false;
+  private readonly context: RunContext;
+  /** By scope and writer. */
+  private readonly counts = new Map<string, { all: number; inBackground: number }>();
+  /** By database: who has the open transaction, if that is a point. */
+  private readonly writers = new Map<string, Writer | undefined>();
+
+  constructor(context: RunContext) {
+    this.context = context;
+  }
+
+  /** Only an unlock shows the end of a transaction, so all that follow one without it are unseen. */
+  get keptLocks(): readonly Unseen[] {
+    return [...this.writers.keys()].map((name) => unseen('sqlite-lock-kept', { database: name }));
+  }
+
+  readonly atStep = async (step: SqliteStep): Promise<void> => {
+    const { context, writers } = this;
+    if (step.kind === 'write') writers.set(step.database, this.admittedWriter(step));
+    const writer = writers.get(step.database);
+    if (step.kind === 'unlock') writers.delete(step.database);
+    if (writer === undefined || context.signal.aborted) return;
+    await context.scheduler
+      .holding(() => this.pass(step, writer))
+      .catch((error: unknown) => {
+        if (!context.signal.aborted) throw error;
+      });
+  };
+
+  private async pass({ kind, database }: SqliteStep, { pid, caller }: Writer): Promise<void> {
+    const { faults, log, path, scrubbed } = this.context;
+    const [callee, injectedBefore] = [scrubbed(database), faults.injectedCount];
+    const isGone = () => procFile(`${pid}/cmdline`) === '';
+    const port = caller.isWorker ? this.context.deployment.front.host.port : caller.host.port;
+    /** The thread goes on by itself, unless it is killed. */
+    const open = ({ fault, exposure }: CallEvent) => {
+      const number = exposure?.point?.replace(/.*#/, '');
+      const when =
+        kind === 'write' ? `before transaction ${number} writes to` : `after transaction ${number} has written to`;
+      if (fault !== null) log.noteInjection(fault, `${when} ${callee}`);
+      return { carryOut() {}, answer() {} };
+    };
+    await path.pass({
+      caller,
+      callee,
+      place: placeOfTransaction(kind, callee, caller.isWorker),
+      label: `the write to ${callee}`,
+      isWrite: true,
+      isGone,
+      holdsLock: true,
+      mayBeHeld: kind === 'write',
+      admit: () => {
+        this.wasRivalUnread ||= faults.injectedCount > injectedBefore && hasUnreadRequest(pid, port);
+        return { faults: [KILL_AT[kind]], isSpared: isGone(), open };
+      },
+    });
+  }
+
+  /** Undefined if the transaction is no point. The harness could not restart a program that it is still starting. */
+  private admittedWriter({ thread }: SqliteStep): Writer | undefined {
+    const { faults, deployment, polls, phase } = this.context;
+    if (faults.scopeName === undefined || deployment.isStarting || polls.isLearningRoutine) return undefined;
+    const writer = this.writerOf(thread);
+    if (writer === undefined) return undefined;
+    const key = `${faults.scopeName} ${writer.caller.name}`;
+    const count = this.counts.get(key) ?? { all: 0, inBackground: 0 };
+    const isInBackground = phase === 'background';
+    const isTooMany = count.all >= MAX_TRANSACTIONS || (isInBackground && count.inBackground >= MAX_IN_BACKGROUND);
+    this.wereTooMany ||= isTooMany;
+    if (isTooMany) return undefined;
+    this.counts.set(key, { all: count.all + 1, inBackground: count.inBackground + Number(isInBackground) });
+    return writer;
+  }
+
+  /** Undefined for a command that is not under test, such as a query. */
+  private writerOf(thread: number): Writer | undefined {
+    const pid = Number(/^Tgid:\s*(\d+)/m.exec(procFile(`${thread}/status`))?.[1]);
+    const caller = this.context.deployment.instances.find(
+      ({ service, pids }) => service.hasFaults && pids.includes(pid),
+    );
+    return caller && { pid, caller };
+  }
+}

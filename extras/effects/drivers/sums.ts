@@ -1,0 +1,109 @@
+/** Reads a `sum`: each of its terms for each customer. Queries that come out equal for two customers count once. */
+
+import { itemsOfOrder, lookUpNames } from '../../../conformance/harness/effects-file/items.ts';
+import { nearestOf, placeOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import {
+  databasesOf,
+  type Invariant,
+  ownServiceAt,
+  routeText,
+  type Spec,
+  type Term,
+} from '../../../conformance/harness/effects-file/spec.ts';
+import { CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { asText, filled, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { excerpt } from '../../../model/excerpt.ts';
+import type { InvariantReading, TermReading } from '../history/history.ts';
+import { isDecimal, sumOf, totalOf } from '../history/sums.ts';
+import { pathOf } from './client.ts';
+import { orderOf } from './client-order.ts';
+import type { Customer } from './customer.ts';
+import { read } from './queries.ts';
+import { requiredRoute } from './request-builder.ts';
+import type { Session } from './session.ts';
+
+export async function readSum(
+  session: Session,
+  { name, terms = [] }: Invariant,
+  customers: readonly Customer[],
+): Promise<InvariantReading> {
+  const readings: TermReading[] = [];
+  for (const term of terms) {
+    const values = await valuesOf(session, term, term.once ? customers.slice(0, 1) : customers);
+    const source = sourceOf(term, session.context.spec);
+    /** Before the first action, one customer's id may be known and another's not. */
+    const known = values.filter((value) => value !== undefined);
+    readings.push(known.length < values.length ? source : { ...source, value: totalOf(known) });
+  }
+  return { name, value: sumOf(readings), terms: readings };
+}
+
+/** A value is undefined if the customer lacks something that the query needs. */
+async function valuesOf(session: Session, term: Term, customers: readonly Customer[]) {
+  const { lookups } = session.context;
+  const { place = [] } = term;
+  const byQuery = new Map<string, string | undefined>();
+  for (const customer of customers) {
+    const order = orderOf(customer, term);
+    const canSend = session.requests.canSend(order);
+    if (!canSend && wasOnlyRefused(customer, session)) continue;
+    if (!canSend) {
+      lookups.miss(place, `this term of ${term.name} was never read: it needs a value that no response had`, true);
+      byQuery.set(customer.name, undefined);
+      continue;
+    }
+    lookups.find(place);
+    const message = session.requests.message(order, 'list');
+    const { route, values, payload, headers } = message;
+    const query = JSON.stringify([
+      pathOf(message),
+      filled([route.run, route.sql, route.where], values),
+      payload,
+      route.call === undefined ? undefined : headers,
+    ]);
+    if (byQuery.has(query)) continue;
+    const answer = await read(session, order);
+    if (answer.status !== 404) lookups.find([...place, 'call']);
+    else
+      lookups.miss([...place, 'call'], `this term of ${term.name} got only 404: correct its path, or its "at"`, true);
+    const all = itemsOfOrder({ ...route, where: {} }, answer, values);
+    lookUpNames(place, route, all, lookups);
+    const items = itemsOfOrder({ where: {}, ...route }, answer, values);
+    if (items.length > 0) lookups.find([...place, 'value']);
+    else lookups.miss([...place, 'value'], `this term of ${term.name} never had an item`, false);
+    byQuery.set(query, totalOf(items.map((item) => amountOf(item, term, session.context.spec))));
+  }
+  return [...byQuery.values()];
+}
+
+/** Each request that could have given it a further value was refused. So what that value would name does not exist. */
+function wasOnlyRefused({ name }: Customer, { context: { events, spec } }: Session): boolean {
+  const keeping = spec.actions.filter(({ routes }) => routes.some(({ keep }) => keep !== undefined));
+  const requests = callsIn(events).filter(
+    ({ from, subject, effect }) => from === CLIENT && subject === name && keeping.some((each) => each.name === effect),
+  );
+  return requests.length > 0 && requests.every(({ outcome }) => outcome === 'refused');
+}
+
+/** The `sum` of SQL is null if it has no rows. */
+function amountOf(item: unknown, { value: pointer, place = [] }: Term, spec: Spec): string {
+  if (typeof pointer === 'number') return String(pointer);
+  const value = pointedAt(item, pointer);
+  const text = value === null ? '0' : asText(value)?.trim();
+  if (text !== undefined && isDecimal(text)) return text;
+  const fields = leavesOf(item).map(([name]) => `/${name.replaceAll('.', '/')}`);
+  const found =
+    value === undefined
+      ? `nothing at "${pointer}"${nearestOf(pointer, fields)}`
+      : `no number at "${pointer}", but ${excerpt(JSON.stringify(value))}`;
+  throw new CouldNotRun('adapter', `${placeOf(spec, [...place, 'value'])}: an item of this term has ${found}`);
+}
+
+function sourceOf(term: Term, spec: Spec): TermReading {
+  const route = requiredRoute(term, 'list');
+  const at = route.sql === undefined ? ownServiceAt(route.at, spec).name : (route.at ?? databasesOf(spec)[0]?.name);
+  if (route.sql !== undefined) return { text: `"${excerpt(route.sql)}" at ${at}`, at };
+  const query = route.run === undefined ? routeText(route) : `the command of term ${Number(term.place?.at(-1)) + 1}`;
+  return { text: `${query} at ${at}`, at };
+}

@@ -1,0 +1,355 @@
+/**
+ * Starts, kills and restarts the instances during one run. A worker is started again as soon as it has ended, and so is every server of
+ * a system. Any other server is started again when the client needs it, and a script by its driver. The supervisor also runs the
+ * *helpers*: the commands of the file that are not under test, such as `setup`, `recover` or a `list`.
+ */
+
+import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { MINUTE, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import { hasPort } from '../../../conformance/harness/effects-file/spec.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { signal } from '../../../conformance/io/launch/tree.ts';
+import type { Values } from '../../../conformance/io/values.ts';
+import { firstJobCallIn } from '../history/jobs.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import { type Handlers, Program } from '../sandbox/program.ts';
+import { launchOf, type Variables } from './launch.ts';
+import { becomesReady, lastOutputOf, whyNotReady } from './readiness.ts';
+import type { RunParts } from './run-parts.ts';
+import { settle } from './short-waits.ts';
+
+interface LaunchOptions extends Pick<Handlers, 'linger'> {
+  /** It is not on the program's machine, so no power cut hits it. */
+  readonly isObserver?: boolean;
+  /** In a system, it runs on the host of this instance. */
+  readonly instance?: Instance | undefined;
+}
+
+/** In real time, a system is left alone for so many times `limits.settleMs` before the first request. */
+const SETTLES_OF_ROUTINE = 3;
+
+/** A service that exits at its start may need another one that is still starting. */
+const backoffAfter = (crashes: number): number => Math.min(MINUTE, SECOND * 4 ** (crashes - 1));
+
+export class Supervisor {
+  /** Of all instances together. */
+  restarts = 0;
+  /** The client sets this. It resolves when the front, which has just been started, takes requests. */
+  greet: () => Promise<void> = async () => {};
+  private readonly run: RunParts;
+  private readonly watched = new Set<Program>();
+  private readonly crashes = new Map<Instance, number>();
+  /** The services of a system are being started for the first time. One may well exit because another is not up yet. */
+  private isOpeningSystem = false;
+  /** For each start of a system's server, whether it has come to take requests. */
+  private readonly readiness = new Map<Program, Promise<boolean>>();
+  /** Each is called at the next start of any instance. */
+  private readonly startWaiters: (() => void)[] = [];
+  /** The start of the front that the client has greeted last. */
+  private greeted: Program | undefined;
+  /** Resolves when the latest start of the front responds, and the workers are running. */
+  private ready: Promise<void> | undefined;
+
+  constructor(run: RunParts) {
+    this.run = run;
+  }
+
+  /** Starts the instance, or starts it again. `linger` is awaited if it exits and leaves child processes running. */
+  start(instance: Instance, values = this.run.values, linger?: Handlers['linger']): Program {
+    const { deployment, log, provider, spec } = this.run;
+    const { run: command = '', env, kind, hasFaults } = instance.service;
+    if (instance.program !== undefined && !this.isOpeningSystem) {
+      this.restarts++;
+      instance.incarnation++;
+      log.noteAbout(instance, 'is started again', 'restart');
+      provider.endOutages({ alsoOfWorker: instance.isWorker });
+    }
+    const program = this.launch(command, env, values, { linger, instance, isObserver: !hasFaults });
+    instance.program = program;
+    if (!hasFaults && !spec.isSystem) deployment.bystanders.push(program);
+    else if (kind !== 'script') deployment.lasting.set(program, spec.isSystem ? instance.name : `the ${kind}`);
+    if (instance.isWorker || (spec.isSystem && kind === 'server')) this.restartAtItsEnd(instance, program);
+    for (const waiter of this.startWaiters.splice(0)) waiter();
+    return program;
+  }
+
+  /** Starts any command. */
+  launch(
+    command: string,
+    variables: Variables,
+    values: Values,
+    { linger, instance, isObserver = false }: LaunchOptions = {},
+  ): Program {
+    const { deployment, scheduler, watchdog } = this.run;
+    watchdog.throwIfHalted();
+    const machine = isObserver ? undefined : deployment.machine;
+    const flooded = () => {
+      deployment.isMixed = true;
+      watchdog.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
+    };
+    const launch = { ...launchOf(this.run, command, variables, values, instance), ...(isObserver && { isObserver }) };
+    const program = new Program(launch, { linger, flooded, killed: machine && (() => machine.afterKill()) });
+    /** Whoever waits for a command hears of its end only once the harness has cleared up, and no time may pass in between. */
+    void program.process.exited.then(() => scheduler.holding(() => Promise.race([program.exited, program.lingering])));
+    deployment.programs.push(program);
+    deployment.followers?.add(program.process.child.pid);
+    machine?.add(program);
+    return program;
+  }
+
+  /**
+   * Runs a helper, which must succeed within `timesTheLimit` times `limits.runMs`. Returns what it prints. With `at`, it
+   * has the host, the folder and the variables of that service.
+   */
+  async runHelper(
+    name: string,
+    command: string,
+    values = this.run.values,
+    timesTheLimit = 1,
+    at?: string,
+  ): Promise<string> {
+    const { watchdog, deployment } = this.run;
+    watchdog.watch(`"${name}"`, false, timesTheLimit);
+    const instance = at === undefined ? undefined : this.replicaOf(at);
+    const program = this.launch(command, instance?.service.env ?? {}, values, { instance });
+    deployment.bystanders.push(program);
+    program.process.child.stdin?.end();
+    const { code, text } = await watchdog.until(program.exited);
+    if (code !== 0) throw new CouldNotRun('adapter', `"${name}" ${text}: ${program.said}`);
+    return program.process.output.stdout;
+  }
+
+  /** By default it kills all that may get faults. */
+  async kill(instances = this.run.deployment.instances.filter(({ service }) => service.hasFaults)): Promise<void> {
+    for (const instance of instances)
+      if (instance.isRunning) this.run.log.noteCrash('is killed', 'was killed', instance);
+    await Promise.all(instances.flatMap(({ program, commands }) => [program, ...commands]).map((each) => each?.kill()));
+  }
+
+  /** Stops every process of these instances, as a busy machine may. Returns a function that lets them go on. */
+  pause(instances: readonly Instance[]): () => void {
+    const pids = instances.flatMap((instance) => instance.pids);
+    for (const pid of pids) signal(pid, 'SIGSTOP');
+    return () => {
+      for (const pid of pids) signal(pid, 'SIGCONT');
+    };
+  }
+
+  /**
+   * The replica of a service, by default the first service, that gets the next call. After each fault that is another one, and in a race
+   * one that is free. So a retry or a rival meets another process than the first try did, and replicas add no schedules.
+   */
+  replicaOf(service?: string): Instance {
+    const { deployment, faults } = this.run;
+    const replicas = deployment.replicasOf(service);
+    const turn = faults.injectedCount % replicas.length;
+    const inTurn = [...replicas.slice(turn), ...replicas.slice(0, turn)];
+    const free = faults.injectedCount === 0 ? undefined : inTurn.find(({ hasOpenCall }) => !hasOpenCall);
+    return free ?? inTurn[0] ?? deployment.front;
+  }
+
+  /** Like `replicaOf`, and waits for its start. An outage is a fault of its own, so a call is refused only after `limits.runMs`. */
+  async reach(service: string): Promise<Instance> {
+    const { scheduler, spec, signal } = this.run;
+    const replica = this.replicaOf(service);
+    const isUp = replica.isRunning && replica.readyProgram === replica.program;
+    if (!isUp && !signal.aborted) await Promise.race([this.awaitUp(replica), scheduler.after(spec.limits.runMs)]);
+    return replica;
+  }
+
+  /** Starts the servers of an older file that the front calls. They stand in for providers, so the mocks pass those calls on to them. */
+  async startCallees(): Promise<void> {
+    const { deployment, spec, scheduler, until, values } = this.run;
+    for (const instance of deployment.instances.filter(({ service }) => !service.hasFaults)) {
+      const { network, port } = instance.host;
+      const program = this.start(instance, (placeholder) => (placeholder === 'port' ? port : values(placeholder)));
+      const isListening = async () => (await instance.connect())?.destroy() !== undefined;
+      if (!(await until(program.process.ready(isListening, spec.limits.runMs))))
+        throw new CouldNotRun('adapter', `the service ${instance.name} did not listen on {port}: ${program.said}`);
+      deployment.upstreams.set(instance.name, () => scheduler.holding(() => network.connect(port)));
+    }
+  }
+
+  /**
+   * Starts the services of a system, unless an earlier run has left them. Workers and further replicas may need the tables that a
+   * server makes when it starts, so they come second, unless a server exits and may need them. Then all are left alone, and
+   * show their routine.
+   */
+  async openSystem(): Promise<void> {
+    const { deployment, watchdog } = this.run;
+    const lasting = deployment.instances.filter(
+      ({ service }) => service.kind !== 'script' && service.run !== undefined,
+    );
+    for (const instance of lasting)
+      if (instance.program !== undefined) this.restartAtItsEnd(instance, instance.program);
+    const missing = lasting.filter(({ program }) => program === undefined);
+    if (missing.length === 0) return;
+    const isFirstServer = (each: Instance) => !each.isWorker && deployment.replicasOf(each.service.name)[0] === each;
+    watchdog.stopWatching();
+    this.isOpeningSystem = true;
+    deployment.isStarting = true;
+    const firstServers = missing.filter(isFirstServer);
+    const exits = firstServers.map((instance) => this.start(instance).exited);
+    await Promise.race([Promise.all(firstServers.map((instance) => this.awaitUp(instance))), ...exits]);
+    for (const instance of missing.filter((each) => !isFirstServer(each))) this.start(instance);
+    await Promise.all(missing.map((instance) => this.awaitUp(instance)));
+    await this.leaveAlone();
+    await Promise.all(missing.map((instance) => this.awaitUp(instance)));
+    this.isOpeningSystem = false;
+    this.crashes.clear();
+    deployment.isStarting = false;
+    await deployment.keep();
+  }
+
+  /** Resolves when the front and the workers are up. Several requests may call this at once, and only the first starts them. */
+  async ensureRunning(): Promise<void> {
+    const { time, deployment, watchdog, spec, until } = this.run;
+    const hasServer = (spec.server?.run ?? spec.server?.url) !== undefined;
+    await time?.downtime;
+    if (spec.isSystem) return this.awaitSystem();
+    const { program } = deployment.front;
+    /** A process that was killed or has exited must be gone entirely before the next one starts. */
+    const isEnding = program?.isKilled === true || program?.process.exit?.code != null;
+    if (isEnding) await program.exited;
+    watchdog.throwIfHalted();
+    /** Another caller may have restarted it during the wait above. */
+    const isStillDown = deployment.front.program === program && program?.exit !== undefined;
+    if (this.ready === undefined || isStillDown) this.ready = hasServer ? until(this.openFront()) : this.startWorkers();
+    await this.ready;
+  }
+
+  /** Waits until the program has settled, and starts it again as often as it ends meanwhile. */
+  async awaitIdle(): Promise<void> {
+    await this.ensureRunning();
+    for (let restarts = -1; restarts < this.restarts; ) {
+      restarts = this.restarts;
+      await settle(this.run);
+      await this.ensureRunning();
+    }
+  }
+
+  private async awaitSystem(): Promise<void> {
+    const { deployment, spec, scheduler, until } = this.run;
+    const started = deployment.instances.filter(({ service, program }) => service.kind !== 'script' && program);
+    await Promise.all(started.map((instance) => this.awaitUp(instance)));
+    /** An HTTP server that the harness has started is known to be ready by now. */
+    const needsGreeting = spec.kind === 'mcp' || spec.server?.url !== undefined;
+    const { program } = deployment.front;
+    if (needsGreeting && (this.ready === undefined || this.greeted !== program)) {
+      this.greeted = program;
+      this.ready = until(scheduler.holding(this.greet));
+    }
+    await this.ready;
+  }
+
+  /** Resolves when the instance is running, and takes requests if it has a port. One that never does ends the run. */
+  private async awaitUp(instance: Instance): Promise<void> {
+    const { watchdog, until, spec, deployment } = this.run;
+    const isOverStdio = spec.kind === 'mcp' && instance === deployment.front && !hasPort(spec.server);
+    for (;;) {
+      watchdog.throwIfHalted();
+      const { program } = instance;
+      if (program?.isRunning !== true) {
+        await until(new Promise<void>((resolve) => this.startWaiters.push(resolve)));
+        continue;
+      }
+      if (instance.isWorker || isOverStdio || instance.readyProgram === program) return;
+      const readiness = this.readiness.get(program) ?? becomesReady(this.run, instance, program);
+      this.readiness.set(program, readiness);
+      if (await until(readiness)) instance.readyProgram = program;
+      else if (program.isRunning) watchdog.halt(new CouldNotRun('target', whyNotReady(instance, program)));
+    }
+  }
+
+  /** The end of a system's start is no routine, so it first gets the time to settle. */
+  private async leaveAlone(): Promise<void> {
+    const { spec, scheduler } = this.run;
+    const { settleMs } = spec.limits;
+    await scheduler.advance({ mostMs: settleMs });
+    await this.learnRoutine(scheduler.isVirtual ? nearHorizonOf(spec) : SETTLES_OF_ROUTINE * settleMs);
+  }
+
+  private async learnRoutine(mostMs: number): Promise<void> {
+    const { scheduler, polls, watchdog } = this.run;
+    await polls.learningRoutine(mostMs, () => scheduler.advance({ mostMs, grain: 'coarse', shown: 'before news' }));
+    watchdog.throwIfHalted();
+  }
+
+  /** The server of an earlier run may be reused. Workers may need the tables that it makes when it starts, so they come second. */
+  private async openFront(): Promise<void> {
+    const { deployment, scheduler, watchdog, log } = this.run;
+    const { program, service } = deployment.front;
+    if (program?.exit !== undefined && !program.isKilled) log.noteCrash(`${program.exit.text}: ${program.said}`);
+    watchdog.watch('the start of the server');
+    const isDown = program === undefined || program.exit !== undefined;
+    if (service.run !== undefined && isDown) this.start(deployment.front);
+    deployment.isStarting = true;
+    await scheduler.holding(this.greet);
+    await this.startWorkers();
+    deployment.isStarting = false;
+    await deployment.keep();
+  }
+
+  /**
+   * Starts those that no earlier run has left. No job exists yet, so what they send at first is their routine. Under the clock they
+   * are left alone for a whole horizon, so that their slow timers are known too.
+   */
+  private async startWorkers(): Promise<void> {
+    const { spec, deployment, scheduler, watchdog } = this.run;
+    for (const worker of deployment.workers)
+      if (worker.program !== undefined) this.restartAtItsEnd(worker, worker.program);
+    const missing = deployment.workers.filter(({ program, isSpare }) => program === undefined && !isSpare);
+    if (missing.length === 0) return;
+    for (const worker of missing) this.start(worker);
+    watchdog.watch('the start of the worker', false, 2);
+    await this.learnRoutine(scheduler.isVirtual ? nearHorizonOf(spec) : spec.limits.settleMs);
+  }
+
+  private restartAtItsEnd(instance: Instance, program: Program): void {
+    if (this.watched.has(program)) return;
+    this.watched.add(program);
+    const { until, time, events, now, scheduler, watchdog } = this.run;
+    const [firstEvent, startedAt] = [events.length, now()];
+    /** No time passes until it is running again, unless a fault keeps it down. */
+    const restartWhenGone = async () => {
+      await scheduler.holding(() => program.exited);
+      await time?.downtime;
+      watchdog.throwIfHalted();
+      const hasWorked = now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined;
+      if (!program.isKilled) this.noteOwnEnd(instance, program, hasWorked);
+      watchdog.throwIfHalted();
+      if (this.isOpeningSystem) await scheduler.hold({ mostMs: backoffAfter(this.crashes.get(instance) ?? 1) });
+      watchdog.throwIfHalted();
+      this.start(instance);
+    };
+    /** It rejects when the run is over, and nothing is restarted then. */
+    until(program.process.exited)
+      .then(restartWhenGone)
+      .catch(() => {});
+  }
+
+  /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, ends the run. */
+  private noteOwnEnd(instance: Instance, ended: Program, hasWorked: boolean): void {
+    const { spec, isFaultless, log, watchdog, scheduler, deployment } = this.run;
+    /** Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. */
+    const hasRetired = ended.exit?.code === 0 && hasWorked;
+    /** It may also have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
+    const isBlameless = hasRetired || scheduler.hasJustSkipped;
+    /** The report warns of each dead process that is still in `lasting`. */
+    if (isBlameless) deployment.lasting.delete(ended);
+    else this.crashes.set(instance, (this.crashes.get(instance) ?? 0) + 1);
+    const hasRestartsLeft = (this.crashes.get(instance) ?? 0) <= spec.limits.restarts;
+    if (this.isOpeningSystem) {
+      deployment.lasting.delete(ended);
+      const why = `${instance.name} did not start: it ${ended.exit?.text}. ${lastOutputOf(ended)}`;
+      if (!hasRestartsLeft) watchdog.halt(new CouldNotRun('target', why));
+      return;
+    }
+    const isWithoutCause = isFaultless && spec.server !== undefined;
+    const isTolerated = isBlameless || (hasRestartsLeft && !isWithoutCause);
+    const how = `${ended.exit?.text}: ${ended.said}`;
+    if (hasRetired) log.noteAbout(instance, 'ends with 0');
+    else if (isTolerated) log.noteCrash(how, how, instance);
+    else watchdog.halt(new CouldNotRun('target', `${instance.title} ${how}`));
+  }
+}

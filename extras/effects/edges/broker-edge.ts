@@ -1,0 +1,125 @@
+/** A broker as one deployment has it: the entrance at which each publication, delivery and acknowledgement becomes a message. */
+import type { Socket } from 'node:net';
+import { threadIdsOf } from '../../../conformance/harness/clock/threads.ts';
+import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
+import { fieldsIn } from '../../../conformance/harness/events/content.ts';
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { withDescendants } from '../../../conformance/io/launch/tree.ts';
+import type { Broker, BrokerMessage } from '../brokers/broker.ts';
+import type { InstalledServer } from '../database/store.ts';
+import type { Transport } from '../messages/message.ts';
+import { passOnEdge, shapeOfName } from './edge-messages.ts';
+import type { Host } from './host.ts';
+
+/** After a restart, the time limit of the run begins anew only after so long. */
+const RESTART_MS = 60_000;
+
+/** The content of a delivery by AMQP begins with its routing key. */
+const partsOf = ({ content = '' }: BrokerMessage): readonly string[] =>
+  /^([^\s{[]*) (.*)/s.exec(content)?.slice(1) ?? [content];
+
+export class BrokerEdge implements InstalledServer {
+  readonly service: InstalledService;
+  private readonly broker: Broker;
+  private readonly sockets = new Set<Socket>();
+  /** The run that it serves, or has served last. */
+  private host: Host | undefined;
+  private opening: Promise<void> | undefined;
+
+  constructor(service: InstalledService, broker: Broker) {
+    this.service = service;
+    this.broker = broker;
+  }
+
+  /** With their threads, since /proc takes the id of one for that of a process, and to kill it ends the broker. */
+  get pids(): readonly number[] {
+    return this.broker.pids.flatMap(withDescendants).flatMap(threadIdsOf);
+  }
+
+  open(host: Host): Promise<void> {
+    this.host = host;
+    this.opening ??= this.begin(host);
+    return this.opening;
+  }
+
+  value(part: string): unknown {
+    const { name, kind } = this.service;
+    const { host, port } = this.host?.site.topology.entranceOf(name) ?? {};
+    const url = kind === 'nats' ? `nats://${host}:${port}` : `amqp://guest:guest@${host}:${port}`;
+    return new Map<string, unknown>(Object.entries({ url, host, port })).get(part);
+  }
+
+  keep(): Promise<void> {
+    return this.broker.keep();
+  }
+
+  restore(): Promise<boolean> {
+    return this.broker.restore();
+  }
+
+  async isBlocked(): Promise<boolean> {
+    return false;
+  }
+
+  async close(): Promise<void> {
+    this.host?.site.topology.accept(this.service.name, undefined);
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  private async begin(host: Host): Promise<void> {
+    const { broker, service } = this;
+    await broker.start();
+    await broker.clear();
+    host.lookups.miss(service.place, `no message passed ${service.name} while it was tested`, false);
+    host.site.topology.accept(service.name, (near) => {
+      this.sockets.add(near.on('close', () => this.sockets.delete(near)));
+      broker.pass(near, (message) => this.deal(message, near)).catch((error: unknown) => this.refuseIfGone(error));
+    });
+  }
+
+  private refuseIfGone(error: unknown): void {
+    if (error instanceof CouldNotRun) this.host?.refuse(error);
+  }
+
+  private async deal(message: BrokerMessage, near: Socket): Promise<void> {
+    const { host, service } = this;
+    if (host === undefined) return message.send(true);
+    if (host.isTrying) host.lookups.find(service.place);
+    await passOnEdge(host, {
+      caller: host.deployment.callerOf(near),
+      callee: service.name,
+      mayRestartCallee: service.has?.includes('restart') === true,
+      sort: message.sort,
+      label: `${message.verb} ${shapeOfName(message.subject, host)}`.trimEnd(),
+      content: message.content,
+      fields: () => partsOf(message).map(host.withNames).flatMap(fieldsIn),
+      isGone: () => !near.readable,
+      open: (event) => this.transportOf(message, event, host),
+    });
+  }
+
+  private transportOf(message: BrokerMessage, event: CallEvent, host: Host): Transport {
+    if (message.isRedelivery) event.reply = 'as a redelivery';
+    return {
+      carryOut: async (_, reply) => {
+        if (event.fault === 'restart') await this.restart(host);
+        else if (reply === 'lost') await host.scheduler.holding(() => message.send(false));
+        else await message.send(true);
+        event.doneAt = preciseTime();
+      },
+      answer(what) {
+        event.endedAt = event.doneAt ?? preciseTime();
+        if (what === 'none' || event.fault === 'restart') message.cut();
+      },
+    };
+  }
+
+  /** The publisher first gets its confirmation. No time passes while the broker is down, since an outage is a fault of its own. */
+  private async restart({ scheduler, disturbed, refuse }: Host): Promise<void> {
+    await scheduler.hold({ mostMs: 0 });
+    disturbed(RESTART_MS);
+    await scheduler.holding(() => this.broker.restart().catch(refuse));
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * Makes a message of what one service sends to another, or exchanges with a broker. Its *sort* chooses its faults, whatever its
+ * protocol. What a service sends again and again before the first request is its routine, and gets none.
+ */
+import { createHash } from 'node:crypto';
+import type { Field } from '../../../conformance/harness/events/content.ts';
+import type { CallEvent, MessageSort } from '../../../conformance/harness/events/events.ts';
+import type { MessageFault } from '../../../conformance/harness/search/faults.ts';
+import { WAITS, type Wait } from '../clock/time.ts';
+import { shapeOfKey } from '../database/commands.ts';
+import { onEdge } from '../history/points.ts';
+import { unseen } from '../history/unseen.ts';
+import type { Transport } from '../messages/message.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Host } from './host.ts';
+
+export interface EdgeMessage {
+  /** For a delivery, the consumer. */
+  readonly caller: Instance;
+  readonly callee: string;
+  readonly mayRestartCallee: boolean;
+  readonly sort: MessageSort;
+  readonly label: string;
+  /** What it says beyond its label, such as the query and the body of a call. */
+  readonly content?: string | undefined;
+  /** The same, by its parts. */
+  fields(): readonly Field[];
+  isGone(): boolean;
+  open(event: CallEvent): Transport;
+}
+
+const AT_CALLS = ['kill-after', 'reply-lost', 'deaf', 'late', 'down', 'request-lost', 'restart'] as const;
+
+/** A GET may write too. `search/edge-points.ts` takes its faults away if it is seen not to. */
+const FAULTS: Readonly<Record<MessageSort, readonly MessageFault[]>> = {
+  read: AT_CALLS,
+  call: AT_CALLS,
+  publish: ['kill-after', 'reply-lost', 'request-lost'],
+  deliver: ['kill-before', 'request-lost', 'restart'],
+  ack: ['request-lost'],
+};
+
+const WAITS_AT: Readonly<Record<MessageSort, readonly Wait[]>> = {
+  read: WAITS,
+  call: WAITS,
+  publish: ['a slow request'],
+  deliver: ['a slow delivery'],
+  ack: [],
+};
+
+/** A word such as `v2` or `2pc`, which has a digit and is no id. */
+const WORD_WITH_DIGIT = /^(v\d+|\d[g-z][a-z]*)$/;
+
+/** A path or a routing key without its ids, which differ from run to run: `/debit/{account}/?`. */
+export const shapeOfName = (name: string, { withNames }: Host): string =>
+  withNames(name)
+    .replace(/[()]/g, '')
+    .replace(/[^/. ]+/g, (part) => (WORD_WITH_DIGIT.test(part) ? part : shapeOfKey(part)));
+
+export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void> {
+  const { caller, callee, sort, label, isGone, open } = message;
+  const { polls, path } = host;
+  const place = placeOf(message);
+  if (polls.isLearningRoutine && sort === 'read') polls.learnRoutine(place);
+  else if (polls.isLearningRoutine) polls.noticeIdleWrite(place);
+  const form = formOf(message);
+  if (polls.isLearningRoutine) polls.noticeIdleForm(place, form);
+
+  const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
+  if (!isRecorded || host.signal.aborted) {
+    const transport = open(path.eventOf(message));
+    await transport.carryOut('now', 'prompt');
+    await transport.answer('true');
+    return;
+  }
+
+  const isRoutine = polls.isRoutineInForm(place, form);
+  if (isRoutine && sort === 'call') host.unseen.push(unseen('routine-call', { call: place }));
+  if (!isRoutine) polls.noticeCall(place);
+  const isPossible = (fault: MessageFault) =>
+    fault === 'restart' ? message.mayRestartCallee : caller.service.hasFaults;
+  const mayBeHeld = !isRoutine && sort !== 'ack' && caller.service.hasFaults;
+  await path.pass({
+    caller,
+    callee,
+    place,
+    label,
+    isGone,
+    isWrite: sort === 'call' || sort === 'publish',
+    isDelivery: sort === 'deliver',
+    isCall: sort === 'read' || sort === 'call',
+    mayBeHeld,
+    ...(mayBeHeld && { waits: WAITS_AT[sort] }),
+    admit: () => ({
+      faults: FAULTS[sort].filter(isPossible),
+      isSpared: isRoutine,
+      facts: { sort, outcome: 'ok', ...(isRoutine ? { isRoutine } : { fields: message.fields() }) },
+      open,
+    }),
+  });
+}
+
+/** Equal for two heartbeats, which differ only in their numbers and ids. */
+const formOf = ({ content = '' }: EdgeMessage): string =>
+  createHash('sha1')
+    .update(content.replace(/[\w.:+-]+/g, (word) => (/\d/.test(word) ? '?' : word)))
+    .digest('hex');
+
+function placeOf({ caller: { service }, callee, sort, label }: EdgeMessage): string {
+  return sort === 'deliver' ? onEdge(callee, service.name, label) : onEdge(service.name, callee, label);
+}

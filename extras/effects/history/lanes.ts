@@ -1,0 +1,214 @@
+/**
+ * Works out which part of the program made each call: the handler of a request or a webhook, the `recover` command, or a job in
+ * the background. Each such part is a *lane*, as in a sequence diagram.
+ *
+ * A call does not say where it comes from, so the times must tell. If `pay` is the only open request when a call is sent, the call
+ * goes into the lane `pay`. If something else may have made it too, it stays in the lane `program`, which means "not known".
+ */
+import {
+  type CallEvent,
+  CLIENT,
+  callsIn,
+  type Event,
+  HUNG_UP,
+  isCrash,
+  isOwnCall,
+  isUnclear,
+  isWebhook,
+  NO_REPLY,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import type { Aside } from './history.ts';
+import { endOf, isClockStep, jobIn, sentAt, timeOf } from './time.ts';
+
+export const BACKGROUND = 'background';
+export const GIVEN = 'given';
+export const RECOVER = 'recover';
+
+export interface Lane {
+  readonly name: string;
+  /** The request or webhook that it handles. */
+  readonly request?: CallEvent;
+  readonly calls: CallEvent[];
+  /** It is a consumer in the file's worker. */
+  readonly isWorker?: true;
+}
+
+/** The lane of one request or webhook, which can make calls until `closesAt`. */
+type Handler = Lane & { readonly request: CallEvent; readonly closesAt: number };
+
+export const isOutsideRequests = ({ name, isWorker }: Lane): boolean => isWorker === true || name === BACKGROUND;
+
+/** Whether the call was sent while the harness ran a step or a command of this kind. */
+export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: CallEvent): boolean =>
+  asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
+
+/** A name for the call that is the same in every run. */
+export const kindOfCall = ({ effect, verb, label }: CallEvent): string =>
+  effect === null ? label : `${effect}.${verb}`;
+
+/** When the handler of a request was over. One that has not responded may go on until its process ends. */
+export function closeOf(request: CallEvent, events: readonly Event[]): number {
+  if (request.reply !== NO_REPLY) return endOf(request);
+  return events.find((event) => isCrash(event) && timeOf(event) > timeOf(request))?.at ?? Number.MAX_VALUE;
+}
+
+export const openRequests = (events: readonly Event[], at: number): readonly CallEvent[] =>
+  callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
+
+/**
+ * The lane of each request and each call. `backgroundKinds` has the calls, by `kindOfCall`, that the run without faults has
+ * made while no request was open.
+ */
+export function lanesOf(
+  events: readonly Event[],
+  backgroundKinds: readonly string[] = [],
+  asides: readonly Aside[] = [],
+): ReadonlyMap<CallEvent, Lane> {
+  return new Attribution(events, backgroundKinds, asides).assignAll();
+}
+
+const newLane = (name: string): Lane => ({ name, calls: [] });
+
+function titleOf(request: CallEvent): string {
+  if (isWebhook(request)) return 'webhook';
+  return (request.verb === 'do' ? request.effect : request.verb) ?? 'request';
+}
+
+/** A handler is named after its request, with a number if that name would not be unique. */
+function handlersIn(events: readonly Event[]): readonly Handler[] {
+  const calls = callsIn(events);
+  const requests = calls.filter(({ to }) => to === PROGRAM);
+  const takenNames = new Set([CLIENT, BACKGROUND, GIVEN, RECOVER, ...calls.flatMap(({ from, to }) => [from, to])]);
+  return requests.map((request) => {
+    const title = titleOf(request);
+    const withSameTitle = requests.filter((other) => titleOf(other) === title);
+    const needsNumber = withSameTitle.length > 1 || takenNames.has(title);
+    const name = needsNumber ? `${title}#${withSameTitle.indexOf(request) + 1}` : title;
+    return { ...newLane(name), request, closesAt: closeOf(request, events) };
+  });
+}
+
+/** The lane's last call, if it was still waiting for its response when the other call was sent. */
+function callAwaitedBy(lane: Lane, call: CallEvent): CallEvent | undefined {
+  const last = lane.calls.at(-1);
+  return last !== undefined && endOf(last) > sentAt(call) && last.reply !== HUNG_UP ? last : undefined;
+}
+
+/** The lane's last call was the same as this one, and had ended without a clear outcome before this one was sent. */
+function mayBeRetryOf(lane: Lane, call: CallEvent): boolean {
+  const last = lane.calls.at(-1);
+  if (last === undefined || !isUnclear(last) || endOf(last) >= sentAt(call)) return false;
+  return (['to', 'label', 'subject', 'incarnation'] as const).every((field) => last[field] === call[field]);
+}
+
+/** Assigns the calls in the order in which they were sent, since what a lane can have sent depends on its earlier calls. */
+class Attribution {
+  private readonly program = newLane(PROGRAM);
+  private readonly background = newLane(BACKGROUND);
+  private readonly recover = newLane(RECOVER);
+  private readonly given = newLane(GIVEN);
+  private readonly handlers: readonly Handler[];
+  /** The lanes of the worker, by their names. */
+  private readonly consumers = new Map<string, Lane>();
+  /** The jobs that the harness runs while time passes, by their names. */
+  private readonly scheduledJobs: ReadonlyMap<string, Lane>;
+  private readonly asides: readonly Aside[];
+  private readonly notes: readonly Event[];
+  /** The program's calls, in the order in which it sent them. */
+  private readonly calls: readonly CallEvent[];
+  /** The kinds of calls that the program is known to make in the background. */
+  private readonly backgroundKinds: ReadonlySet<string>;
+
+  constructor(events: readonly Event[], knownBackgroundKinds: readonly string[], asides: readonly Aside[]) {
+    this.asides = asides;
+    this.handlers = handlersIn(events);
+    this.notes = events.filter((event) => event.type === 'note' && event.party !== CLIENT);
+    const jobNames = this.notes.flatMap((note) => jobIn(note) ?? []);
+    this.scheduledJobs = new Map(jobNames.map((name) => [name, newLane(`job ${name}`)]));
+    this.calls = callsIn(events)
+      .filter(isOwnCall)
+      .toSorted((a, b) => sentAt(a) - sentAt(b));
+    const isInBackground = (call: CallEvent) =>
+      !call.isOfWorker && call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
+    this.backgroundKinds = new Set([...knownBackgroundKinds, ...this.calls.filter(isInBackground).map(kindOfCall)]);
+  }
+
+  assignAll(): ReadonlyMap<CallEvent, Lane> {
+    const lanes = new Map<CallEvent, Lane>(this.handlers.map((handler) => [handler.request, handler]));
+    /** A transaction belongs to one lane from its first statement to its last. */
+    const ownerByConnection = new Map<number | undefined, Lane | undefined>();
+    for (const call of this.calls) {
+      const { connection, isInTransaction, kind } = call.access ?? {};
+      const owner = isInTransaction ? ownerByConnection.get(connection) : undefined;
+      const lane = owner ?? this.consumerOf(call) ?? this.unlessRetryOfJob(call, this.laneByTime(call));
+      const keepsTransaction = isInTransaction && kind !== 'commit' && kind !== 'upkeep' && lane !== this.program;
+      ownerByConnection.set(connection, keepsTransaction ? lane : undefined);
+      lane.calls.push(call);
+      lanes.set(call, lane);
+    }
+    return lanes;
+  }
+
+  /**
+   * The lane of a call of the worker. A worker may run several consumers. If the harness has paused a call of the first one, and
+   * this call is over before that one goes on, it must come from another consumer.
+   */
+  private consumerOf(call: CallEvent): Lane | undefined {
+    if (!call.isOfWorker) return undefined;
+    const isStillPaused = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
+    const isFirstConsumerPaused = this.consumers.get(call.from)?.calls.some(isStillPaused) === true;
+    const name = isFirstConsumerPaused ? `${call.from}'s other consumer` : call.from;
+    const lane = this.consumers.get(name) ?? { ...newLane(name), isWorker: true };
+    this.consumers.set(name, lane);
+    return lane;
+  }
+
+  /** The lanes whose request or step was open when the call was sent. */
+  private openAt(call: CallEvent): readonly Lane[] {
+    const sent = sentAt(call);
+    const open = this.handlers.filter(({ request, closesAt }) => timeOf(request) < sent && sent < closesAt);
+    return isDuring(GIVEN, this.asides, call) ? [...open, this.given] : open;
+  }
+
+  /** The one lane that can have sent the call at its time, or the lane `program` if there are several. */
+  private laneByTime(call: CallEvent): Lane {
+    const isNotWaiting = (lane: Lane) => callAwaitedBy(lane, call) === undefined;
+    const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isNotWaiting(this.background);
+    const isOfScript = this.handlers.length === 0 && call.phase === undefined;
+    const open = isOfScript ? [this.program] : this.openAt(call);
+    if (open.length === 0 && call.phase === 'recover') return mayBeBackground ? this.program : this.recover;
+
+    const lastNote = this.notes.findLast((note) => timeOf(note) < sentAt(call));
+    const jobJustBegun = this.scheduledJobs.get(jobIn(lastNote) ?? '');
+    const canRequestAct = open.some((lane) => !this.isPausedWhileTimePasses(lane, call));
+    if (!canRequestAct) return jobJustBegun ?? this.background;
+
+    const [candidate, ...otherCandidates] = open.length === 1 ? open : open.filter(isNotWaiting);
+    if (candidate === undefined || otherCandidates.length > 0 || mayBeBackground) return this.program;
+    const mayBeOfJob =
+      jobJustBegun !== undefined && lastNote !== undefined && hasBeenInactiveSince(timeOf(lastNote), candidate);
+    return mayBeOfJob ? this.program : candidate;
+  }
+
+  /** The lane is waiting for one of its calls, and the clock has moved since. What is sent then comes from a timer or a job. */
+  private isPausedWhileTimePasses(lane: Lane, call: CallEvent): boolean {
+    const awaited = callAwaitedBy(lane, call);
+    if (awaited === undefined) return false;
+    return this.notes.some(
+      (note) => isClockStep(note) && sentAt(awaited) < timeOf(note) && timeOf(note) < sentAt(call),
+    );
+  }
+
+  /** A job may sleep before it retries a call, while other work begins. If the call may be such a retry, its lane is not known. */
+  private unlessRetryOfJob(call: CallEvent, lane: Lane): Lane {
+    const mayBeRetry = [...this.scheduledJobs.values()].some((job) => job !== lane && mayBeRetryOf(job, call));
+    return mayBeRetry && lane !== this.recover ? this.program : lane;
+  }
+}
+
+/** The lane's request came before that time, and none of its calls has got a response since. */
+const hasBeenInactiveSince = (time: number, { request, calls }: Lane): boolean =>
+  request !== undefined &&
+  timeOf(request) < time &&
+  !calls.some((call) => endOf(call) > time && call.reply !== HUNG_UP);

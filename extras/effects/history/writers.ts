@@ -1,0 +1,63 @@
+/**
+ * Finds the *writers* of an effect: the calls and statements that have made it. The search needs them for its coverage, because
+ * a pass says something about an effect only if one of its writers got a fault.
+ */
+import { type Effect, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type CallEvent, callsIn, type Event } from '../../../conformance/harness/events/events.ts';
+import {
+  decidesBranch,
+  endOfTransaction,
+  hasFailed,
+  hasWritten,
+} from '../../../conformance/harness/events/statements.ts';
+
+/** The words of a query, in lower case. The query is not parsed, but its tables and columns are among these words. */
+export const wordsOfQuery = (query: string): ReadonlySet<string> => new Set(query.toLowerCase().match(/\w+/g));
+
+/** Whether the statement names one of these tables. The table of the Redis key `orders:17` is `orders`. */
+export const touchesOneOf = (tables: ReadonlySet<string>, { access }: CallEvent): boolean =>
+  access?.tables.some((table) => tables.has(table.replace(/:.*/, ''))) === true;
+
+/** The effects whose state is counted: at a provider, in a book, or by a `list`. */
+export const countedEffectsOf = ({ effects, books }: Spec): readonly Effect[] =>
+  [...effects, ...books].filter((effect) => effect.at !== undefined || routeOf(effect, 'list') !== undefined);
+
+/** A query of several statements, such as `BEGIN; UPDATE …; COMMIT`. Its response does not say whether it found a row. */
+const writesAndCommits = (call: CallEvent): boolean =>
+  call.access?.kind === 'commit' && call.access.tables.length > 0 && !hasFailed(call);
+
+/** `isPoll` says whether a statement is one that the program repeats even while it is idle. */
+export function writersOf(
+  effect: Effect,
+  events: readonly Event[],
+  isPoll: (statement: CallEvent) => boolean,
+): readonly CallEvent[] {
+  if (effect.at !== undefined) return providerCallsFor(effect, events);
+  const writes = callsIn(events).filter((call) => hasWritten(call, events) || writesAndCommits(call));
+  const sql = routeOf(effect, 'list')?.sql;
+  const tables = wordsOfQuery(sql ?? '');
+  /** A write that names no table, such as the call of a function, may have written any. */
+  const mayTouchRecord = (write: CallEvent) => touchesOneOf(tables, write) || write.access?.tables.length === 0;
+  /** Without an SQL query, nothing says in which table the effect is kept. Then every write counts, except for polls. */
+  const writesOfEffect = sql === undefined ? writes.filter((write) => !isPoll(write)) : writes.filter(mayTouchRecord);
+  /** Such an effect may also be kept behind a port under `allow`, or in the files of another service. */
+  const mayBeKeptBehind = (call: CallEvent) => call.exchange === 'order' || (call.sort === 'call' && !isPoll(call));
+  const messages = sql === undefined ? callsIn(events).filter(mayBeKeptBehind) : [];
+  return [...writesOfEffect.flatMap((write) => [write, ...commitsOf(write, events)]), ...messages];
+}
+
+/** The end of the write's transaction. If that has prepared a branch, the statement that decides it follows. */
+function commitsOf(write: CallEvent, events: readonly Event[]): readonly CallEvent[] {
+  const end = write.access?.isInTransaction ? endOfTransaction(write, events) : undefined;
+  if (end === undefined) return [];
+  const isDecision = (call: CallEvent) =>
+    call !== end && decidesBranch(call) && call.access?.branch?.id === end.access?.branch?.id;
+  return [end, ...callsIn(events).filter(isDecision)];
+}
+
+function providerCallsFor({ name }: Effect, events: readonly Event[]): readonly CallEvent[] {
+  return events.flatMap((event) => {
+    if (event.type === 'note' || !event.changes.some(({ effect }) => effect === name)) return [];
+    return event.type === 'late' ? event.call : event;
+  });
+}

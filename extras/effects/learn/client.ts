@@ -1,0 +1,73 @@
+/** A file whose `client` is a script or a test: watches it once, and writes its requests as steps and actions. */
+
+import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
+import type { EffectsFile } from '../../../conformance/harness/effects-file/schema.ts';
+import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
+import { type Claims, claimsBy, claimsByWords } from './flow.ts';
+import { type Place, played } from './learner.ts';
+import { membersOf, type Runner, rehearsed, type Sketch, watched } from './sketch.ts';
+
+const REMEDY =
+  'Name a fixed header under "headers" of "serve", and a signature under its "sign". Or write "given" and "actions" in place of "client": finality learn --serve drafts them.';
+
+/** A refund that gives nothing back is a failure, and must not pass as an action that claims nothing. */
+function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
+  if (effects.length === 0) return books.length === 1 ? claimsByWords(flow, books[0]?.name) : new Map();
+  const seen = new Map(claimsBy(flow, changes));
+  for (const part of flow.actions.filter(
+    ({ name, template }) => /refund/i.test(name) && changes.get(template)?.length === 0,
+  )) {
+    const made = effects.filter(
+      (effect) => routeOf(effect, 'undo') && part.after.some((each) => seen.get(each.template)?.has(effect.name)),
+    );
+    const isUndone = flow.actions.some((each) =>
+      made.some(({ name }) => seen.get(each.template)?.get(name) === 'gone'),
+    );
+    if (!isUndone) seen.set(part.template, new Map(made.map(({ name }) => [name, 'gone'])));
+  }
+  return seen;
+}
+
+/** The secrets that the client has sent are under `env` of the result. */
+export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed<Spec>> {
+  const { written } = spec;
+  if (written.version === 3 || written.client === undefined) return parsed(spec);
+  const { client, actions: added = {}, ...file } = written;
+  const run: Runner = (members, open) =>
+    played(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
+  const recording = await watched(run, client);
+  if (!recording.ok) return recording;
+  const sketch = await rehearsed(run, recording.value, written);
+  const { templates, flow, doubts } = sketch;
+  if (doubts.length > 0) return refused('/client', withoutValues(doubts.join('; '), templates.secrets), REMEDY);
+  const members = membersOf(sketch, claimsOf(sketch, spec), file);
+  /** Tests that run side by side send their requests in any order, and all shards must have the same plan. */
+  const names = Object.keys(members.actions).sort();
+  const [unknown] = Object.keys(added).filter((name) => !names.includes(name));
+  if (unknown !== undefined)
+    return refused(
+      pointerOf(['actions', unknown]),
+      'The client has no such action.',
+      `Write one of: ${names.join(', ')}.`,
+    );
+  const actions = Object.fromEntries(names.map((name) => [name, { ...members.actions[name], ...added[name] }]));
+  const derived: EffectsFile = {
+    ...members,
+    ...file,
+    serve: members.serve,
+    actions,
+    env: { ...templates.secrets, ...file.env },
+  };
+  const read = readSpec(JSON.parse(JSON.stringify(derived)), spec.lineOf);
+  const notes = [...new Set([...templates.notes, ...flow.notes])];
+  return read.ok ? parsed({ ...read.value, client, clientNotes: notes }) : read;
+}
+
+/** A server's error may quote what it was sent. */
+export const withoutValues = (text: string, secrets: Readonly<Record<string, string>>): string =>
+  Object.values(secrets).reduce((now, secret) => now.replaceAll(placesOf(secret), '***'), text);
+
+/** A few letters are in every sentence, so they count only where a value stands: in quotes, in a path, or after `=` or `:`. */
+const placesOf = (secret: string): string | RegExp =>
+  /^[a-z]{1,3}$/i.test(secret) ? new RegExp(`(?<=["'=:/])${secret}\\b`, 'g') : secret;

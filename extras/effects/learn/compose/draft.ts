@@ -1,0 +1,94 @@
+/** From a Compose file to the text of a draft. */
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import type * as Yaml from 'yaml';
+import { FORMAT } from '../../../../conformance/harness/effects-file/schema.ts';
+import { pointedAt } from '../../../../conformance/io/values.ts';
+import { bySchema, readDocument } from '../../../../model/files/document.ts';
+import { mapped, type Parsed, parsed, refused } from '../../../../model/input.ts';
+import type { JsonValue } from '../../../../model/json/canonical-json.ts';
+import { containerOf } from './container.ts';
+import { keptServicesOf } from './left-out.ts';
+import { withoutSecrets } from './logins.ts';
+import { filesOfProject, furtherParts, inclusionsOf, type Merge, withoutFilledValues } from './merging.ts';
+import type { Files, Project } from './project.ts';
+import { type ComposeFile, composeSchema } from './schema.ts';
+import { type LooksSecret, Secrets } from './secrets.ts';
+import { servicesOf } from './services.ts';
+import { ProjectVariables } from './variables.ts';
+
+export interface ComposeInput {
+  readonly bytes: Uint8Array;
+  /** The absolute path of the Compose file. */
+  readonly path: string;
+  /** The folder in which the draft is saved. */
+  readonly here: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly looksSecret: LooksSecret;
+}
+
+const NEXT_STEP = `
+# Next, add the request that begins a transaction, and run: finality test effects FILE
+# That prints the calls between the services, and says which check to write.
+# actions:
+#   buy: { call: "POST /orders/{order}", body: { item: book } }
+`;
+
+const readCompose = <Value>(bytes: Uint8Array, read: (document: JsonValue) => Parsed<Value>): Parsed<Value> =>
+  readDocument(bytes, { name: 'Compose file', formats: /Compose/, namesLines: true, isForeign: true, read });
+
+/** The whole project as one file, with its variables filled in. */
+function wholeFile(
+  { bytes, path }: ComposeInput,
+  project: Project,
+  variables: ProjectVariables,
+  merge: Merge,
+): Parsed<ComposeFile> {
+  const paths = filesOfProject(path, variables.lookup, project);
+  const read = (document: unknown) => bySchema(composeSchema)(variables.interpolated(document) as JsonValue);
+  const own = readCompose(bytes, parsed);
+  if (!own.ok) return own;
+  const parts = furtherParts(own.value, path, paths);
+  if (parts.length === 0) return readCompose(bytes, read);
+
+  const merged = merge(paths);
+  if ('text' in merged) {
+    const inclusions = inclusionsOf(paths, project);
+    variables.include(inclusions.envFilesByService);
+    /** The lines of the merged text are not those of any file. */
+    const document = readCompose(Buffer.from(merged.text), parsed);
+    return document.ok ? read(withoutFilledValues(document.value, variables.namesInFiles, inclusions)) : document;
+  }
+  const [reason, remedy] = [`These were not followed: ${parts.join(', ')}.`, `${merged.whyNot}, and draft again.`];
+  project.guess(`${reason} ${remedy}`);
+  return pointedAt(own.value, '/services') === undefined ? refused('', reason, remedy) : readCompose(bytes, read);
+}
+
+export function draftFromCompose(input: ComposeInput, files: Files, merge: Merge): Parsed<string> {
+  const guessed = new Set<string>();
+  const project: Project = { files, folder: dirname(input.path), here: input.here, guess: (line) => guessed.add(line) };
+  const secrets = new Secrets(input.looksSecret);
+  const variables = new ProjectVariables(project, secrets, input.environment);
+
+  return mapped(wholeFile(input, project, variables, merge), (compose) => {
+    const profiles = variables.lookup('COMPOSE_PROFILES')?.split(/\s*,\s*/) ?? [];
+    const all = Object.values(compose.services);
+    const containers = keptServicesOf(compose, profiles, project).map(([name, service]) =>
+      containerOf(name, service, variables.environmentOf(name, service), all, project),
+    );
+    const { services, passEnv } = withoutSecrets(servicesOf(containers, project), containers, secrets, project);
+    project.guess('No image is built. Install the dependencies of each service, so that its "run" works in its "cwd".');
+    return yamlOf({
+      format: FORMAT,
+      version: 3,
+      guessed: [...guessed].map((line) => secrets.replaced(line, () => '***')),
+      passEnv: passEnv.length > 0 ? passEnv : undefined,
+      services,
+    });
+  });
+}
+
+function yamlOf(draft: object): string {
+  const yaml: typeof Yaml = createRequire(import.meta.url)('yaml');
+  return yaml.stringify(draft, { lineWidth: 0, aliasDuplicateObjects: false }) + NEXT_STEP;
+}

@@ -1,0 +1,157 @@
+/** The values that a Compose file takes from `.env`, from `env_file` and from the environment, with tokens for their secrets. */
+import { relative, resolve } from 'node:path';
+import { isObject } from '../../../../conformance/io/values.ts';
+import { type EnvEntry, readEnvFile } from './env-file.ts';
+import { joined, type Lookup, type Piece, piecesOf } from './interpolation.ts';
+import { mapValues, type Project, type Variables } from './project.ts';
+import { type ComposeService, composeSchema, type EnvFileField, pairsOf } from './schema.ts';
+import { isCredential, type Secrets, secretSpansIn } from './secrets.ts';
+
+/** A repository often has only a sample of a file with variables. */
+const SAMPLE_ENDINGS = ['.example', '.sample', '.template', '.dist'];
+
+export class ProjectVariables {
+  private readonly project: Project;
+  private readonly secrets: Secrets;
+  /** The variables that stand somewhere in the place of a password, whatever their names. */
+  private readonly usedAsSecret = new Set<string>();
+  /** The names in `.env`, and in the like files of included projects. */
+  readonly namesInFiles = new Set<string>();
+  /** Those of the environment and of `.env`. */
+  readonly lookup: Lookup;
+  private readonly ofIncludedServices = new Map<string, Lookup>();
+
+  constructor(project: Project, secrets: Secrets, environment: Readonly<Record<string, string | undefined>>) {
+    this.project = project;
+    this.secrets = secrets;
+    const values = new Map(Object.entries({ ...environment, PWD: project.folder }));
+    this.lookup = this.withFile((name) => values.get(name), '.env');
+  }
+
+  /** Adds the variables that only the services of an included project have. */
+  include(filesByService: ReadonlyMap<string, readonly string[]>): void {
+    for (const [name, paths] of filesByService)
+      if (paths.length > 0)
+        this.ofIncludedServices.set(
+          name,
+          paths.reduce((outer, path) => this.withFile(outer, path), this.lookup),
+        );
+  }
+
+  /** The first pass finds the variables that are used as passwords, so that the second hides them in all places. */
+  interpolated(document: unknown): unknown {
+    const plain = this.mapTemplates(document, (name, template, lookup) =>
+      joined(this.inspected(name, template, lookup)),
+    );
+    const services = Object.values(composeSchema.safeParse(plain).data?.services ?? {});
+    const entries = services.flatMap(envFilesOf).flatMap((file) => this.entriesOf(file) ?? []);
+    for (const { name, template } of entries) this.inspected(name, template, this.lookup);
+    return this.mapTemplates(document, (name, template, lookup) => this.filled(name, template, lookup));
+  }
+
+  /** What a service gets from `env_file` and `environment`. */
+  environmentOf(serviceName: string, service: ComposeService): Variables {
+    const env = new Map<string, string>();
+    const ofProject = this.ofIncludedServices.get(serviceName) ?? this.lookup;
+    const lookup: Lookup = (name) => ofProject(name) ?? env.get(name);
+    for (const file of envFilesOf(service)) {
+      const entries = this.entriesOf(file);
+      if (entries === undefined && String(file.required) !== 'false')
+        this.project.guess(`${serviceName}: its env_file ${file.path} cannot be read. Add its variables under "env".`);
+      for (const { name, template } of entries ?? []) {
+        const value = this.filled(name, template, lookup);
+        env.set(name, this.hidden(name, value));
+      }
+    }
+    for (const [name, value] of pairsOf(service.environment)) {
+      const isKnown = value !== undefined || ofProject(name) !== undefined || isCredential(name, '');
+      if (isKnown) env.set(name, value ?? this.filled(name, `\${${name}}`, ofProject));
+      else if (!env.has(name))
+        this.project.guess(`${serviceName}: ${name} has no value. If it is needed, add it under "env" or "passEnv".`);
+    }
+    return Object.fromEntries(env);
+  }
+
+  /** A variable that `outer` has keeps its value. */
+  private withFile(outer: Lookup, path: string): Lookup {
+    const own = new Map<string, string>();
+    const lookup: Lookup = (name) => outer(name) ?? own.get(name);
+    for (const { name, template } of this.entriesOf({ path }) ?? [])
+      own.set(name, joined(this.inspected(name, template, lookup)));
+    for (const name of own.keys()) this.namesInFiles.add(name);
+    return lookup;
+  }
+
+  private mapTemplates(document: unknown, change: (name: string, template: string, lookup: Lookup) => string): unknown {
+    if (!isObject(document) || !isObject(document.services) || Array.isArray(document.services)) return document;
+    const services = mapValues(document.services, (service, serviceName) => {
+      const lookup = this.ofIncludedServices.get(serviceName) ?? this.lookup;
+      return mapStrings(service, '', (template, name) => change(name, template, lookup));
+    });
+    return { ...document, services };
+  }
+
+  private entriesOf({ path: written, format }: EnvFileField): readonly EnvEntry[] | undefined {
+    const { files, folder, guess } = this.project;
+    const wanted = resolve(folder, written);
+    const candidates = [wanted, ...SAMPLE_ENDINGS.map((ending) => wanted + ending)];
+    const path = candidates.find((each) => files.text(each) !== undefined);
+    if (path === undefined) return undefined;
+    const shown = relative(folder, path);
+    if (path !== wanted) guess(`${relative(folder, wanted)} is missing, so ${shown} was read. Check its values.`);
+    const { entries, badLines } = readEnvFile(files.text(path) ?? '', format);
+    if (badLines.length > 0)
+      guess(`${shown}: these lines are no NAME=VALUE, and were left out: ${badLines.join(', ')}. Correct them.`);
+    const empty = entries.filter(({ template }) => template === '').map(({ name }) => name);
+    if (empty.length > 0)
+      guess(
+        `${shown}: these are empty: ${empty.join(', ')}. Set those that are needed in ${relative(folder, wanted)}, and draft again.`,
+      );
+    return entries;
+  }
+
+  /** Interpolates the value of the field `name`, and notes the variables that are its password or a part of that. */
+  private inspected(name: string, template: string, lookup: Lookup): readonly Piece[] {
+    const pieces = piecesOf(template, lookup);
+    /** A password may have any character, so the places are found while a letter stands for each variable. */
+    const outline = pieces.map(({ text, variable }) => (variable === undefined ? text : 'x'));
+    const spans = secretSpansIn(outline.join(''));
+    const isWholeSecret = isCredential(name, joined(pieces));
+    let position = 0;
+    for (const [index, { variable }] of pieces.entries()) {
+      const isInSpan = spans.some(([start, end]) => start <= position && position < end);
+      if (variable !== undefined && (isWholeSecret || isInSpan)) this.usedAsSecret.add(variable);
+      position += outline[index]?.length ?? 0;
+    }
+    return pieces;
+  }
+
+  private filled(name: string, template: string, lookup: Lookup): string {
+    const textOf = ({ text, variable, isUnset }: Piece): string => {
+      if (variable === undefined) return text;
+      if (!isUnset) return this.hidden(variable, text);
+      if (this.usedAsSecret.has(variable) || isCredential(variable, ''))
+        return this.secrets.tokenFor(variable, undefined);
+      this.project.guess(`${variable} is not set, so it was taken as empty. Set it in .env, and draft again.`);
+      return '';
+    };
+    return this.inspected(name, template, lookup).map(textOf).join('');
+  }
+
+  private hidden(name: string, value: string): string {
+    return this.usedAsSecret.has(name) ? this.secrets.tokenFor(name, value) : this.secrets.hidden(name, value);
+  }
+}
+
+const envFilesOf = ({ env_file: files }: ComposeService): readonly EnvFileField[] =>
+  [files ?? []].flat().map((file) => (typeof file === 'string' ? { path: file } : file));
+
+/** `change` also gets the name of the string's field. In a list, that is the option before it, as in `[--password, x]`. */
+function mapStrings(value: unknown, name: string, change: (text: string, name: string) => string): unknown {
+  if (typeof value === 'string') return change(value, name);
+  if (Array.isArray(value)) {
+    const optionBefore = (index: number) => /^--[\w-]+$/.exec(String(value[index - 1]))?.[0] ?? '';
+    return value.map((item, index) => mapStrings(item, optionBefore(index), change));
+  }
+  return isObject(value) ? mapValues(value, (field, fieldName) => mapStrings(field, fieldName, change)) : value;
+}

@@ -1,0 +1,253 @@
+/** Makes steps and actions of a client's requests, and says what each action does to the effects. */
+import { isDeepStrictEqual } from 'node:util';
+import type { WrittenAction, WrittenStep } from '../../../conformance/harness/effects-file/flow-schema.ts';
+import type { Change, State } from '../../../conformance/harness/events/events.ts';
+import { someOf } from './exchange.ts';
+import type { Template } from './templates.ts';
+import { file } from './text-index.ts';
+import { Names, type Value } from './values.ts';
+import { ABORTS, COMMITS, HOLDS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
+
+/** A request of the draft. It stands for all that the client sent to the same end, for whichever order. */
+export interface Part {
+  readonly name: string;
+  readonly template: Template;
+  readonly kind: 'step' | 'action' | 'read';
+  /** All actions that must be done first, in their order. */
+  readonly after: readonly Part[];
+  /** Of an action: the steps that can be taken only after another action, and that it needs. */
+  readonly steps: readonly Part[];
+  readonly keep: Record<string, string>;
+}
+
+/** What each request has changed at the providers. */
+export type Changes = ReadonlyMap<Template, readonly Change[]>;
+
+export interface Flow {
+  readonly parts: readonly Part[];
+  readonly actions: readonly Part[];
+  /** The steps at the start. */
+  readonly given: readonly Part[];
+  readonly notes: readonly string[];
+}
+
+const thingsOf = ({ uses }: Template) => [...uses].filter(({ isThing }) => isThing);
+const namedBy = (template: Template) => [...template.gives, ...thingsOf(template)];
+export const isAboutThing = ({ template }: Part): boolean => thingsOf(template).length > 0;
+
+/** For each value, the index of the last write that sends it. */
+function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number> {
+  const usesOf = ({ isWrite, isLookup, uses }: Template) => (isWrite && !isLookup ? [...uses] : []);
+  return new Map(templates.flatMap((template, index) => usesOf(template).map((value) => [value, index] as const)));
+}
+
+/** Requests belong to one order if they name the same thing. One that names none belongs to all actions of its session. */
+class Predecessors {
+  private readonly byValue = new Map<Value, Set<Part>>();
+  private session: number | undefined;
+  private readonly actionsOfSession = new Set<Part>();
+  private readonly namelessActionsOfSession = new Set<Part>();
+
+  of(template: Template, bySession: boolean): ReadonlySet<Part> {
+    const naming = [...template.uses].flatMap((value) => [...(this.byValue.get(value) ?? [])]);
+    if (!bySession || template.session !== this.session) return new Set(naming);
+    const ofSession = thingsOf(template).length === 0 ? this.actionsOfSession : this.namelessActionsOfSession;
+    return new Set([...naming, ...ofSession]);
+  }
+
+  /** What names the same thing as a read comes after the actions that this read came after. */
+  addRead(template: Template, earlierAction: Part): void {
+    for (const value of namedBy(template)) this.link(value, earlierAction);
+  }
+
+  add(template: Template, part: Part): void {
+    if (template.session !== this.session) {
+      this.session = template.session;
+      this.actionsOfSession.clear();
+      this.namelessActionsOfSession.clear();
+    }
+    const named = namedBy(template);
+    for (const value of named) this.link(value, part);
+    if (part.kind !== 'action') return;
+    this.actionsOfSession.add(part);
+    if (named.length === 0) this.namelessActionsOfSession.add(part);
+  }
+
+  private link(value: Value, part: Part): void {
+    this.byValue.set(value, (this.byValue.get(value) ?? new Set()).add(part));
+  }
+}
+
+/** The last ones of these actions, which must be in their order: no other one of them comes after those. */
+function lastOf(actions: readonly Part[]): readonly Part[] {
+  const covered = new Set<Part>();
+  for (const part of actions.toReversed()) if (!covered.has(part)) for (const each of part.after) covered.add(each);
+  return actions.filter((part) => !covered.has(part));
+}
+
+const isHold = ({ word, isWrite, isLogin }: Template): boolean => isWrite && !isLogin && HOLDS.test(word);
+
+/** A write is a step only if it logs in, or makes what later requests name and nothing at a provider. So no fault is lost. */
+function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['kind'] {
+  const { word, isWrite, gives, answer } = template;
+  if (template.isNamed || (changes.get(template)?.length ?? Number(template.hasEffect)) > 0) return 'action';
+  if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
+  if (template.isLookup) return gives.length > 0 || isNeeded ? 'step' : 'read';
+  if (!isWrite) return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
+  const isTelling = isHold(template) || [MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
+  return gives.length > 0 && !isTelling && isNeeded ? 'step' : 'action';
+}
+
+const routeOf = ({ written, word }: Template): string => `${written.call} ${word}`;
+
+export function flowOf(templates: readonly Template[], changes: Changes): Flow {
+  const parts: Part[] = [];
+  const places = new Map<Part, number>();
+  const inOrder = (some: Iterable<Part>) =>
+    [...new Set(some)].sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0));
+  const partsByRoute = new Map<string, Part[]>();
+  const predecessors = new Predecessors();
+  const lastWrites = lastWritesOf(templates);
+  const actionNames = new Names();
+  const folded: string[] = [];
+  for (const [index, template] of templates.entries()) {
+    if (template.isWrite && /log.?out|sign.?out/i.test(template.word)) continue;
+    const isNeeded = template.isWrite
+      ? namedBy(template).some((value) => (lastWrites.get(value) ?? 0) > index)
+      : template.session !== templates[index - 1]?.session;
+    const kind = kindOf(template, changes, isNeeded);
+    const bySession = kind !== 'step' || !template.isWrite;
+    const earlier = inOrder(predecessors.of(template, bySession));
+    const after = inOrder(
+      lastOf(earlier).flatMap((part) => (part.kind === 'action' ? [...part.after, part] : part.after)),
+    );
+    const keep = Object.assign({}, ...template.gives.map((each) => each.keep));
+    const isSame = (part: Part) => isDeepStrictEqual(part.template.written, template.written);
+    const keepsSame = (part: Part) => Object.keys(keep).some((name) => name in part.keep);
+    const keepsOther = (part: Part) =>
+      Object.values(keep).some((source) => Object.values(part.keep).includes(String(source)));
+    const sameRoute = kind === 'read' ? [] : (partsByRoute.get(routeOf(template)) ?? []);
+    const twin = sameRoute.find((part) => {
+      if (part.kind !== 'action') return keepsSame(part) || (isSame(part) && !keepsOther(part));
+      /** The same request again, or the same place in another order. */
+      if (after.includes(part)) return isSame(part) || keepsSame(part) || MAKES.test(template.word);
+      return after.length === part.after.length && after.every((each, place) => part.after[place] === each);
+    });
+    if (twin !== undefined && !isSame(twin)) folded.push(twin.name);
+    const name = kind === 'action' && twin === undefined ? actionNames.take(template.word) : template.word;
+    const steps = earlier.filter((each) => each.kind === 'step' && each.after.length > 0);
+    const part = twin ?? { name, template, kind, after, steps, keep };
+    if (twin === undefined) {
+      places.set(part, parts.push(part));
+      if (kind !== 'read') file(partsByRoute, routeOf(template), part);
+    }
+    Object.assign(part.keep, keep);
+    if (part.kind !== 'read') predecessors.add(template, part);
+    else for (const action of lastOf(after)) predecessors.addRead(template, action);
+  }
+  const lookUps = parts.filter(({ kind, template }) => template.isLookup && kind !== 'action').map(({ name }) => name);
+  return {
+    parts,
+    actions: parts.filter(({ kind }) => kind === 'action'),
+    given: parts.filter(({ kind, after }) => kind === 'step' && after.length === 0),
+    notes: [
+      ...(folded.length === 0 ? [] : [`left out: further requests with other values for ${someOf(folded)}`]),
+      ...(lookUps.length === 0 ? [] : [`taken for look-ups, which get no faults: ${someOf(lookUps)}`]),
+    ],
+  };
+}
+
+/** The requests that lead from the start to an action's end. */
+export const pathTo = ({ given }: Flow, action: Part): readonly Part[] => [
+  ...given,
+  ...[...action.after, action].flatMap((each) => [...each.steps, each]),
+];
+
+export type Claims = ReadonlyMap<Template, ReadonlyMap<string, State>>;
+
+/** As the providers saw it. An action that gives back only a part claims nothing. */
+export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
+  new Map(
+    actions.map((part) => {
+      const whole = (changes.get(part.template) ?? []).filter(({ isPart }) => isPart !== true);
+      return [part.template, new Map(whole.map(({ effect, to }) => [effect, to]))];
+    }),
+  );
+
+/** As the words of the routes say. There is then one effect, by default with the name of the action that makes it. */
+export function claimsByWords({ actions }: Flow, effect: string | undefined): Claims {
+  const undoes = ({ name }: Part) => UNDOES.test(name) || ABORTS.test(name);
+  /** A hold begins the effect only if something decides it, and if it does not follow a payment as its confirmation. */
+  const isFirstHold = (part: Part) =>
+    isHold(part.template) &&
+    !part.after.some(({ name }) => MAKES.test(name)) &&
+    actions.some((each) => each.after.includes(part) && (COMMITS.test(each.name) || undoes(each)));
+  const isMaker = (part: Part) => (MAKES.test(part.name) || isFirstHold(part)) && !undoes(part);
+  const makers = actions.filter(
+    (part) =>
+      isMaker(part) && !actions.some((each) => isMaker(each) && each.after.includes(part) && !COMMITS.test(each.name)),
+  );
+  const maker = makers[0] ?? actions.findLast((part) => !undoes(part)) ?? actions[0];
+  const later = actions.filter(({ after }) => maker !== undefined && after.includes(maker));
+  const commits = later.filter(({ name }) => COMMITS.test(name));
+  /** What is confirmed and then captured is only held until the capture. */
+  const commit =
+    commits.find(({ name }) => /capture/i.test(name)) ??
+    commits.find(({ name }) => !/confirm/i.test(name)) ??
+    commits[0];
+  const stateAfter = (part: Part): State | undefined => {
+    if (part === maker || part === commit) return part === (commit ?? maker) ? 'stands' : 'held';
+    if (commits.includes(part) && commit?.after.includes(part)) return 'held';
+    return later.includes(part) && undoes(part) ? 'gone' : undefined;
+  };
+  return new Map(
+    actions.map((part) => [
+      part.template,
+      new Map([stateAfter(part) ?? []].flat().map((to) => [effect ?? maker?.name ?? '', to])),
+    ]),
+  );
+}
+
+export const stepOf = ({ template, keep }: Part): WrittenStep => ({
+  ...template.written,
+  ...(Object.keys(keep).length > 0 && { keep }),
+});
+
+const oneOrMore = (member: string, names: readonly string[]) =>
+  names.length === 0 ? {} : { [member]: names.length === 1 ? names[0] : names };
+
+function actionOf(part: Part, claims: ReadonlyMap<string, State>, hasKeys: boolean): WrittenAction {
+  const { after, template } = part;
+  const named = (state: State) => [...claims].flatMap(([effect, to]) => (to === state ? effect : []));
+  const direct = lastOf(after);
+  /** The harness sends its key with every action, but the server need not heed it where the client sent none. */
+  const unkeyed: WrittenAction = claims.size === 0 ? { idempotent: false } : { without: ['other-payload'] };
+  return {
+    ...stepOf(part),
+    ...oneOrMore(
+      'after',
+      direct.map(({ name }) => name),
+    ),
+    ...oneOrMore('holds', named('held')),
+    ...oneOrMore('makes', named('stands')),
+    ...oneOrMore('undoes', named('gone')),
+    ...(template.answer.status === 202 && { pending: { status: 202 } }),
+    ...(hasKeys && !template.hasKey && unkeyed),
+  };
+}
+
+export function writtenFlow(
+  { given, actions }: Flow,
+  claims: Claims,
+): { given: WrittenStep[]; actions: Record<string, WrittenAction> } {
+  const hasKeys = actions.some(({ template }) => template.hasKey);
+  return {
+    given: [
+      ...given.map(stepOf),
+      ...actions.flatMap(({ name, steps }) => steps.map((step) => ({ ...stepOf(step), before: name }))),
+    ],
+    actions: Object.fromEntries(
+      actions.map((part) => [part.name, actionOf(part, claims.get(part.template) ?? new Map(), hasKeys)]),
+    ),
+  };
+}

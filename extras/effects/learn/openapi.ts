@@ -1,0 +1,356 @@
+/** Makes up the exchanges of a client that follows an OpenAPI 3 or Swagger 2 document: one order for each operation that matters. */
+
+import { filledText, isObject, leavesOf, pointedAt, withField } from '../../../conformance/io/values.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { formOf } from '../drivers/client.ts';
+import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { type IdFields, idFieldsIn } from './id-fields.ts';
+import { AMOUNT } from './leaves.ts';
+import { has, isLater, type Node, type Operation, parentOf, shapeOf, stepsBefore } from './operations.ts';
+import { listOf, Schemas } from './schemas.ts';
+import {
+  ABORTS,
+  COMMITS,
+  HOLDS,
+  LOGS_IN,
+  lastWord,
+  MAKES,
+  nounOf,
+  objectOf,
+  REGISTERS,
+  UNDOES,
+  WEBHOOK,
+} from './words.ts';
+
+/** A request names what an earlier one has made, outside its path. */
+interface Link extends IdFields {
+  readonly earlier: Operation;
+  readonly later: Operation;
+}
+
+const MAX_ACTIONS = 6;
+
+/** The servers of an operation replace those of its path, and those the document's. */
+function baseOf(document: Node, ...inner: readonly Node[]): string {
+  const [server] = [...inner, document].flatMap(({ servers }) => listOf(servers));
+  const url = String(document.basePath ?? pointedAt(server, '/url') ?? '');
+  const whole = filledText(url, (name) => pointedAt(server, `/variables/${name}/default`));
+  return /^(?:[^/]*\/\/[^/]*)?(\/[^{?]*?)\/?$/.exec(whole)?.[1]?.replace(/^\/$|^\/\/.*/, '') ?? '';
+}
+
+export function openApiRecording(document: Node): Parsed<Recording> {
+  const api = new Api(document);
+  const writes = api.operations.filter(({ method, path }) => method !== 'GET' && !WEBHOOK.test(path));
+  const open = writes.filter((each) => !api.logsIn(each) && !api.grantsAccess(each));
+  if (open.length === 0)
+    return refused(
+      '/paths',
+      'It has no operation that writes.',
+      'If its paths are in other files, bundle them into one.',
+    );
+  const telling = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
+  const posts = [...new Set(telling)].filter(({ method }) => method === 'POST');
+  const deletes = open.filter(
+    ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
+  );
+  const chosen = (posts.length > 0 ? [...posts, ...deletes] : open).slice(0, MAX_ACTIONS);
+  api.logIn();
+  for (const operation of chosen) api.order(operation);
+  const left = writes.filter((each) => !api.sent.has(each)).map(({ method, path }) => `${method} ${path}`);
+  return parsed({
+    exchanges: api.exchanges,
+    hooks: api.operations.filter(({ path }) => WEBHOOK.test(path)).map(({ base, path }) => `${base}${path}`),
+    notes: [
+      "the values and the order of the requests are made up from the document's examples and schemas",
+      ...(left.length === 0 ? [] : [`left out (${left.length}): ${someOf(left)}`]),
+      ...(api.schemas.unresolved.length === 0
+        ? []
+        : [`these references were not followed: ${someOf(api.schemas.unresolved)}`]),
+    ],
+  });
+}
+
+class Api {
+  readonly operations: readonly Operation[];
+  readonly exchanges: Exchange[] = [];
+  readonly sent = new Set<Operation>();
+  readonly schemas: Schemas;
+  private readonly document: Node;
+  /** The ids of the present order, by the operation that has made each. */
+  private readonly ids = new Map<Operation, string>();
+  private readonly pathValues = new Map<string, string>();
+  private links: readonly Link[] = [];
+  /** The last amount of the present order. */
+  private amount: unknown = Infinity;
+  private orderBegins = 0;
+  private token = 'made-up-token';
+
+  constructor(document: Node) {
+    this.document = document;
+    this.schemas = new Schemas(document, () => this.exchanges.length);
+    this.operations = Object.entries(this.schemas.node(document.paths)).flatMap(([path, written]) => {
+      const item = path.startsWith('/') ? this.schemas.node(written) : {};
+      return ['post', 'put', 'patch', 'delete', 'get']
+        .filter((method) => isObject(item[method]))
+        .map((method) => {
+          const node = this.schemas.node(item[method]);
+          const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.schemas.node(each));
+          const parameters = [...new Map(all.map((each) => [`${each.in} ${each.name}`, each])).values()];
+          return { method: method.toUpperCase(), path, base: baseOf(document, node, item), node, parameters };
+        });
+    });
+  }
+
+  /** `/auth` may also authorize a card, and `/sessions` begin a checkout. */
+  logsIn(operation: Operation): boolean {
+    if (!has(LOGS_IN)(operation)) return false;
+    const fields = this.fieldsOf(operation)
+      .map(([name]) => name)
+      .join();
+    return /passw|secret/i.test(fields) || !(AMOUNT.test(fields) || /card|iban|\bpan\b/i.test(fields));
+  }
+
+  /** The `/authorize` of OAuth holds nothing. */
+  grantsAccess(operation: Operation): boolean {
+    const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
+    return has(HOLDS)(operation) && /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
+  }
+
+  /** Those of its body, its form and its query, with their examples. */
+  private fieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+    const named = operation.parameters.filter((each) => each.in === 'query' || each.in === 'formData');
+    const examples = named.map(
+      (each) => [String(each.name), this.schemas.sample(each, String(each.name), true)] as const,
+    );
+    return [...leavesOf(this.schemas.sample(this.bodyOf(operation)[1], '', true)), ...examples];
+  }
+
+  logIn(): void {
+    const posts = this.operations.filter(({ method, path }) => method === 'POST' && !path.includes('{'));
+    const login = posts.filter((each) => !MAKES.test(each.path)).find((each) => this.logsIn(each));
+    if (login === undefined) return;
+    for (const operation of [posts.find(has(REGISTERS)), login]) if (operation !== undefined) this.send(operation);
+  }
+
+  /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
+  order(operation: Operation): void {
+    this.ids.clear();
+    this.amount = Infinity;
+    this.orderBegins = this.exchanges.length;
+    const needsMaker = (has(UNDOES)(operation) || has(COMMITS)(operation)) && operation.path.includes('{');
+    const thingOf = ({ path }: Operation) =>
+      (path.endsWith('}') ? this.makerAt(parentOf(path))?.path : undefined) ?? parentOf(path);
+    const siblings = this.operations.filter(
+      (each) => each !== operation && each.method === 'POST' && thingOf(each) === thingOf(operation),
+    );
+    const makerWords = [MAKES, has(COMMITS)(operation) ? HOLDS : COMMITS, COMMITS];
+    const [maker] = needsMaker ? makerWords.flatMap((words) => siblings.filter(has(words))) : [];
+    const chain = maker === undefined ? this.chainTo(operation) : [maker, operation];
+    this.links = maker === undefined ? chain.flatMap((each, index) => this.linkOf(each, chain.slice(0, index))) : [];
+    for (const each of chain) this.send(each);
+    if (has(UNDOES)(operation) || has(ABORTS)(operation)) return;
+    const read = this.at('GET', `${operation.path}/{}`) ?? this.at('GET', parentOf(operation.path));
+    if (read?.path.includes('{') === true) this.send(read);
+  }
+
+  /** The operation, after those that it must follow although its path does not say so. */
+  private chainTo(operation: Operation): readonly Operation[] {
+    const steps = stepsBefore(
+      operation,
+      this.operations.filter((each) => !this.grantsAccess(each)),
+    );
+    const namesItsMaker = this.fieldsOf(operation).some(([name]) => this.makerOfField(name, operation));
+    const follows = steps.some(has(HOLDS)) || this.linkOf(operation, steps).length > 0;
+    return follows && !namesItsMaker ? [...steps, operation] : [operation];
+  }
+
+  /** At most one: to the last of the steps whose response shows the id, or else to the first. */
+  private linkOf(later: Operation, steps: readonly Operation[]): readonly Link[] {
+    const clientsOwn = steps.slice(0, 1).flatMap((first) => this.fieldsOf(first));
+    const links = steps.flatMap((earlier) => {
+      const fields = idFieldsIn(this.fieldsOf(later), clientsOwn, leavesOf(this.successOf(earlier)[1]));
+      return fields === undefined ? [] : { ...fields, earlier, later };
+    });
+    return [links.findLast(({ given }) => given !== undefined) ?? links[0] ?? []].flat();
+  }
+
+  private at(method: string, path: string): Operation | undefined {
+    return this.operations.find((each) => each.method === method && shapeOf(each.path) === shapeOf(path));
+  }
+
+  /** What makes the things of a collection. If the path is a verb, as `/capture_intent` is, that is one beside it. */
+  private makerAt(path: string): Operation | undefined {
+    const beside = this.operations.filter(
+      (each) => each.method === 'POST' && parentOf(each.path) === parentOf(path) && !isLater(lastWord(each.path)),
+    );
+    const noun = objectOf(lastWord(path)).toLowerCase();
+    const makers = beside
+      .filter(has(/^(create|new)/i))
+      .filter((each) => !REGISTERS.test(objectOf(lastWord(each.path))));
+    const guess = makers.find((each) => each.path.toLowerCase().includes(noun)) ?? beside.find(has(MAKES)) ?? makers[0];
+    return this.at('POST', path) ?? (isLater(lastWord(path)) ? guess : this.makerBelow(path));
+  }
+
+  /** A collection without a POST of its own may have a verb for that, as `/deposits` has `/deposits/authorize`. */
+  private makerBelow(path: string): Operation | undefined {
+    const verbs = this.operations
+      .filter((each) => each.method === 'POST' && shapeOf(parentOf(each.path)) === shapeOf(path))
+      .filter((each) => !each.path.endsWith('}') && !isLater(lastWord(each.path)) && !this.grantsAccess(each));
+    return [HOLDS, /^(create|new)/i, MAKES].flatMap((words) => verbs.filter(has(words)))[0];
+  }
+
+  /** The id of the order's thing in a collection. A new thing gets its first item, as a cart does. */
+  private idIn(path: string): string | undefined {
+    const maker = this.makerAt(path);
+    if (maker === undefined || this.ids.has(maker)) return maker && this.ids.get(maker);
+    const id = this.send(maker);
+    const fill = ['items', 'line-items', 'lines'].map((word) => this.at('POST', `${path}/{}/${word}`)).find(Boolean);
+    if (fill !== undefined && !this.ids.has(fill)) this.send(fill);
+    return id;
+  }
+
+  /** Returns the id of what it makes. */
+  private send(operation: Operation): string {
+    const { method, base, path, node, parameters } = operation;
+    const id = `made-up-${this.exchanges.length}-${this.ids.size}`;
+    this.ids.set(operation, id);
+    this.sent.add(operation);
+    const link = this.links.find(({ later }) => later === operation);
+    const linkedId = link && this.ids.get(link.earlier);
+    const isLinked = ({ name }: Node) => name === link?.sent;
+    const exampleOf = (each: Node) =>
+      String(isLinked(each) ? linkedId : this.schemas.sample(each, String(each.name), true));
+    const withLinkedId = (json: unknown) =>
+      link && leavesOf(json).some(([name]) => isLinked({ name }))
+        ? withField(json, link.sent.split('.'), linkedId)
+        : json;
+    const given = (place: string) =>
+      parameters
+        .filter(
+          (each) =>
+            each.in === place && (each.required === true || isLinked(each) || /idempoten/i.test(String(each.name))),
+        )
+        .map((each): [string, string] => [
+          place === 'header' ? String(each.name).toLowerCase() : String(each.name),
+          exampleOf(each),
+        ]);
+    const filledPath = path.replace(/\{([^}]*)\}/g, (_, name: string, at: number) => {
+      const parameter = parameters.find((each) => each.name === name) ?? { name };
+      return this.idIn(path.slice(0, at)) ?? this.pathValueOf(name, path.slice(0, at), exampleOf(parameter));
+    });
+    const [type, media] = this.bodyOf(operation);
+    const fields = given('formData');
+    const json =
+      fields.length > 0
+        ? Object.fromEntries(fields)
+        : media && this.bounded(withLinkedId(this.linked(this.schemas.sample(media, '', true), operation)), operation);
+    const isForm = fields.length > 0 || /form/.test(type);
+    const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
+    const sentIn = (place: string) => [
+      ...given(place),
+      ...(this.logsIn(operation) ? [] : this.credentialsOf(node, place)),
+    ];
+    const headers = {
+      ...Object.fromEntries(sentIn('header')),
+      'content-type': isForm ? 'application/x-www-form-urlencoded' : 'application/json',
+    };
+    const url = `${base}${filledPath}?${new URLSearchParams(Object.fromEntries(sentIn('query')))}`.replace(/\?$/, '');
+    this.exchanges.push({
+      request: { method, url, headers, body: Buffer.from(body) },
+      answer: this.answerOf(operation, id),
+      isFirst: this.exchanges.length === this.orderBegins,
+    });
+    return id;
+  }
+
+  /**
+   * A parameter keeps the example that it was first sent with, since what is made under one merchant is not found under another. It is known by the path
+   * before it, and by its name unless that is as plain as `id`.
+   */
+  private pathValueOf(name: string, pathBefore: string, example: string): string {
+    const keys = [shapeOf(pathBefore), ...(/^(id|uuid|code|name|key|slug|number)$/i.test(name) ? [] : [name])];
+    const value = keys.flatMap((key) => this.pathValues.get(key) ?? [])[0] ?? encodeURIComponent(example);
+    for (const key of keys) this.pathValues.set(key, value);
+    return value;
+  }
+
+  /** The examples of two operations know nothing of each other, but a capture or a refund is for no more than was paid. */
+  private bounded(json: unknown, operation: Operation): unknown {
+    const [name, value] =
+      leavesOf(json).find(
+        ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
+      ) ?? [];
+    if (name === undefined) return json;
+    if (isLater(lastWord(operation.path)) && Number(value) > Number(this.amount))
+      return withField(json, name.split('.'), typeof value === 'string' ? String(this.amount) : Number(this.amount));
+    this.amount = value;
+    return json;
+  }
+
+  private bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {
+    return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
+  }
+
+  /** A member such as `cartId` names a thing that another operation makes. */
+  private linked(json: unknown, operation: Operation): unknown {
+    if (!isObject(json) || Array.isArray(json)) return json;
+    return Object.fromEntries(
+      Object.entries(json).map(([name, value]) => {
+        const maker = isObject(value) ? undefined : this.makerOfField(name, operation);
+        return [name, (maker && this.idIn(maker.path)) ?? value];
+      }),
+    );
+  }
+
+  private makerOfField(name: string, operation: Operation): Operation | undefined {
+    const posts = this.operations.filter((each) => each !== operation && each.method === 'POST');
+    return posts.find(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));
+  }
+
+  private successOf(operation: Operation): readonly [code: string, sample: unknown] {
+    const responses = this.schemas.node(operation.node.responses);
+    const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
+    const [, media] = this.schemas.mediaOf(responses[code]);
+    return [code, this.schemas.sample(media?.schema, '', false) ?? this.schemas.sample(media, '', false)];
+  }
+
+  private answerOf(operation: Operation, id: string): Exchange['answer'] {
+    const [code, sample] = this.successOf(operation);
+    const below = this.operations
+      .find(({ path }) => path.startsWith(`${operation.path}/{`))
+      ?.path.slice(operation.path.length);
+    const parameter = /\w+/.exec(below ?? '')?.[0].toLowerCase();
+    const names = leavesOf(sample)
+      .map(([name]) => name)
+      .sort((a, b) => a.split('.').length - b.split('.').length);
+    const isLogin = this.logsIn(operation);
+    if (isLogin && code === '204') return { status: 204, json: undefined, text: '' };
+    const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
+    const name =
+      this.links.find(({ earlier }) => earlier === operation)?.given ??
+      names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
+      wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ??
+      (isLogin ? 'token' : 'id');
+    if (isLogin) this.token = id;
+    const json = operation.method === 'GET' ? sample : withField({}, name.split('.'), id);
+    return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };
+  }
+
+  private credentialsOf(
+    { security = this.document.security }: Node,
+    wanted: string,
+  ): readonly (readonly [string, string])[] {
+    const schemes = this.schemas.node(
+      this.document.securityDefinitions ?? pointedAt(this.document, '/components/securitySchemes'),
+    );
+    return Object.keys(this.schemas.node(listOf(security)[0])).flatMap((each) => {
+      const { type, scheme, name, in: place } = this.schemas.node(schemes[each]);
+      if (wanted !== (type === 'apiKey' ? place : 'header')) return [];
+      if (type === 'apiKey')
+        return [[place === 'header' ? String(name).toLowerCase() : String(name), this.token] as const];
+      return [
+        ['authorization', /^basic$/i.test(String(scheme ?? type)) ? 'Basic made-up-login' : `Bearer ${this.token}`],
+      ];
+    });
+  }
+}

@@ -1,0 +1,58 @@
+/** Where an answer has a value, in the words of `keep`. */
+
+import { SOURCE } from '../../../conformance/harness/effects-file/flow-schema.ts';
+import { leavesOf } from '../../../conformance/io/values.ts';
+import type { Answer } from '../drivers/client.ts';
+import { valueAt } from '../drivers/customer.ts';
+import { Substrings } from './text-index.ts';
+
+/** A text is found by the segment of a path before it, or else by what stands before it back to the last digit. */
+function patternsIn(whole: string, text: string, secrets: Substrings): readonly string[] {
+  return whole.split(text, 8).flatMap((before, index, parts) => {
+    const open = secrets.within(before).reduce((now, secret) => now.split(secret).at(-1) ?? '', before);
+    const [tail, after] = [open.slice(-40), parts[index + 1]?.slice(0, 1).trim()];
+    const lead = (/\/[A-Za-z_-]+\/$/.exec(tail) ?? /[^\d\n<*{}]*$/.exec(tail))?.[0];
+    return after === undefined ? [] : `${lead}*${after}`;
+  });
+}
+
+/** Every value of every later request is looked up here, so the answer is read only once. */
+export class Places {
+  private readonly answer: Answer;
+  private readonly secrets: Substrings;
+  private readonly leaves = new Map<string, string[]>();
+  private readonly headers: readonly (readonly [name: string, lines: string])[];
+
+  /** No pattern has a part of the `secrets` in it. */
+  constructor(answer: Answer, secrets = new Substrings()) {
+    this.secrets = secrets;
+    this.answer = answer;
+    for (const [name, value] of leavesOf(answer.json))
+      this.leaves.set(String(value), [
+        ...(this.leaves.get(String(value)) ?? []).slice(0, 8),
+        `/${name.replaceAll('.', '/')}`,
+      ]);
+    this.headers = Object.entries(answer.headers ?? {})
+      .filter(([name]) => !/^(content-|date$|keep-alive)/.test(name))
+      .map(([name, value]) => [name, [value].flat().join('\n')]);
+  }
+
+  /** All that `of` looks at. */
+  get searchedText(): string {
+    return [this.answer.text, ...this.leaves.keys(), ...this.headers.map(([, lines]) => lines)].join('\n');
+  }
+
+  /** A value that may be anywhere by chance is not looked for inside the texts of JSON, and a plain word in no text. */
+  of(text: string, isTelling: boolean): readonly string[] {
+    const { answer } = this;
+    const mayBePart = isTelling || /\d/.test(text);
+    const inHeaders = (mayBePart ? this.headers : []).flatMap(([name, lines]) =>
+      patternsIn(lines, text, this.secrets).map((pattern) => `header:${name} ${pattern}`.replace(/ \*$/, '')),
+    );
+    const inText =
+      isTelling || (mayBePart && answer.json === undefined) ? patternsIn(answer.text, text, this.secrets) : [];
+    return [...(this.leaves.get(text) ?? []), ...inHeaders, ...inText.map((pattern) => `text:${pattern}`)].filter(
+      (source) => SOURCE.test(source) && String(valueAt(source, answer)) === text,
+    );
+  }
+}

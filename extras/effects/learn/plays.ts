@@ -1,0 +1,163 @@
+/** The runs without faults from which a server's draft is made. */
+import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { buffer } from 'node:stream/consumers';
+import { type Effect, routeFrom } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  BLANK_CALL,
+  type CallEvent,
+  type Change,
+  CLIENT,
+  callsIn,
+  changesIn,
+  outcomeOfStatus,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
+import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import { jsonIn } from '../../../conformance/io/values.ts';
+import { httpClient } from '../drivers/client.ts';
+import { orderOf } from '../drivers/client-order.ts';
+import { Customer } from '../drivers/customer.ts';
+import { type Driver, EMPTY_RECORDING } from '../drivers/driver.ts';
+import { read, take, Unprepared } from '../drivers/queries.ts';
+import type { RunContext } from '../drivers/run-context.ts';
+import { Session, type SessionObserver } from '../drivers/session.ts';
+import { deliverLateCalls } from '../drivers/settling.ts';
+import { settle } from '../drivers/short-waits.ts';
+import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
+import type { Sample } from './books.ts';
+import type { Exchange } from './exchange.ts';
+import type { Part } from './flow.ts';
+import { relayedSigns, type Signs } from './relayed.ts';
+import type { Template } from './templates.ts';
+
+export type Work = (session: Session) => Promise<void>;
+
+/** A draft has no records yet, and its plays send no action whose promises are awaited. */
+const NOTHING_TO_READ: SessionObserver = {
+  recorded: () => EMPTY_RECORDING,
+  read: async (moment) => ({ moment, eventCount: 0, records: [], invariants: [] }),
+  keep: () => {},
+  isKeepingBack: () => false,
+};
+
+export const playOf =
+  (work: Work) =>
+  (context: RunContext): Driver => ({
+    subjectOf: () => context.order,
+    async run() {
+      const session = new Session(context, httpClient, NOTHING_TO_READ);
+      await context.supervisor.ensureRunning();
+      await work(session);
+      return EMPTY_RECORDING;
+    },
+  });
+
+/** Records a request of the client. The function that is returned takes its status: a success leads the customer to pay. */
+function asked(context: RunContext, label: string): (status: number) => void {
+  const { incarnation } = context.deployment.front;
+  const event: CallEvent = { ...BLANK_CALL, from: CLIENT, to: PROGRAM, label, subject: context.order, incarnation };
+  context.record(event);
+  return (status) => {
+    event.outcome = status < 400 ? 'ok' : outcomeOfStatus(status);
+    context.provider.endOutages();
+  };
+}
+
+/** Runs the client, which reaches the server through a port of the harness. */
+export async function watch({ context, deliveries }: Session, command: string): Promise<readonly Exchange[]> {
+  const { network, port } = context.deployment.front.host;
+  const exchanges: Exchange[] = [];
+  let begun = 0;
+  let delivered = Promise.resolve();
+  const pass = async (incoming: IncomingMessage, outgoing: ServerResponse) => {
+    const { method = '', url = '', headers } = incoming;
+    const body = await buffer(incoming);
+    await delivered;
+    const [from, isAlone, turn] = [context.events.length, begun === exchanges.length, ++begun];
+    const answered = asked(context, `${method} ${url}`);
+    const socket = await network.connect(port);
+    const reply = await new Promise<IncomingMessage>((resolve, reject) => {
+      request({ method, path: url, headers, maxHeaderSize: MAX_HEADER_BYTES, createConnection: () => socket }, resolve)
+        .on('error', reject)
+        .end(body);
+    });
+    const parts: Buffer[] = [];
+    for await (const part of reply.on('end', () => socket.destroy())) {
+      if (parts.push(part) === 1) outgoing.writeHead(reply.statusCode ?? 500, reply.headers);
+      outgoing.write(part);
+    }
+    const { text } = bodyOf(reply.headers, Buffer.concat(parts));
+    const answer = { status: reply.statusCode ?? null, headers: reply.headers, text, json: jsonIn(text) };
+    answered(answer.status ?? 500);
+    const hasEffect = isAlone && turn === begun && context.events.slice(from).flatMap(changesIn).length > 0;
+    exchanges.push({ request: { method, url, headers, body }, answer, hasEffect });
+    delivered = delivered.then(() => deliveries.flush()).catch(() => {});
+    (outgoing.headersSent ? outgoing : outgoing.writeHead(reply.statusCode ?? 500, reply.headers)).end();
+  };
+  const http = createServer({ maxHeaderSize: MAX_HEADER_BYTES }, (...both) =>
+    pass(...both).catch(() => both[1].destroy()),
+  );
+  const door = (await network.listen(0)).on('connection', (socket) => http.emit('connection', socket));
+  try {
+    const BASE_URL = `http://127.0.0.1:${(door.address() as AddressInfo).port}`;
+    context.watchdog.watch('the client', false);
+    const client = context.start(command, { BASE_URL }, context.values);
+    client.process.child.stdin?.end();
+    const { code, text } = await context.until(client.exited);
+    await delivered;
+    if (code !== 0)
+      throw new CouldNotRun('adapter', `the client ${text}, although no fault was injected: ${client.said}`);
+    return exchanges;
+  } finally {
+    door.close();
+  }
+}
+
+export interface Rehearsal {
+  readonly changes: Map<Template, readonly Change[]>;
+  readonly samples: Sample[];
+  readonly signs: Map<Template, Signs>;
+}
+
+/** Sends the requests that are the file's `given`, which are these parts. Before and after each action it tries the reads. */
+export async function rehearse(
+  session: Session,
+  path: readonly Part[],
+  reads: readonly Template[],
+  found: Rehearsal,
+): Promise<void> {
+  const { context } = session;
+  const customer = new Customer(context.order);
+  const done: Part[] = [];
+  const sample = async () => {
+    for (const each of reads) {
+      const query: Effect = { name: each.word, routes: [routeFrom('list', each.written)] };
+      const order = orderOf(customer, query);
+      const answer = session.requests.canSend(order) ? await read(session, order).catch(() => undefined) : undefined;
+      if (answer !== undefined) found.samples.push({ read: each, done: [...done], json: answer.json });
+    }
+  };
+  for (const [index, step] of context.spec.given.entries()) {
+    const [part, from] = [path[index], context.events.length];
+    if (part === undefined) break;
+    if (part.kind === 'action' && done.length === 0) await sample();
+    const [order, call] = [{ ...orderOf(customer, step), keyName: step.name }, `${step.routes[0]?.call}`];
+    const unkept = context.lookups.all.missed.find(({ id }) => id.includes('/keep/'));
+    if (unkept !== undefined && !session.requests.canSend(order))
+      throw new CouldNotRun('adapter', `${call} lacks a value of an earlier request, since ${unkept.text}`);
+    const answered = asked(context, call);
+    const { json } = await take(session, order).catch((error: unknown) => {
+      if (!(error instanceof CouldNotRun)) throw error;
+      throw new CouldNotRun('adapter', `${call} ${error instanceof Unprepared ? error.how : error.message}`);
+    });
+    answered(200);
+    found.signs.set(part.template, relayedSigns(json, callsIn(context.events.slice(from)), context.spec.services));
+    await session.deliveries.flush();
+    if (part.kind === 'action') await settle(context);
+    await deliverLateCalls(context);
+    found.changes.set(part.template, context.events.slice(from).flatMap(changesIn));
+    if (part.kind === 'action' && done.push(part) > 0) await sample();
+  }
+}

@@ -1,0 +1,36 @@
+/** Drafts the file of a program that calls services and exits. */
+
+import { type EffectsFile, FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import type { Run } from '../search/run.ts';
+import { withClock } from './clock.ts';
+import { commandOf, Learner, type LearnOptions, problemsIn, settingsOf } from './learner.ts';
+
+export async function learnScript(options: LearnOptions): Promise<Parsed<EffectsFile>> {
+  const learner = new Learner(options, false);
+  const draft = (): EffectsFile => {
+    const { guessed, ...providers } = learner.providers;
+    const program = { run: commandOf(options), ...settingsOf(options), outcome: { done: [0], failed: [1] } };
+    return { format: FORMAT, version: 1, guessed, ...program, ...providers };
+  };
+  const { root, notes } = await learner.declined(draft);
+  const again = await learner.settled(draft);
+  const file = draft();
+  if (Object.keys(file.effects).length === 0)
+    return refused(
+      '',
+      `${root?.unjudged ?? 'the program made no call that writes'}`,
+      'If it takes the URL of a service from a variable, name that: --url SEATS_URL. Other variables: --env, --pass-env. If it is a server, give it as --serve COMMAND.',
+    );
+  const callsOf = (run: Run | undefined) => String(run?.points.map(({ call }) => call).sort());
+  const guessed = [
+    ...(file.guessed ?? []),
+    'exit code 0 means done and 1 failed with nothing left; after any other the program is run again',
+    ...notes,
+    ...(callsOf(again) === callsOf(root)
+      ? []
+      : ['two runs without faults made different calls, so some faults may never be reached']),
+    ...problemsIn(file),
+  ];
+  return parsed(await withClock(options, { ...file, guessed }));
+}

@@ -1,0 +1,130 @@
+/** From a recording to the requests of a file, and the proof that the harness can send them in the client's place. */
+import { isDeepStrictEqual } from 'node:util';
+import type { EffectsFile } from '../../../conformance/harness/effects-file/schema.ts';
+import { isObject, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import type { Run } from '../search/run.ts';
+import type { Recording } from './exchange.ts';
+import { type Claims, type Flow, flowOf, isAboutThing, pathTo, stepOf, writtenFlow } from './flow.ts';
+import { playOf, type Rehearsal, rehearse, type Work, watch } from './plays.ts';
+import { type Given, OWN_NAMES, type OwnNames, type Templates, templatesOf } from './templates.ts';
+
+export interface Sketch extends Rehearsal {
+  readonly templates: Templates;
+  readonly flow: Flow;
+  /** Why the draft may not do what the client did. */
+  readonly doubts: readonly string[];
+}
+
+/** Does some work with the server, under a file that has these members too. */
+export type Runner = (members: Partial<EffectsFile>, open: ReturnType<typeof playOf>) => Promise<Run | undefined>;
+
+/** Why the work could not be done, if so. */
+export const tried = async (run: Runner, members: Partial<EffectsFile>, work: Work): Promise<string | null> =>
+  ((await run(members, playOf(work))) ?? { unjudged: 'it was interrupted' }).unjudged;
+
+export async function watched(run: Runner, command: string): Promise<Parsed<Recording>> {
+  let recording: Recording | undefined;
+  const why = await tried(run, {}, async (session) => {
+    recording = { exchanges: await watch(session, command), notes: [], order: session.context.order };
+  });
+  const remedy =
+    'The client must send its requests to the URL in the variable BASE_URL, start no server of its own, and exit with 0.';
+  if (why !== null || recording === undefined) return refused('', `${why}`, /^the client/.test(`${why}`) ? remedy : '');
+  return recording.exchanges.length === 0
+    ? refused('', 'the client sent no request to the server', remedy)
+    : parsed(recording);
+}
+
+const MAX_READS = 8;
+
+export const readsOf = ({ parts }: Flow) => parts.filter((part) => part.kind === 'read' && isAboutThing(part));
+
+function doubtsAbout(flow: Flow): readonly string[] {
+  const sent = flow.parts.filter(({ kind }) => kind !== 'read');
+  const isPersonal = sent.some(
+    ({ template, keep }) =>
+      (template.isWrite && Object.keys(keep).length > 0) ||
+      template.answer.headers?.['set-cookie'] !== undefined ||
+      placeholdersIn(JSON.stringify(template.written)).some((name) => /^order(\.|$)/.test(name)),
+  );
+  return [
+    ...sent.flatMap(({ template }) =>
+      template.flaws.map((flaw) => `the harness cannot send ${template.written.call} as the client did: ${flaw}`),
+    ),
+    ...(flow.actions.length === 0 ? ['no request but a login has written anything and got a success'] : []),
+    ...(isPersonal || flow.actions.length === 0
+      ? []
+      : ['nothing in the requests tells two customers apart: put {order} where they name the order']),
+  ];
+}
+
+/** Without a server, the recording's own answers are all that is known. */
+export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sketch {
+  const templates = templatesOf(recording, own, file);
+  const flow = flowOf(templates.all, new Map());
+  const samples = readsOf(flow).map(({ template, after }) => ({
+    read: template,
+    done: after,
+    json: template.answer.json,
+  }));
+  return { templates, flow, changes: new Map(), signs: new Map(), samples, doubts: doubtsAbout(flow) };
+}
+
+/** Sends each action, with all before it, to a new server. If one fails, fewer of the client's names are taken for its own. */
+export async function rehearsed(run: Runner, recording: Recording, file: Given): Promise<Sketch> {
+  const sketches: Sketch[] = [];
+  for (const own of OWN_NAMES) {
+    const { templates, flow } = sketchOf(recording, own, file);
+    const writtenIn = ({ all }: Templates) => all.map(({ written }) => written);
+    if (sketches.some((each) => isDeepStrictEqual(writtenIn(each.templates), writtenIn(templates)))) continue;
+    const { key, keyForm, secrets } = templates;
+    const reads = [
+      ...new Map(readsOf(flow).map(({ template }) => [JSON.stringify(template.written), template])).values(),
+    ];
+    const found: Rehearsal = { changes: new Map(), signs: new Map(), samples: [] };
+    const failures = new Set<string>();
+    for (const last of flow.actions.filter((action) => !flow.actions.some(({ after }) => after.includes(action)))) {
+      const path = pathTo(flow, last);
+      const members = { key, keyForm, env: secrets, given: path.map(stepOf) };
+      const why = await tried(run, members, (session) => rehearse(session, path, reads.slice(0, MAX_READS), found));
+      if (why !== null) failures.add(`when the harness sent the requests by itself, ${why}`);
+    }
+    /** A step that has turned out to have an effect is an action. */
+    const known = flowOf(templates.all, found.changes);
+    const sketch = { ...found, templates, flow: known, doubts: [...doubtsAbout(known), ...failures] };
+    if (failures.size === 0) return sketch;
+    sketches.push(sketch);
+  }
+  return sketches.reduce((best, each) => (each.changes.size > best.changes.size ? each : best));
+}
+
+/** The members of the file. A header that all actions have moves to `serve`, where books and invariants get it too. */
+export function membersOf(
+  { templates: { key, keyForm }, flow }: Sketch,
+  claims: Claims,
+  file: Pick<EffectsFile, 'serve' | 'books'>,
+) {
+  const [first, ...others] = flow.actions.map(({ template }) => template.written.headers ?? {});
+  const common = Object.entries(first ?? {}).filter(
+    ([name, value]) => name !== 'content-type' && others.every((each) => each[name] === value),
+  );
+  const without = <Part>(part: Part): Part => {
+    if (!isObject(part) || !isObject(part.headers)) return part;
+    const own = Object.entries(part.headers).filter(
+      (header) => !common.some((each) => isDeepStrictEqual(each, header)),
+    );
+    return { ...part, headers: own.length === 0 ? undefined : Object.fromEntries(own) };
+  };
+  const each = <Part>(parts: Readonly<Record<string, Part>>) =>
+    Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, without(part)]));
+  const { given, actions } = writtenFlow(flow, claims);
+  const headers = { ...Object.fromEntries(common), ...file.serve?.headers };
+  return {
+    serve: { ...file.serve, ...(leavesOf(headers).length > 0 && { headers }) },
+    ...(flow.actions.some(({ template }) => template.hasKey) && { key, keyForm }),
+    ...(given.length > 0 && { given: given.map(without) }),
+    actions: each(actions),
+    ...(file.books !== undefined && { books: each(file.books) }),
+  };
+}

@@ -1,0 +1,49 @@
+/** Reads the file that `finality learn` is given. */
+import { createRequire } from 'node:module';
+import type * as Yaml from 'yaml';
+import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
+import { readDocument } from '../../../model/files/document.ts';
+import { textOf } from '../../../model/files/encoding.ts';
+import { LIMITS, type Parsed, refused } from '../../../model/input.ts';
+import type { Recording } from './exchange.ts';
+import { harRecording } from './har.ts';
+import { openApiRecording } from './openapi.ts';
+
+const NAME = 'HAR file or OpenAPI document';
+
+/** These files are not ours, and have what our own reader refuses: the largest 64-bit integer, or a member named `constructor`. */
+function leniently(text: string): unknown {
+  const yaml: typeof Yaml = createRequire(import.meta.url)('yaml');
+  if (!/\b(openapi|swagger)["']?\s*:/.test(text)) return undefined;
+  try {
+    return jsonIn(JSON.stringify(yaml.parse(text, { merge: true, uniqueKeys: false, logLevel: 'error' })));
+  } catch {
+    return undefined;
+  }
+}
+
+/** `host`: the one of a HAR file whose requests count. */
+export function recordingIn(bytes: Uint8Array, host: string | undefined): Parsed<Recording> {
+  const read = (value: unknown): Parsed<Recording> => {
+    const entries = pointedAt(value, '/log/entries');
+    if (Array.isArray(entries)) return harRecording(entries, host);
+    if (isObject(value) && (value.openapi ?? value.swagger) !== undefined) return openApiRecording(value);
+    return refused(
+      '',
+      `This is no ${NAME}: it has neither "log" with "entries", nor "openapi".`,
+      'See docs/guides/double-charge.md.',
+    );
+  };
+  const text = textOf(bytes, LIMITS.failureBytes);
+  const value = text.ok ? (jsonIn(text.value) ?? leniently(text.value)) : undefined;
+  const found = value === undefined ? undefined : read(value);
+  /** The strict reader says where a file is damaged, and what it is if it is of another kind. */
+  return found?.ok === true
+    ? found
+    : readDocument(bytes, {
+        name: NAME,
+        formats: /HAR|OpenAPI/,
+        maxBytes: LIMITS.failureBytes,
+        read: found === undefined ? read : () => found,
+      });
+}

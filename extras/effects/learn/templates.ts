@@ -1,0 +1,375 @@
+/**
+ * Turns recorded requests into ones that any customer can send. A value that an earlier answer gave is kept from there, the
+ * client's name for its order becomes `{order}`, and a secret becomes a variable.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';
+import type { EffectsFile } from '../../../conformance/harness/effects-file/schema.ts';
+import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
+import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
+import type { Answer } from '../drivers/client.ts';
+import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { AUTOMATIC, DIGEST, HIDDEN, ID, ORDER, PERSON, SECRET, SIGNATURE, USUAL_TYPE, UUID } from './fields.ts';
+import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
+import { madeUpFor } from './personal-data.ts';
+import { Places } from './places.ts';
+import { Substrings } from './text-index.ts';
+import { isTelling, Names, Responses, type Value, Values } from './values.ts';
+import { isLookUp, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES, wordOf } from './words.ts';
+
+export interface Template {
+  readonly written: Pick<WrittenAction, 'call' | 'body' | 'form' | 'graphql' | 'headers' | 'unknown'>;
+  readonly word: string;
+  readonly isWrite: boolean;
+  /** It has the method of a write, and by its route only asks for something. */
+  readonly isLookup: boolean;
+  readonly isLogin: boolean;
+  /** The file has an action of its name. */
+  readonly isNamed: boolean;
+  readonly hasEffect: boolean;
+  readonly answer: Answer;
+  readonly places: Places;
+  /** Counts the sessions that the client has begun. */
+  readonly session: number;
+  readonly hasKey: boolean;
+  /** Why the harness cannot send it as the client did. */
+  readonly flaws: readonly string[];
+  readonly uses: ReadonlySet<Value>;
+  readonly gives: Value[];
+}
+
+export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
+  readonly all: readonly Template[];
+  /** By the name of their variable. */
+  readonly secrets: Readonly<Record<string, string>>;
+  readonly notes: readonly string[];
+}
+
+/** The names that become `{order}`, beside those that surely are the client's own. The server may know the others already. */
+export const OWN_NAMES = ['orders and users', 'orders', 'none'] as const;
+export type OwnNames = (typeof OWN_NAMES)[number];
+
+const CREATED = 201;
+const MADE_UP_PASSWORD = 'Made-up-passw0rd!';
+
+function decoded(text: string): string {
+  return new URLSearchParams(`x=${text.replace(/[+&]/g, encodeURIComponent)}`).get('x') ?? text;
+}
+
+/** What the file says already. */
+export type Given = Pick<EffectsFile, 'serve' | 'actions'>;
+
+export function templatesOf(recording: Recording, own: OwnNames, file: Given): Templates {
+  /** A transfer names two accounts, which must then stay two. */
+  const apart = new Generalizer(recording, own, file, []).all.flatMap(({ uses }) =>
+    [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
+  );
+  const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, file, apart);
+  /** What was kept only for a page that the client looked at is not needed. */
+  const needed = new Set<Value>();
+  for (const { isWrite, hasEffect, uses, gives } of all.toReversed()) {
+    gives.splice(0, gives.length, ...gives.filter((value) => needed.has(value)));
+    if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ isThing }) => isThing))
+      for (const value of uses) needed.add(value);
+  }
+  return { all, secrets, notes, ...(key && { key }), ...(keyForm && { keyForm }) };
+}
+
+class Generalizer {
+  readonly all: Template[] = [];
+  readonly secrets: Record<string, string> = {};
+  readonly notes: string[] = [];
+  key: string | undefined;
+  keyForm: EffectsFile['keyForm'];
+  private readonly values: Values;
+  private readonly responses = new Responses<Template>();
+  private readonly variables = new Map<string, string>();
+  private readonly variableNames = new Names();
+  /** The fields whose values were made up. Undefined if the recording has no personal data. */
+  private readonly personalFields: string[] | undefined;
+  /** What the client has sent as it is. An answer that has it only echoes it. */
+  private readonly literals = new Set<string>();
+  private readonly credentialIndex: Substrings;
+  private readonly order: string | undefined;
+  private readonly ownNames: OwnNames;
+  private readonly server: NonNullable<EffectsFile['serve']>;
+  private readonly named: readonly string[];
+  private hasWritten = false;
+  /** Of the request that is being turned. */
+  private now = {
+    word: '',
+    isLogin: false,
+    hasPassword: false,
+    uses: new Set<Value>(),
+    flaws: [] as string[],
+    hasKey: false,
+  };
+
+  constructor(
+    { exchanges, order, mayBePersonal }: Recording,
+    own: OwnNames,
+    { serve = {}, actions = {} }: Given,
+    apart: readonly string[],
+  ) {
+    [this.order, this.ownNames, this.server] = [order, own, serve];
+    this.values = new Values(apart);
+    this.personalFields = mayBePersonal ? [] : undefined;
+    this.named = Object.keys(actions);
+    this.credentialIndex = new Substrings(credentialsIn(exchanges));
+    const failed = exchanges.map((exchange) => this.add(exchange)).filter((word) => word !== undefined);
+    if (failed.length > 0)
+      this.notes.push(`left out (${failed.length}): writes that got no success: ${someOf(failed)}`);
+    if (this.personalFields?.length)
+      this.notes.push(`personal data was replaced by made-up values: ${someOf(this.personalFields)}`);
+  }
+
+  /** Returns the word of a write that has failed. */
+  private add(exchange: Exchange): string | undefined {
+    const { request, answer, isFirst, hasEffect = false } = exchange;
+    const { method, url, headers } = request;
+    const [path = '', search = ''] = url.split(/\?(.*)/s);
+    const json = jsonIn(request.body.toString());
+    const query = pointedAt(json, '/query');
+    const field = typeof query === 'string' ? /^[^{]*\{\s*(?:\w+\s*:\s*)?(\w+)/.exec(query)?.[1] : undefined;
+    const writes = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
+    const isTaken = (text: string) =>
+      this.values.withText(text).length > 0 || this.credentialIndex.within(text).includes(text);
+    const plain = path.split(/;[^/]*|\//).filter((each) => !isTelling(each) && !isTaken(each));
+    const word = field ?? wordOf(method, lastWord(plain.join('/').replace(/\.\w+$/, '')), json);
+    const isNamed = writes && this.named.includes(word);
+    const isWrite = writes || RETURNS.test(word);
+    const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;
+    if ((answer.status ?? 500) >= 400 || answer.status === 307 || answer.status === 308 || hasErrors)
+      return isWrite ? word : undefined;
+    const logsIn = isLogin(exchange, word, writes, this.credentialIndex.within(answer.text), !this.hasWritten);
+    this.hasWritten ||= isWrite;
+    const hasPassword = /passw|pwd|\bpw\b/i.test(request.body.toString());
+    this.now = { word, isLogin: logsIn, hasPassword, uses: new Set(), flaws: [], hasKey: false };
+    const encoded = (value: unknown) =>
+      String(value).replace(/\{[\w.-]+\}|[^\w@:,]/gu, (part) => (/^\{./.test(part) ? part : encodeURIComponent(part)));
+    const segments = path.split(/(\/|;[\w.-]+=)/).map((each, index, all) => {
+      const name = all[index - 1] === '/' ? `/${all[index - 2]}` : String(all[index - 1]).slice(1, -1);
+      const template = index % 2 === 1 || /^(v\d+|oauth2)$/.test(each) ? each : this.scalar(decoded(each), name);
+      return template === decoded(each) ? each : encoded(template);
+    });
+    const pairs = [...new URLSearchParams(search)].map(
+      ([name, value]) => `${encoded(name)}=${encoded(this.scalar(value, name))}`,
+    );
+    const call = `${method} ${segments.join('')}${pairs.length === 0 ? '' : `?${pairs.join('&')}`}`;
+    const written = {
+      call,
+      ...(field === undefined ? this.payloadOf(request, json) : this.graphqlOf(String(query), json)),
+      ...this.headersOf(request),
+    };
+    const isAgain = LOGS_IN.test(word) && this.all.some((each) => isDeepStrictEqual(each.written, written));
+    const isNew =
+      isFirst === true || isAgain || (headers.cookie === undefined && answer.headers?.['set-cookie'] !== undefined);
+    const session = (this.all.at(-1)?.session ?? 0) + Number(isNew);
+    const places = new Places(answer, this.credentialIndex);
+    const isLookup = method === 'POST' && writes && answer.status !== CREATED && isLookUp(word);
+    const template = {
+      ...this.now,
+      written,
+      isWrite,
+      isLookup,
+      isNamed,
+      hasEffect,
+      answer,
+      places,
+      session,
+      gives: [],
+    };
+    this.all.push(template);
+    this.responses.add(template);
+    return undefined;
+  }
+
+  private payloadOf({ headers, body }: RawRequest, json: unknown): Template['written'] {
+    if (json !== undefined || body.length === 0) return json === undefined ? {} : { body: this.tree(json, '') };
+    const pairs = /urlencoded/.test(headers['content-type'] ?? '') ? [...new URLSearchParams(body.toString())] : [];
+    const form = Object.fromEntries(pairs);
+    if (pairs.length === 0) this.now.flaws.push('its body is neither JSON nor a URL-encoded form');
+    else if (Object.keys(form).length < pairs.length) this.now.flaws.push('its form has a field twice');
+    return { form: Object(this.tree(form, '')) };
+  }
+
+  /** No placeholder is filled in under `graphql`, so a query with a value in its text is sent as a plain body. */
+  private graphqlOf(query: string, json: unknown): Template['written'] {
+    const variables = this.tree(pointedAt(json, '/variables') ?? undefined, '');
+    const spaced = query.replace(/\{(\w+)\}/g, '{ $1 }');
+    let field = '';
+    const text = spaced.replace(
+      /(\w+)\s*:|("{3}|")((?:\\.|[^\\])*?)\2|(?<=:\s*)\d+\b/g,
+      (whole, name, quote = '', value = whole) => {
+        field = name ?? field;
+        return name === undefined ? `${quote}${this.scalar(value, field)}${quote}` : whole;
+      },
+    );
+    return text === spaced
+      ? { graphql: query, body: variables }
+      : { body: { query: text, variables }, unknown: { '/errors': '*' } };
+  }
+
+  private headersOf({ headers }: RawRequest): Template['written'] {
+    const fixed = Object.keys(this.server.headers ?? {}).map((name) => name.toLowerCase());
+    const own = Object.entries(headers).flatMap(([name, given]) => {
+      if (given === undefined) return [];
+      const value = String(given);
+      if (AUTOMATIC.test(name) || fixed.includes(name) || !/^[\w-]+$/.test(name) || this.isKey(`header:${name}`, value))
+        return [];
+      if (name === 'origin')
+        return value.endsWith(`//${headers.host}`)
+          ? [[name, `http://localhost:${typeof this.server.port === 'number' ? this.server.port : '{port}'}`]]
+          : [];
+      if (name === 'accept') return /^application\/[\w.+-]*json/.test(value) ? [[name, value]] : [];
+      if (name === 'content-type') return USUAL_TYPE.test(value) ? [] : [[name, value]];
+      if (this.server.sign !== undefined && (SIGNATURE.test(name) || name.startsWith('webhook-'))) return [];
+      return [[name, this.headerOf(name, value)]];
+    });
+    return own.length === 0 ? {} : { headers: Object.fromEntries(own) };
+  }
+
+  /** What looks like an id here, and is from no answer, may be a key. If it differs between requests, the client has computed it. */
+  private headerOf(name: string, value: string): string {
+    const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
+    const plain = String(this.scalar(rest, name, this.now.isLogin && !/version|agent|requested-with/.test(name)));
+    const template =
+      plain === rest && isTelling(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
+    const before = this.all.findLast(({ written }) => written.headers?.[name])?.written.headers?.[name];
+    const isComputed =
+      (before?.startsWith('{env.') === true && before !== template) || (DIGEST.test(rest) && !name.endsWith('key'));
+    if (isComputed && scheme === '' && template.startsWith('{env.') && !SIGNATURE.test(name))
+      this.now.flaws.push(`its ${name} looks like a signature`);
+    return `${scheme}${template.replace(/[^ -~]/gu, '')}`;
+  }
+
+  /** The harness sends keys of its own, in the form that the client's have. */
+  private isKey(place: string, value: unknown): boolean {
+    if (!/idempoten/i.test(place) || (this.key ?? place) !== place) return false;
+    this.key = place;
+    this.keyForm = UUID.test(String(value)) ? 'uuid' : /^".*"$/.test(String(value)) ? 'quoted' : undefined;
+    this.now.hasKey = true;
+    return true;
+  }
+
+  private tree(value: unknown, path: string): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.tree(each, path));
+    if (typeof value === 'string' || typeof value === 'number') {
+      const names = path.split(/[.[\]]+/).filter(Boolean);
+      const field = names.findLast((name) => PASSWORD.test(name)) ?? names.at(-1) ?? '';
+      return this.scalar(
+        value,
+        field === 'number' && path.includes('card') ? 'card_number' : field,
+        this.now.isLogin,
+        path,
+      );
+    }
+    if (!isObject(value)) return value;
+    const members = Object.entries(value).map(
+      ([name, each]) => [name, `${path}.${name}`.replace(/^\./, ''), each] as const,
+    );
+    return Object.fromEntries(
+      members
+        .filter(([, at, each]) => !this.isKey(`body:${at}`, each))
+        .map(([name, at, each]) => [name, this.tree(each, at)]),
+    );
+  }
+
+  /** The `field` of a segment of the path is a slash and the segment before it. */
+  private scalar(value: string | number, field: string, isOfLogin = this.now.isLogin, path = field): string | number {
+    const text = String(value);
+    if (text === '') return text;
+    const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
+    const isClear = isTelling(text) || isName || /\D../.test(text);
+    const known = this.values.withText(text).find((each) => (each.keep === undefined ? isClear : isTelling(text)));
+    const found = known ?? this.kept(text, field, isName) ?? this.own(value, field) ?? this.personal(text, field, path);
+    const keepsType = typeof value === 'number' && found?.origin.startsWith('personal') === true;
+    if (found !== undefined) return keepsType ? Number(found.placeholder) || 0 : this.use(found);
+    const parts = this.values.within(text);
+    const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
+    if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
+    const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
+    const isRowId = ROW_ID.test(text) && ((ID.test(field) && /ids?$/i.test(field)) || WARES.test(field));
+    const isCredential =
+      (isOfLogin && !field.startsWith('/') && !isHarmless(field, text)) || this.credentialIndex.within(rest).length > 0;
+    if (isNamed || isCredential || (!isRowId && HIDDEN.test(rest.replace(/[\w"]*[=:]\{/g, ''))))
+      return this.use(this.secret(text, field));
+    this.literals.add(text);
+    return parts.length === 0 ? value : rest;
+  }
+
+  private use(value: Value): string {
+    this.now.uses.add(value);
+    return value.placeholder;
+  }
+
+  /** A short value, such as a row number, counts only where the words around it speak of the same kind of thing. */
+  private kept(text: string, field: string, isName: boolean): Value | undefined {
+    const isSure = isTelling(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
+    if (!isSure && (!isName || isTelling(text))) return undefined;
+    const noun = nounOf(field.replace(/^\/|^x-/, '')).replace(/^id$/, '');
+    for (const template of this.responses.mayHave(text)) {
+      const { word, written, places, isWrite, gives } = template;
+      const isAbout = (source: string) =>
+        (source.startsWith('/')
+          ? ID.test(source.replace(/.*\//, '')) || nounOf(source.slice(1)) === noun
+          : /\d/.test(text)) && `${source} ${source.startsWith('/') ? word : ''}`.toLowerCase().includes(noun);
+      const source = places.of(text, isSure).find((each) => isSure || isAbout(each));
+      if (source === undefined) continue;
+      const isThing = isWrite && !SECRET.test(field) && !LOGS_IN.test(word);
+      const wanted = /^authorization$/.test(field) ? 'token' : noun || nounOf(word);
+      const origin = JSON.stringify([written.call, word, source, isThing ? null : written]);
+      const value = this.values.add(text, origin, () => {
+        const name = this.values.takeName(wanted).replace(/^(order|id)-2$/, '$1Id');
+        return { placeholder: `{${name}}`, isThing, keep: { [name]: source } };
+      });
+      if (!gives.includes(value)) gives.push(value);
+      return value;
+    }
+    return undefined;
+  }
+
+  private own(value: string | number, field: string): Value | undefined {
+    const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.now];
+    const isRegistering = REGISTERS.test(word);
+    if (PASSWORD.test(field) && isRegistering)
+      return this.values.add(text, 'password', () => ({ placeholder: MADE_UP_PASSWORD, isThing: false }));
+    const isGiven = this.order !== undefined && text.includes(this.order);
+    const isOrder = ORDER.test(noun) && (UUID.test(text) || (this.ownNames !== 'none' && /\d/.test(text)));
+    const isPerson =
+      PERSON.test(noun) &&
+      !field.startsWith('/') &&
+      (isRegistering || (this.ownNames === 'orders and users' && !this.now.hasPassword));
+    if (typeof value === 'number' || this.literals.has(text) || !(isGiven || isOrder || isPerson)) return undefined;
+    const origin = `own ${isPerson ? word : ''} ${noun}`;
+    const count = this.values.countOf(origin);
+    const name = `{order}${count === 0 ? '' : `-${count + 1}`}`;
+    const placeholder = isGiven
+      ? text.replaceAll(this.order ?? '', '{order}')
+      : UUID.test(text)
+        ? '{order.uuid}'
+        : text.includes('@')
+          ? `${name}@example.test`
+          : name;
+    return this.values.add(text, origin, () => ({ placeholder, isThing: !isPerson }));
+  }
+
+  /** A login needs the real value, which so becomes a variable. */
+  private personal(text: string, field: string, path: string): Value | undefined {
+    const placeholder = this.personalFields && madeUpFor(field.startsWith('/') ? '' : path, text);
+    if (placeholder === undefined || SECRET.test(field) || PASSWORD.test(field)) return undefined;
+    if (this.now.isLogin && !REGISTERS.test(this.now.word)) return this.secret(text, field);
+    if (placeholder.length > 20 && HIDDEN.test(text)) return this.secret(text, field);
+    this.personalFields?.push(field.replace(/^\//, ''));
+    return this.values.add(text, `personal ${placeholder}`, () => ({ placeholder, isThing: false }));
+  }
+
+  private secret(text: string, field: string): Value {
+    const base =
+      `CLIENT_${field.replace(/^\/|^x-/, '').replace(/(?<=[a-z])(?=[A-Z])/g, '_') || 'secret'}`.toUpperCase();
+    const name = this.variables.get(text) ?? this.variableNames.take(base.replace(/\W/g, '_')).replace('-', '_');
+    this.variables.set(text, name);
+    this.secrets[name] = text;
+    return this.values.add(text, `secret ${name}`, () => ({ placeholder: `{env.${name}}`, isThing: false }));
+  }
+}

@@ -1,0 +1,107 @@
+/** The values of a recording that have become placeholders, and which earlier response has given a value. */
+import { BUILT_IN } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Places } from './places.ts';
+import { file, Substrings, WordIndex } from './text-index.ts';
+import { freeName } from './words.ts';
+
+export interface Value {
+  readonly text: string;
+  readonly placeholder: string;
+  /** Values of one origin have one placeholder, so that the orders of several tests become one. */
+  readonly origin: string;
+  /** It names an order or a part of one, unlike a token or a product. */
+  readonly isThing: boolean;
+  readonly keep?: Readonly<Record<string, string>>;
+}
+
+export type Meaning = Omit<Value, 'text' | 'origin'>;
+
+/** Such a value is not in two places by chance. */
+export const isTelling = (text: string): boolean =>
+  /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^(?![a-z_-]+$)\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
+
+/** It is replaced also where it is only a part of a text. */
+const isReplacedInTexts = ({ text, origin }: Value): boolean =>
+  text.length >= 6 && (isTelling(text) || /^(secret|personal) /.test(origin));
+
+export class Values {
+  private readonly byText = new Map<string, Value[]>();
+  private readonly byOrigin = new Map<string, Value[]>();
+  private readonly replacedInTexts = new Substrings();
+  private readonly names = new Names([...BUILT_IN, 'id']);
+  private readonly apart: ReadonlySet<string>;
+
+  /** The values of the origins in `apart` each have a placeholder of their own. */
+  constructor(apart: readonly string[]) {
+    this.apart = new Set(apart);
+  }
+
+  withText(text: string): readonly Value[] {
+    return this.byText.get(text) ?? [];
+  }
+
+  countOf(origin: string): number {
+    return this.byOrigin.get(origin)?.length ?? 0;
+  }
+
+  within(whole: string): readonly Value[] {
+    return this.replacedInTexts.within(whole).flatMap((text) => this.withText(text).filter(isReplacedInTexts));
+  }
+
+  /** A name for a kept value. It is taken from now on. */
+  takeName(wanted: string): string {
+    return this.names.take(wanted);
+  }
+
+  /** `meaning` is asked only if the value needs a placeholder of its own. */
+  add(text: string, origin: string, meaning: () => Meaning): Value {
+    const same = this.withText(text).find((each) => each.origin === origin);
+    if (same !== undefined) return same;
+    const twin = this.apart.has(origin) ? undefined : this.byOrigin.get(origin)?.[0];
+    const value = { ...(twin ?? meaning()), text, origin };
+    file(this.byText, text, value);
+    file(this.byOrigin, origin, value);
+    if (isReplacedInTexts(value)) this.replacedInTexts.add(text);
+    return value;
+  }
+}
+
+/** Hands out names that an effects file allows, each once: `cart`, `cart-2`, and so on. */
+export class Names {
+  private readonly taken: Set<string>;
+  private readonly counts = new Map<string, number>();
+
+  constructor(taken: readonly string[] = []) {
+    this.taken = new Set(taken);
+  }
+
+  take(wanted: string): string {
+    const base = freeName(wanted, []);
+    const numbered = (count: number) => (count === 1 ? base : `${base}-${count}`);
+    let count = this.counts.get(base) ?? 1;
+    while (this.taken.has(numbered(count))) count++;
+    this.counts.set(base, count);
+    this.taken.add(numbered(count));
+    return numbered(count);
+  }
+}
+
+/** A value that is glued to other letters is in no index, so the latest responses are searched whole. */
+const LATEST_RESPONSES = 8;
+
+/** The responses so far, each with its request. */
+export class Responses<Request extends { readonly places: Places }> {
+  private readonly all: Request[] = [];
+  private readonly index = new WordIndex<Request>();
+
+  add(request: Request): void {
+    this.all.push(request);
+    this.index.add(request, request.places.searchedText);
+  }
+
+  /** Those that may have the text, with the earliest first. */
+  *mayHave(text: string): Iterable<Request> {
+    yield* this.index.candidatesFor(text);
+    yield* this.all.slice(-LATEST_RESPONSES);
+  }
+}

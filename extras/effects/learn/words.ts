@@ -1,0 +1,86 @@
+/** What the words in a route or a field likely mean. */
+import { pointedAt } from '../../../conformance/io/values.ts';
+
+export const COMMITS = /capture|commit|confirm|settle/i;
+export const ABORTS = /cancel|void|abort|release|roll.?back|unfreeze/i;
+export const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
+export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|login$|search$|completions$/i;
+
+/** Requests that move money, and those that take anything else which is scarce. */
+export const PAYS =
+  /pay(?!ment.?(method|source|option|link))|charge|checkout|purchase|buy|sale|transfer|top.?up|debit/i;
+export const MAKES = new RegExp(`${PAYS.source}|booking|^book$|reserv|redeem|withdraw|deposit|subscri|place`, 'i');
+/** Requests that only hold something until a commit or an abort. The `/authorize` of OAuth has such a name too. */
+export const HOLDS =
+  /^(create[_-]?)?((pre[_-]?)?authori[sz](e|ations?)|pre[_-]?auths?|holds?|try|prepare|freeze)([_-]\w+)?$/i;
+/** Messages, of which an order may get several. */
+export const MAILS = /mail|message|send|notif|sms|receipt/i;
+
+export const LOGS_IN = /log.?[io]n|sign.?in|authenticate|^(auth|sessions?|(access.?)?tokens?)$/i;
+export const REGISTERS = /register|sign.?up|^(create)?(users?|customers?|accounts?)$/i;
+/** The page to which a provider sends the customer back. Its GET may complete the order. */
+export const RETURNS = /^(success|return|callback|complete)$/i;
+export const WEBHOOK = /hook|\bipn\b/i;
+
+export const WARES = /product|item|sku|variant|categor/i;
+/** The ids that databases make: an ObjectId, a ULID or a CUID. */
+export const ROW_ID = /^([\da-f]{24}|[0-7][\dA-HJKMNP-TV-Z]{25}|c[\da-z]{24})$/;
+
+/** The words for the state of an effect that stands. */
+export const STANDS = /^(paid|succe|captured|charged|complete|confirmed|settled|booked|reserved|done|true)/i;
+
+/** The last segment of a path that is no id. */
+export const lastWord = (path: string): string =>
+  path.split('/').findLast((word) => /^[A-Za-z]/.test(word)) ?? 'effect';
+
+/** `create_intent` and `captureIntent` are about an `intent`. */
+export const objectOf = (word: string): string =>
+  word.replace(/^(create|new|capture|confirm|cancel|void|refund|get)([_-]|(?=[A-Z]))/, '');
+
+export const singular = (word: string): string => word.replace(/ies$/, 'y').replace(/(?<!s)s$/, '');
+
+/** `cartId`, `cart_id` and `carts` are all about a `cart`. */
+export const nounOf = (field: string): string =>
+  singular(field.replace(/[_-](id|uuid|code|number)s?$|(Id|ID|Uuid|Code|Number)s?$/, '').toLowerCase());
+
+/** A name that the effects file allows, and that is not taken. */
+export function freeName(wanted: string, taken: readonly string[]): string {
+  const base =
+    wanted
+      .replace(/[^\w-]/g, '_')
+      .replace(/^[^A-Za-z]+/, '')
+      .slice(0, 30) || 'value';
+  let name = base;
+  for (let count = 2; taken.includes(name); count++) name = `${base}-${count}`;
+  return name;
+}
+
+/** `billing.firstName` and `billing[first_name]` are both `billing first name`. */
+export const wordsOfName = (name: string): string =>
+  name
+    .replace(/(?<=[a-z])(?=[A-Z])/g, ' ')
+    .replace(/[^A-Za-z\d]+/g, ' ')
+    .trim()
+    .toLowerCase();
+
+const ASKS =
+  /^(get|list|find|fetch|query|search|look ?up|calc(ulate)?|estimate|preview|suggest|autocomplete|check)\b(?! (in|out)\b)/;
+const NAMES_ANSWER =
+  /\b(prices?|pricing|quotes?|rates|totals|availability|search|look ?ups?|estimates?|calculat(e|ion|or)|preview|suggestions)$/;
+const CHANGES = /\b(create|add|set|update|change|save|apply|accept|select|lock|and)\b/;
+
+/** A request with a body may still only ask, as for a price. */
+export function isLookUp(word: string): boolean {
+  const words = wordsOfName(word);
+  if (CHANGES.test(words)) return false;
+  return ASKS.test(words) || (NAMES_ANSWER.test(words) && ![COMMITS, ABORTS, UNDOES].some((each) => each.test(word)));
+}
+
+/** What a request does: the last word of its path, unless its method or its body says more. */
+export function wordOf(method: string, last: string, json: unknown): string {
+  const said = ['/action', '/status', '/state']
+    .map((at) => pointedAt(json, at))
+    .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
+  if (method === 'DELETE') return `delete-${last}`;
+  return method === 'PUT' || method === 'PATCH' ? String(said ?? last) : last;
+}

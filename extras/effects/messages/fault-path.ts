@@ -1,0 +1,186 @@
+/** Every message of a run passes here, and may get a fault. This file knows no protocol. */
+
+import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { BLANK_CALL, type CallEvent, type Phase } from '../../../conformance/harness/events/events.ts';
+import { execute } from '../../../conformance/harness/search/executor.ts';
+import {
+  type CallFault,
+  MESSAGE_FAULTS,
+  type MessageFault,
+  NO_FAULT,
+} from '../../../conformance/harness/search/faults.ts';
+import { preciseTime } from '../../../conformance/io/clock.ts';
+import type { Scheduler } from '../clock/scheduler.ts';
+import type { Time, Wait } from '../clock/time.ts';
+import type { OutageLimits } from '../file/outages.ts';
+import type { Instance } from '../sandbox/instance.ts';
+import type { Arrival, Message, Transport } from './message.ts';
+
+/** What the path needs of the run. */
+interface Host {
+  readonly spec: Spec;
+  readonly signal: AbortSignal;
+  readonly scheduler: Scheduler;
+  readonly time: Time | undefined;
+  readonly phase: Phase | undefined;
+  readonly faults: {
+    readonly isQuerying: boolean;
+    noticeCaller(arrival: Arrival): void;
+    offer(place: string, faults: readonly MessageFault[]): MessageFault | undefined;
+    latestId(place: string): string | undefined;
+  };
+  /** A race may hold the message there. */
+  meet(arrival: Arrival): Promise<void>;
+  record(event: CallEvent): void;
+  /** A fault is at work for so long from now. */
+  disturbed(ms: number): void;
+  killCaller(caller: Instance): Promise<void>;
+  outageLimitsOf(fault: MessageFault): OutageLimits;
+  /** On the program's clock, in ms since 1970. */
+  now(): number;
+}
+
+interface Outage {
+  readonly fault: MessageFault;
+  readonly until: number;
+  readonly mostTries: number;
+  /** No response of the server ends it, since the worker's retries have nothing to do with a request. */
+  readonly isOfWorker: boolean;
+  tries: number;
+}
+
+/** Long enough for what a program writes in the background, such as a checkpoint. */
+const KILL_LATER_MS = 400;
+
+const isSlow = ({ delay, kills }: CallFault): boolean => delay !== undefined && kills !== true;
+
+export class FaultPath {
+  /** The places at which the program retried until their outage had reached one of its limits. */
+  readonly outlasted = new Set<string>();
+  private readonly run: Host;
+  private readonly outages = new Map<string, Outage>();
+  /** For each message that is still on its way, the function that lets it arrive. */
+  private readonly late = new Set<() => Promise<void>>();
+
+  constructor(run: Host) {
+    this.run = run;
+  }
+
+  /** The event of a message that is being sent now. */
+  eventOf({ caller, callee, label }: Pick<Message, 'caller' | 'callee' | 'label'>): CallEvent {
+    const { name: from, incarnation } = caller;
+    const { spec, phase, faults } = this.run;
+    /** In a system, any service may do the work that follows a response. */
+    const isOfWorker = caller.isWorker || (spec.isSystem && phase === 'background' && !faults.isQuerying);
+    return {
+      ...BLANK_CALL,
+      from,
+      to: callee,
+      label,
+      isOfWorker,
+      incarnation,
+      phase,
+      sentAt: preciseTime(),
+    };
+  }
+
+  /** Resolves with its event once the caller has what it gets; undefined if the message was dropped. */
+  async pass(message: Message): Promise<CallEvent | undefined> {
+    const { run } = this;
+    const { place, label, waits, effect, isGone } = message;
+    const sent = this.eventOf(message);
+    const jumpMsBefore = run.time?.jumpMs;
+    if (message.mayBeHeld) await run.meet(message);
+    const wait = waits && run.time?.at(place, waits, effect);
+    if (wait === 'a slow request' || wait === 'a slow delivery') await run.time?.hold(label, isGone);
+    /** A call whose caller has given up while time passed would come `late`, which the file may rule out. */
+    const isLate = message.isCall === true && run.time?.jumpMs !== jumpMsBefore && isGone();
+    if (isLate && allowed(['late'], run.spec, effect).length === 0) return undefined;
+
+    const admitted = message.admit(wait);
+    if (admitted === undefined) return undefined;
+    const { facts, isSpared = false } = admitted;
+    const faults = allowed(admitted.faults, run.spec, effect);
+    const fault = isSpared ? null : this.faultFor(message, { ...sent, ...facts }, faults);
+    const exposure = { point: isSpared ? undefined : run.faults.latestId(place), isExcluded: faults.length === 0 };
+    const event: CallEvent = { ...sent, ...facts, place, fault, exposure, ...(fault && { outcome: 'unknown' }) };
+    if (facts !== undefined) run.record(event);
+    await this.inject(
+      fault === null ? NO_FAULT : MESSAGE_FAULTS[fault],
+      wait,
+      message,
+      event,
+      await admitted.open(event),
+    );
+    return event;
+  }
+
+  beginOutage(place: string, order: string, fault: MessageFault, isOfWorker = false): void {
+    const { ms, tries: mostTries } = this.run.outageLimitsOf(fault);
+    this.outages.set(`${place} ${order}`, { fault, until: this.run.now() + ms, mostTries, isOfWorker, tries: 1 });
+  }
+
+  endOutages(alsoOfWorker: boolean): void {
+    for (const [place, { isOfWorker }] of this.outages) if (alsoOfWorker || !isOfWorker) this.outages.delete(place);
+  }
+
+  async deliverLate(): Promise<void> {
+    await Promise.all([...this.late].map((arrive) => arrive()));
+  }
+
+  /** The fault of this try: that of the schedule, or one that still lasts for this place and order. */
+  private faultFor(
+    message: Message,
+    { subject: order, isOfWorker }: CallEvent,
+    faults: readonly MessageFault[],
+  ): MessageFault | null {
+    const { run } = this;
+    const { place } = message;
+    const outage = this.outages.get(`${place} ${order}`);
+    const lasts = outage !== undefined && ++outage.tries <= outage.mostTries && run.now() < outage.until;
+    if (outage !== undefined && !lasts) this.outlasted.add(place);
+    run.faults.noticeCaller(message);
+    const due = run.faults.offer(place, lasts ? [] : faults);
+    if (due !== undefined && MESSAGE_FAULTS[due].lasts === true) this.beginOutage(place, order, due, isOfWorker);
+    const fault = (lasts ? outage.fault : due) ?? null;
+    if (fault !== null) run.disturbed(isSlow(MESSAGE_FAULTS[fault]) ? run.spec.limits.slowMs : 0);
+    return fault;
+  }
+
+  private inject(
+    row: CallFault,
+    wait: Wait | undefined,
+    { caller, label, isGone }: Message,
+    event: CallEvent,
+    transport: Transport,
+  ): Promise<void> {
+    const { run } = this;
+    const isLost = row.reply !== 'true' || wait === 'downtime';
+    const arrivingReply = wait === 'a slow reply' ? 'held' : 'prompt';
+    const carryOut = async () => {
+      await transport.carryOut(row.effect, isLost ? 'lost' : arrivingReply);
+      if (wait === 'a slow reply') await run.time?.hold(`the reply to ${label}`, isGone);
+      if (wait === 'downtime') await run.time?.crash(() => transport.answer('none'), caller);
+    };
+    return execute(row, {
+      wait: () =>
+        run.scheduler.hold(
+          isSlow(row) ? { mostMs: run.spec.limits.slowMs, until: transport.closed?.() } : { mostMs: KILL_LATER_MS },
+        ),
+      carryOut: () => (row.effect === 'late' ? this.postpone(carryOut) : carryOut()),
+      /** A kill hits only the start that has sent the message. */
+      kill: () => caller.incarnation === event.incarnation && run.killCaller(caller),
+      answer: () => transport.answer(row.reply),
+    });
+  }
+
+  private postpone(carryOut: () => Promise<void>): void {
+    const { spec, scheduler, signal } = this.run;
+    /** Nobody waits for it, so its transport must report an error by itself. */
+    const arrive = async () => {
+      if (this.late.delete(arrive) && !signal.aborted) await carryOut().catch(() => {});
+    };
+    this.late.add(arrive);
+    if (Number.isFinite(spec.limits.lateMs)) void scheduler.after(spec.limits.lateMs).then(arrive);
+  }
+}

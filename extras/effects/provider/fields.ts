@@ -1,0 +1,91 @@
+/** Looks up, in the program's requests, the fields and headers that the file names. */
+
+import { isPartOf, type Lookups, meantName, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
+import { isFirst, routeText, type Service } from '../../../conformance/harness/effects-file/spec.ts';
+import { sameOf } from '../../../conformance/harness/mocks/ledger.ts';
+import { type Call, keyOf, parametersOf, type Request } from '../../../conformance/harness/mocks/request.ts';
+import { asText, fieldOf, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
+import { misspeltName } from '../../../model/nearest-name.ts';
+
+const namesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([name]) => name);
+
+/** The header or field that is likely the key, if the request has none where the service takes it. */
+export function otherKeyIn({ key: place }: Service, request: Request): string | undefined {
+  if (place === undefined || keyOf(place, request) !== null) return undefined;
+  const name = place.slice(place.indexOf(':') + 1);
+  const names = [...namesIn(request.fields), ...Object.keys(request.raw.headers)];
+  return misspeltName(name, names) ?? names.find((each) => isPartOf(name, each) || isPartOf('idempotency', each));
+}
+
+/** Why the call cannot be judged: its body was not understood, and a field that decides what is counted may be in it. */
+export function whyUnread({ key }: Service, { request, effect, route, fields }: Call): string | undefined {
+  const names = [key?.startsWith('body:') === true ? key.slice('body:'.length) : undefined, route.by, effect.amount];
+  const lacking = names.find((name) => name !== undefined && fieldOf(fields, name) === undefined);
+  if (request.unread === undefined || lacking === undefined) return undefined;
+  return `the body of ${routeText(route)} ${request.unread}, so the harness cannot find "${lacking}" in it`;
+}
+
+/** `isBatch`: the run without faults makes the effect more than once, so only `same` can tell the orders apart. */
+export function lookUpFields(service: Service, call: Call, isBatch: boolean, lookups: Lookups): void {
+  const { effect, route, request, fields } = call;
+  const here = ['effects', effect.name];
+  lookups.find(here);
+  if (service.preset === 'a2a') {
+    const text = `the program never canceled ${effect.name}, so what it does after "canceled" is not seen: give it a deadline within limits.outageMs and limits.outageTries`;
+    if (route.verb === 'undo') lookups.find([...here, 'undo']);
+    else lookups.miss([...here, 'undo'], text, false);
+  }
+  const lacks = (name: string) => `no request for ${effect.name} had "${name}"`;
+  const needed = [
+    [[route.verb, 'by'], route.by],
+    [['balance', 'expected'], isFirst(route.verb) ? effect.balance?.expected : undefined],
+    [['amount'], isFirst(route.verb) ? effect.amount : undefined],
+    [['currency'], isFirst(route.verb) ? effect.currency : undefined],
+  ] as const;
+  for (const [path, name] of service.preset === undefined ? needed : []) {
+    if (name === undefined) continue;
+    if (fieldOf(fields, name) !== undefined) lookups.find([...here, ...path]);
+    else lookups.miss([...here, ...path], `${lacks(name)}${nearestOf(name, namesIn(fields))}`, true);
+  }
+  if (!isFirst(route.verb)) return;
+  if (effect.same !== undefined) {
+    const text = `${lacks(effect.same)}, the field of "same"${nearestOf(effect.same, namesIn(fields))}`;
+    if (sameOf(call) !== undefined) lookups.find([...here, 'same']);
+    else lookups.miss([...here, 'same'], text, isBatch || effect.unique === true);
+  }
+  if (service.key !== undefined) {
+    const [path, other] = [['services', service.name, 'key'], otherKeyIn(service, request)];
+    const text = `no request had a key at ${service.key}, so ${service.name} never deduplicated`;
+    if (keyOf(service.key, request) !== null) lookups.find(path);
+    else lookups.miss(path, other === undefined ? text : `${text}; the nearest is "${other}"`, false);
+  }
+  for (const name of placeholdersIn(JSON.stringify(effect.answer ?? {}))) {
+    const field = /^request\.(.+)/.exec(name)?.[1];
+    if (field === undefined) continue;
+    const path = [...here, 'answer', name];
+    if (fieldOf(fields, field) !== undefined) lookups.find(path);
+    else lookups.miss(path, `${lacks(field)}${nearestOf(field, namesIn(fields))}`, true);
+  }
+}
+
+/** A request that does not meet a `when` counts for another route, so a slip there changes what is counted. */
+export function lookUpConditions({ effects, preset }: Service, request: Request, lookups: Lookups): void {
+  if (preset === 'a2a') return;
+  for (const effect of effects)
+    for (const route of effect.routes) {
+      const parameters = route.when && parametersOf(route, request);
+      if (parameters === undefined) continue;
+      const fields = { ...request.fields, ...parameters };
+      for (const [name, is] of Object.entries(route.when ?? {})) {
+        const path = ['effects', effect.name, route.verb, 'when', name];
+        const [wanted = '', value] = [asText(is), asText(fieldOf(fields, name))];
+        const lacks = `no request to ${routeText(route)} had "${name}"`;
+        const names = namesIn(fields);
+        if (value === asText(is)) lookups.find(path);
+        else if (value === undefined)
+          lookups.miss(path, `${lacks}${nearestOf(name, names)}`, meantName(name, names) !== undefined);
+        else if (wanted.length > 3 && misspeltName(wanted, [value]) !== undefined)
+          lookups.miss(path, `${lacks} with "${wanted}"; the nearest is "${value}"`, true);
+      }
+    }
+}

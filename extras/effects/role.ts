@@ -1,0 +1,51 @@
+/**
+ * A program as it is, under test. This role has no contract and no list of cases: a file describes the program, and the
+ * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
+ */
+
+import { EFFECTS_FILE } from '../../conformance/harness/effects-file/reader/read.ts';
+import { effectsJsonSchema } from '../../conformance/harness/effects-file/schema.ts';
+import { flowPartsOf } from '../../conformance/harness/effects-file/spec.ts';
+import { systemJsonSchema } from '../../conformance/harness/effects-file/system-schema.ts';
+import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../conformance/harness/search/faults.ts';
+import { withClientPlayed } from './learn/client.ts';
+import { isComposeFile, learnCompose } from './learn/compose.ts';
+import { learnScript } from './learn/script.ts';
+import { learnServer } from './learn/server.ts';
+import { recordingIn } from './learn/source.ts';
+import { inVersion3 } from './learn/version-3.ts';
+import { whyNotContained } from './sandbox/network.ts';
+import { needForOwnHosts } from './sandbox/topology.ts';
+import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './search/plan.ts';
+import { scopeOf } from './search/scope.ts';
+import { mergedEffects, searchEffects } from './search/search.ts';
+
+export type { EffectsFile } from '../../conformance/harness/effects-file/schema.ts';
+export type { Spec as EffectsSpec } from '../../conformance/harness/effects-file/spec.ts';
+export type { EffectsPlan, SavedFailure } from './search/plan.ts';
+export type { EffectsResult } from './search/result.ts';
+
+export const EFFECTS = {
+  name: ROLE,
+  suite: SUITE,
+  jsonSchema: effectsJsonSchema,
+  systemJsonSchema,
+  planSchema: effectsPlanSchema,
+  failureSchema: savedFailureSchema,
+  file: EFFECTS_FILE,
+  faults: FAULT_NAMES,
+  syncFaults: SYNC_FAULT_NAMES,
+  scopeOf,
+  flowPartsOf,
+  whyNotContained,
+  search: searchEffects,
+  merged: mergedEffects,
+  isComposeFile,
+  needForOwnHosts,
+  inVersion3,
+  learnCompose,
+  learnScript,
+  learnServer,
+  recordingIn,
+  withClientPlayed,
+} as const;

@@ -1,0 +1,78 @@
+/** Which process is at the other end of a connection to the harness. Only Linux tells, by /proc. */
+
+import { createHash } from 'node:crypto';
+import { readdirSync, readlinkSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { attempt, procFile } from '../../../conformance/io/launch/tree.ts';
+
+export const CAN_TELL_CALLERS: boolean = process.platform === 'linux';
+
+/** The columns of /proc/net/tcp. */
+const LOCAL_ADDRESS = 1;
+const REMOTE_ADDRESS = 2;
+const STATE = 3;
+const QUEUES = 4;
+const INODE = 9;
+const LISTENING = '0A';
+
+/** An address has its port there, and the column of the queues the length of the one for receiving. */
+const afterColon = (column = ''): number => Number.parseInt(column.slice(column.indexOf(':') + 1), 16);
+
+/** Which of the processes has the other end of a connection that the harness has accepted. All must be in one network. */
+function ownerOf(pids: readonly number[], { remotePort, localPort }: Socket): number | undefined {
+  if (pids.length === 0) return undefined;
+  const owners = new Map(pids.flatMap((pid) => openFilesOf(pid).map((file) => [file, pid] as const)));
+  const found = socketSeenBy(pids[0], (columns) => {
+    const hasPorts =
+      afterColon(columns[LOCAL_ADDRESS]) === remotePort && afterColon(columns[REMOTE_ADDRESS]) === localPort;
+    return hasPorts && owners.has(`socket:[${columns[INODE]}]`);
+  });
+  return owners.get(`socket:[${found?.[INODE]}]`);
+}
+
+export const hasConnection = (pids: readonly number[], socket: Socket): boolean => ownerOf(pids, socket) !== undefined;
+
+/** A digest of its command, without the paths and numbers that are new in each run or each fork. */
+function nameOfProcess(pid: number): string {
+  const command = procFile(`${pid}/cmdline`).replace(/\/(finality|site|run)-\w+|order-\w+|\d+/g, '');
+  return createHash('sha256').update(command).digest('hex').slice(0, 8);
+}
+
+/** Names the process that has the connection. Undefined if none has, or if all run the same command. */
+export function senderAmong(pids: readonly number[], socket: Socket): string | undefined {
+  if (new Set(pids.map(nameOfProcess)).size < 2) return undefined;
+  const sender = ownerOf(pids, socket);
+  return sender === undefined ? undefined : nameOfProcess(sender);
+}
+
+/** Whether a connection to this port waits to be accepted, or has bytes that nobody has read. `pid` is any process in its network. */
+export const hasUnreadRequest = (pid: number, port: number): boolean =>
+  socketSeenBy(pid, (columns) => afterColon(columns[LOCAL_ADDRESS]) === port && afterColon(columns[QUEUES]) > 0) !==
+  undefined;
+
+export function listeningPortsOf(pids: readonly number[]): readonly number[] {
+  const openFiles = new Set(pids.flatMap(openFilesOf));
+  return ['tcp', 'tcp6']
+    .flatMap((table) => socketsIn(table, pids[0]))
+    .filter((columns) => columns[STATE] === LISTENING && openFiles.has(`socket:[${columns[INODE]}]`))
+    .map((columns) => afterColon(columns[LOCAL_ADDRESS]))
+    .sort((a, b) => a - b);
+}
+
+const socketsIn = (table: string, pid: number | undefined): readonly (readonly string[])[] =>
+  procFile(`${pid}/net/${table}`)
+    .split('\n')
+    .map((line) => line.trim().split(/ +/));
+
+/** The kernel takes milliseconds to list a table, so that of IPv6 is read only if the other has no such socket. */
+function socketSeenBy(
+  pid: number | undefined,
+  isWanted: (columns: readonly string[]) => boolean,
+): readonly string[] | undefined {
+  return socketsIn('tcp', pid).find(isWanted) ?? socketsIn('tcp6', pid).find(isWanted);
+}
+
+function openFilesOf(pid: number): readonly string[] {
+  const descriptors = attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
+  return descriptors.flatMap((descriptor) => attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? []);
+}

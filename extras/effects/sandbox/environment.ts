@@ -1,0 +1,97 @@
+/** The environment of a program: nothing of the user's but what the file passes, and the ways to the harness. */
+
+import { existsSync, writeFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { BRIDGE, PRELOAD, PYTHON_PRELOAD } from '../../../conformance/harness/effects-file/scripts.ts';
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { shellWord } from '../../../conformance/io/launch/shell.ts';
+import { TRUST_STORE_PASSWORD } from './certificates.ts';
+import type { Site } from './site.ts';
+
+export type Environment = Readonly<Record<string, string>>;
+
+/** They say where programs are installed and how text is encoded, and hold no credentials. */
+const INHERITED = [
+  'LANG',
+  'LC_ALL',
+  'TZ',
+  'USER',
+  'LOGNAME',
+  'JAVA_HOME',
+  'VIRTUAL_ENV',
+  'PYENV_ROOT',
+  'PYENV_VERSION',
+];
+const TRUST = ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE', 'REQUESTS_CA_BUNDLE', 'CURL_CA_BUNDLE', 'AWS_CA_BUNDLE'];
+
+export const urlOf = (site: Site, service: string): string => `http://127.0.0.1:${site.ports.get(service)}`;
+
+const all = (names: readonly string[], value: string): Environment =>
+  Object.fromEntries(names.map((name) => [name, value]));
+
+function written(site: Site, name: string, text: string): string {
+  const path = join(site.folder, name);
+  if (!existsSync(path)) writeFileSync(path, text, { mode: 0o755 });
+  return path;
+}
+
+/** `own`: what the file sets, with its placeholders filled. `here`: the folder of the file. `clock`: its variables. */
+export function environmentOf(
+  spec: Spec,
+  site: Site,
+  here: string,
+  dir: string,
+  own: Environment,
+  { secrets, clock = {} }: { readonly secrets: Environment; readonly clock: Environment | undefined },
+): Environment {
+  const inherited = [...INHERITED, ...(spec.passEnv ?? [])].flatMap((name) =>
+    process.env[name] === undefined ? [] : [[name, process.env[name]]],
+  );
+  const given: Environment = { ...secrets, ...Object.fromEntries(inherited), ...own };
+  const hasHosts = spec.services.some(({ host }) => host !== undefined);
+  const { hostNames } = site.topology;
+  const java = [
+    ...['http', 'https'].map((scheme) => `-D${scheme}.proxyHost=127.0.0.1 -D${scheme}.proxyPort=${site.frontPort}`),
+    ...(hostNames.length > 0 ? [`-Dhttp.nonProxyHosts=${['localhost', '127.*', ...hostNames].join('|')}`] : []),
+  ];
+  const store = `"-Djavax.net.ssl.trustStore=${join(site.folder, 'ca.jks')}" -Djavax.net.ssl.trustStorePassword=${TRUST_STORE_PASSWORD}`;
+  const leads = spec.services.flatMap(({ name, env, command }) => {
+    /** A client of MCP starts it with a cleared environment. */
+    const bridge = () =>
+      [
+        'env',
+        ...Object.entries(clock).map((pair) => pair.join('=')),
+        process.execPath,
+        written(site, 'bridge.cjs', BRIDGE),
+        urlOf(site, name),
+      ]
+        .map(shellWord)
+        .join(' ');
+    return [
+      ...(env === undefined ? [] : [[env, urlOf(site, name)]]),
+      ...(command === undefined ? [] : [[command, written(site, `tools-${name}`, `#!/bin/sh\nexec ${bridge()}\n`)]]),
+    ];
+  });
+  const preload = `--require ${JSON.stringify(written(site, 'preload.cjs', PRELOAD))}`;
+  const pythonPath = () => [dirname(written(site, 'sitecustomize.py', PYTHON_PRELOAD)), given.PYTHONPATH ?? []].flat();
+  return {
+    PATH: `${join(here, 'node_modules', '.bin')}${delimiter}${process.env.PATH ?? ''}`,
+    HOME: dir,
+    TMPDIR: dir,
+    /** Else Python orders a set anew at each start, and with it an ORM's columns: no statement would keep its name. */
+    PYTHONHASHSEED: '0',
+    /** The port of the database has no TLS, on which some drivers insist by default. */
+    ...(spec.installed.some(({ kind }) => kind === 'postgres') ? { PGSSLMODE: 'disable' } : {}),
+    ...given,
+    ...all(['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'], `http://127.0.0.1:${site.frontPort}`),
+    ...all(['NO_PROXY', 'no_proxy'], ['localhost', '127.0.0.1', '::1', ...hostNames].join()),
+    ...(hasHosts ? { ...all(TRUST, join(site.folder, 'ca.pem')), PYTHONPATH: pythonPath().join(delimiter) } : {}),
+    NODE_OPTIONS: `${preload} ${given.NODE_OPTIONS ?? ''}`.trim(),
+    JAVA_TOOL_OPTIONS: [...java, hasHosts ? store : '', given.JAVA_TOOL_OPTIONS ?? ''].join(' ').trim(),
+    ...clock,
+    ...(clock.LD_PRELOAD && given.LD_PRELOAD && { LD_PRELOAD: `${clock.LD_PRELOAD} ${given.LD_PRELOAD}` }),
+    ...(hostNames.length > 0 && { FINALITY_DIRECT_HOSTS: hostNames.join() }),
+    FINALITY_PROXY_PORT: String(site.frontPort),
+    ...Object.fromEntries(leads),
+  };
+}

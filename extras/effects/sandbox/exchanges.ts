@@ -1,0 +1,151 @@
+/**
+ * Passes a connection through to a port under `allow`, or to a service, without knowing its protocol. An *exchange* is what the program sends on
+ * it until it is quiet for a moment. Wherever its boundaries fall, a cut there is one that a real network could make.
+ */
+import type { Socket } from 'node:net';
+import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
+
+/** With a longer pause, two calls of gRPC often became one exchange. */
+const QUIET_MS = 3;
+/** A stream is passed on in pieces of at most this age or size. */
+const [MAX_GATHER_MS, MAX_BYTES] = [200, 2 ** 20];
+/** Many messages get no response. If one comes, it is complete after this much silence. */
+const [RESPONSE_MS, RESPONSE_QUIET_MS] = [300, 60];
+
+/** The run that uses the site at the moment. */
+export interface ExchangeWatcher {
+  /** Whether it wants to see what passes on this connection now. */
+  isWatching(connection: Connection): boolean;
+  /** Bytes are being gathered until the promise resolves. No time must pass for the program meanwhile. */
+  gathering(done: Promise<void>): void;
+  /** The bytes have not been passed on, and later ones wait until this resolves. */
+  sent(bytes: Buffer, connection: Connection): Promise<void>;
+  /** The bytes from the server are passed on when this resolves, unless it has cut the connection. */
+  pushed(bytes: Buffer, connection: Connection): Promise<void>;
+}
+
+interface Server {
+  readonly port: number;
+  readonly service?: string;
+}
+
+export class Connection {
+  /** The socket to the program. */
+  readonly near: Socket;
+  readonly port: number;
+  /** Undefined for a port under `allow`. */
+  readonly service: string | undefined;
+  private readonly far: Socket;
+  private readonly watcher: () => ExchangeWatcher | undefined;
+  private parts: Buffer[] = [];
+  private gatheredSince = 0;
+  private timer: NodeJS.Timeout | undefined;
+  private endGathering: (() => void) | undefined;
+  private queue: Promise<unknown> = Promise.resolve();
+  private inbound: Promise<unknown> = Promise.resolve();
+  private backlog = 0;
+  private isMuted = false;
+  private isCut = false;
+  private heardAt: number | undefined;
+
+  constructor(near: Socket, far: Socket, { port, service }: Server, watcher: () => ExchangeWatcher | undefined) {
+    this.near = near;
+    this.far = far;
+    this.port = port;
+    this.service = service;
+    this.watcher = watcher;
+    near.allowHalfOpen = true;
+    near.on('data', (part: Buffer) => this.gather(part)).on('drain', this.adjust);
+    /** What a program has written just before it ended must still arrive. */
+    near.on('end', () => this.afterAll(() => far.end())).on('close', () => this.afterAll(() => far.destroySoon()));
+    far.on('data', (part: Buffer) => this.inTurnToProgram(() => this.receive(part))).on('drain', this.adjust);
+    far.on('end', () => this.inTurnToProgram(() => this.isMuted || near.end())).on('error', () => near.destroy());
+  }
+
+  send(bytes: Buffer): void {
+    if (this.far.writable) this.far.write(bytes);
+  }
+
+  /**
+   * The server gets the bytes, and the program hears nothing more. Resolves when the server has likely dealt with them. A server may
+   * drop its work if its caller leaves, so one that is known to respond after `usualMs` is waited for, up to `mostMs`.
+   */
+  async sendUnheard(bytes: Buffer, { usualMs = 0, mostMs = RESPONSE_MS } = {}): Promise<void> {
+    const sentAt = preciseTime();
+    [this.isMuted, this.heardAt] = [true, undefined];
+    this.send(bytes);
+    /** Its first bytes may only be a receipt, as in HTTP/2. */
+    const respondedAt = () => Math.max(this.heardAt ?? Infinity, sentAt + 1.5 * usualMs) + RESPONSE_QUIET_MS;
+    while (this.far.readable && preciseTime() < Math.min(sentAt + mostMs, respondedAt())) await sleep(QUIET_MS);
+  }
+
+  /** The program gets a reset. The server gets an orderly close, so that it still reads what was delivered. */
+  cut(): void {
+    [this.isCut, this.isMuted] = [true, true];
+    if (!this.near.destroyed) this.near.resetAndDestroy();
+    this.far.end();
+    this.adjust();
+  }
+
+  private watching(): ExchangeWatcher | undefined {
+    const watcher = this.watcher();
+    return watcher?.isWatching(this) ? watcher : undefined;
+  }
+
+  private gather(part: Buffer): void {
+    if (this.parts.length === 0) {
+      this.gatheredSince = preciseTime();
+      const done = new Promise<void>((resolve) => {
+        this.endGathering = resolve;
+      });
+      this.watching()?.gathering(done);
+    }
+    this.parts.push(part);
+    this.backlog += part.length;
+    clearTimeout(this.timer);
+    const isFull = preciseTime() - this.gatheredSince >= MAX_GATHER_MS || this.backlog >= MAX_BYTES;
+    if (isFull || this.watching() === undefined) this.flush();
+    else this.timer = setTimeout(() => this.flush(), QUIET_MS);
+    this.adjust();
+  }
+
+  private flush(): void {
+    clearTimeout(this.timer);
+    if (this.parts.length === 0) return;
+    const bytes = Buffer.concat(this.parts);
+    this.parts = [];
+    this.endGathering?.();
+    this.inTurn(async () => {
+      if (!this.isCut) await (this.watching()?.sent(bytes, this) ?? this.send(bytes));
+      this.backlog -= bytes.length;
+      this.adjust();
+    });
+  }
+
+  private afterAll(work: () => unknown): void {
+    this.flush();
+    this.inTurn(work);
+  }
+
+  private inTurn(work: () => unknown): void {
+    this.queue = this.queue.then(work).catch(() => this.cut());
+  }
+
+  private inTurnToProgram(work: () => unknown): void {
+    this.inbound = this.inbound.then(work).catch(() => this.cut());
+  }
+
+  private async receive(part: Buffer): Promise<void> {
+    this.heardAt = preciseTime();
+    if (!this.isMuted) await this.watching()?.pushed(part, this);
+    if (!this.isMuted && this.near.writable) this.near.write(part);
+    this.adjust();
+  }
+
+  /** Neither side is read faster than the other takes. */
+  private readonly adjust = (): void => {
+    const { near, far } = this;
+    near[this.backlog >= MAX_BYTES || far.writableNeedDrain ? 'pause' : 'resume']();
+    far[near.writableNeedDrain && !this.isMuted ? 'pause' : 'resume']();
+  };
+}

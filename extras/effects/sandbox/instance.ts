@@ -1,0 +1,71 @@
+/** An *instance* is one replica of one of the user's services. It keeps its name, its host and its folder when it is started again. */
+import type { Socket } from 'node:net';
+import type { OwnService } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Program } from './program.ts';
+import type { Host } from './topology.ts';
+
+interface Placement {
+  readonly name: string;
+  readonly title: string;
+  readonly host: Host;
+  readonly dir: string;
+  readonly isSpare?: boolean;
+}
+
+export class Instance {
+  readonly service: OwnService;
+  readonly name: string;
+  /** How a sentence names it: "the worker", "wallet-2". */
+  readonly title: string;
+  readonly host: Host;
+  /** Its `{dir}`. */
+  readonly dir: string;
+  readonly isWorker: boolean;
+  /** It is started only for a race with the first replica. */
+  readonly isSpare: boolean;
+  /** Its latest start. */
+  program: Program | undefined;
+  /** In a system, its latest start that was seen to take requests. */
+  readyProgram: Program | undefined;
+  /** The actions and scheduled jobs that run as commands. They call in its name, and are killed with it. */
+  readonly commands: Program[] = [];
+  /** Counts its starts in the current run. A process that an earlier run has left is the first. */
+  incarnation = 1;
+  /** The further ports at which it has taken calls. After a new start, it is ready once it listens at all of them. */
+  readonly usedPorts = new Set<number>();
+  /** The connections of the harness to its port. Each carries one call. */
+  private readonly connections = new Set<Socket>();
+
+  constructor(service: OwnService, { name, title, host, dir, isSpare = false }: Placement) {
+    this.service = service;
+    this.name = name;
+    this.title = title;
+    this.host = host;
+    this.dir = dir;
+    this.isWorker = service.kind === 'worker';
+    this.isSpare = isSpare;
+  }
+
+  get isRunning(): boolean {
+    return this.program?.isRunning === true;
+  }
+
+  get hasOpenCall(): boolean {
+    return this.connections.size > 0;
+  }
+
+  get pids(): readonly number[] {
+    return [this.program, ...this.commands].flatMap((each) => (each?.isRunning ? each.process.tree() : []));
+  }
+
+  /** To one of its further `ports`, or else to its first. Undefined if nothing listens there. */
+  async connect(calledPort?: number): Promise<Socket | undefined> {
+    const furtherPort = this.service.ports?.find((port) => port === calledPort);
+    const socket = await this.host.network.connect(furtherPort ?? this.host.port).catch(() => undefined);
+    if (socket === undefined) return undefined;
+    if (furtherPort !== undefined) this.usedPorts.add(furtherPort);
+    this.connections.add(socket);
+    socket.on('close', () => this.connections.delete(socket));
+    return socket.setNoDelay().on('error', () => {});
+  }
+}

@@ -1,0 +1,109 @@
+/** The program of an effects file, or one of its other commands. When it ends, what it has started ends too. */
+
+import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../conformance/io/launch/process.ts';
+import { killFound, procFile } from '../../../conformance/io/launch/tree.ts';
+import { excerpt } from '../../../model/excerpt.ts';
+
+export interface Handlers {
+  /** Told once if it prints more than the harness will read. */
+  flooded(): void;
+  /** Awaited if it exits by itself and leaves processes running, before those are ended. */
+  readonly linger?: (() => Promise<void>) | undefined;
+  /** Awaited once it is dead, if the harness has killed it. */
+  readonly killed?: (() => Promise<void>) | undefined;
+}
+
+export class Program {
+  readonly process: Process;
+  /** Resolves when nothing of it is left. */
+  readonly exited: Promise<Exit>;
+  /** Resolves when the wait for what it has left running begins, if there is one. */
+  readonly lingering: Promise<void>;
+  exit: Exit | undefined;
+  /** The harness has killed it. */
+  isKilled = false;
+
+  private endLinger: (() => void) | undefined;
+
+  constructor(launch: Omit<Launch, 'kind' | 'printed'>, { flooded, linger, killed }: Handlers) {
+    let size = 0;
+    const printed = ({ length }: string) => {
+      if (size <= MAX_OUTPUT && size + length > MAX_OUTPUT) flooded();
+      size += length;
+    };
+    this.process = new Process({ ...launch, kind: 'program', answers: true, printed });
+    let noteLingering = () => {};
+    this.lingering = new Promise((resolve) => {
+      noteLingering = resolve;
+    });
+    this.exited = this.process.exited.then(async ({ code, text }) => {
+      if (linger !== undefined && !this.isKilled && this.hasLeftProcesses)
+        await new Promise<void>((resolve) => {
+          this.endLinger = resolve;
+          noteLingering();
+          linger().then(resolve, () => resolve());
+        });
+      const closed = this.process.kill();
+      killFound(() => this.descendants());
+      await closed;
+      if (this.isKilled) await killed?.();
+      /** Stored failures of this role have the shorter wording. */
+      this.exit = { code, text: text.replace('with code', 'with') };
+      return this.exit;
+    });
+  }
+
+  get isRunning(): boolean {
+    return !this.isKilled && this.process.exit === undefined;
+  }
+
+  /** Asked once it has exited. */
+  get hasLeftProcesses(): boolean {
+    return this.descendants().length > 0;
+  }
+
+  async kill(): Promise<void> {
+    if (this.process.exit === undefined) {
+      this.isKilled = true;
+      this.process.signal('SIGKILL');
+    }
+    this.endLinger?.();
+    await this.exited;
+  }
+
+  /** A daemon that has cleared its environment, as Redis does, counts as a server of its own, and lives until the run ends. */
+  private descendants(): readonly number[] {
+    return this.process.tree().filter((pid) => procFile(`${pid}/environ`).includes('FINALITY_DATA_DIR='));
+  }
+
+  /** The last line on stderr that names an error, as an uncaught exception does. */
+  get error(): string | undefined {
+    return errorIn(linesOf(this.process.output.stderr));
+  }
+
+  /** Its last words, for a report. */
+  get said(): string {
+    const { stdout, stderr } = this.process.output;
+    const all = linesOf(stderr).length > 0 ? linesOf(stderr) : linesOf(stdout);
+    return errorIn(all) ?? excerpt(all.slice(-3).join(' | '));
+  }
+}
+
+const linesOf = (text: string): readonly string[] =>
+  text
+    .slice(-8_192)
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => !/^(at |Node\.js v|Picked up JAVA_TOOL_OPTIONS|[\^~{}\]]*$)/.test(line));
+
+function errorIn(lines: readonly string[]): string | undefined {
+  const line = lines.findLast((each) => /^[\w.]*(Error|Exception)\b/.test(each));
+  return line === undefined ? undefined : excerpt(line);
+}
+
+/** For the end of a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */
+export function memoryHint(): string {
+  const bytes = /^Max address space +(\d+)/m.exec(procFile('self/limits'))?.[1];
+  if (bytes === undefined) return '';
+  return `. Its addresses are limited to ${Math.round(Number(bytes) / 2 ** 20)} MiB (ulimit -v), which can make the fetch of Node fail`;
+}

@@ -1,0 +1,122 @@
+/**
+ * Decides whether a case that no run has violated may count as passed. Two things must be true for that:
+ * - The *writers* of its effect, the calls or statements that make it, got faults. If not, that is a `Gap`.
+ * - The situation arose in which a wrong program would have broken its rule. If not, the case is `unexercised`.
+ */
+
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type CallEvent, isInternal } from '../../../conformance/harness/events/events.ts';
+import type { Node } from '../../../conformance/harness/search/tree.ts';
+import type { CheckVerdict } from '../../../properties/results/verdict.ts';
+import { parseCaseId, RULE } from '../check/rules/index.ts';
+import type { History } from '../history/history.ts';
+import { parsePoint } from '../history/points.ts';
+import { timeOf } from '../history/time.ts';
+import { type Unseen, unseen } from '../history/unseen.ts';
+import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import { hasSeenTransactions, type Run, type Writer } from './run.ts';
+
+/** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
+export function writersIn(
+  spec: Spec,
+  { events }: History,
+  firstTriedAt: number,
+  isPoll: (call: CallEvent) => boolean,
+): NonNullable<Run['writers']> {
+  const writerOf = (call: CallEvent): Writer => ({
+    call: isInternal(call) ? `"${call.label}"` : `${call.effect}.${call.verb}`,
+    point: call.exposure?.point,
+    isExcluded: call.exposure?.isExcluded === true,
+    isPoll: isPoll(call),
+    isOfRecover: call.phase === 'recover',
+  });
+  const counted = countedEffectsOf(spec);
+  /** If a file counts no effect, its pass rests on the invariants alone. */
+  return (counted.length > 0 ? counted : spec.always).map((effect) => {
+    const calls = writersOf(effect, events, isPoll).filter((call) => timeOf(call) > firstTriedAt);
+    const distinct = new Map(calls.map(writerOf).map((writer) => [JSON.stringify(writer), writer]));
+    return { effect: effect.name, isAtProvider: effect.at !== undefined, calls: [...distinct.values()] };
+  });
+}
+
+/** Something that a pass would claim, and that was not tested. */
+export interface Gap {
+  readonly effect: string;
+  /** Set if the gap keeps the effect's cases from passing. */
+  readonly whyNotJudged?: string;
+  /** Set if it is the user's choice or beyond the harness. */
+  readonly note?: Unseen;
+}
+
+/** `nodes` begins with the run without faults. */
+export function gapsIn(nodes: readonly Node<Run>[]): readonly Gap[] {
+  const root = nodes[0]?.run;
+  if (root === undefined) return [];
+  /** The root lists an effect once for each action. A book and a provider's effect of one name are two entries. */
+  const counted = new Map(root.writers?.map((each) => [`${each.isAtProvider} ${each.effect}`, each]));
+  return [...counted.values()].flatMap(({ effect, isAtProvider }) => gapFor(effect, isAtProvider, root, nodes) ?? []);
+}
+
+function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonly Node<Run>[]): Gap | undefined {
+  const writersInRun = ({ writers = [] }: Run) =>
+    writers.flatMap((each) => (each.effect === effect && each.isAtProvider === isAtProvider ? each.calls : []));
+  const inRoot = writersInRun(root);
+  const inAnyRun = nodes.flatMap(({ run }) => writersInRun(run));
+  const note = (...line: Parameters<typeof unseen>): Gap => ({ effect, note: unseen(...line) });
+  const what = isAtProvider ? effect : `the record of ${effect}`;
+
+  /** A provider that was never called has a warning of its own. */
+  if (inAnyRun.length === 0 && isAtProvider) return undefined;
+  if (inAnyRun.length === 0) {
+    const unless = hasSeenTransactions(root) ? ', unless they go to SQLite' : '';
+    return note('unseen-writes', { what: `${what}${unless}` });
+  }
+  const isCovered =
+    inRoot.some((writer) => hasPlannedFaults(writer, root)) || inAnyRun.some((writer) => gotFault(writer, nodes));
+  if (isCovered) return undefined;
+  if (inRoot.length === 0) return note('deeper-writes', { calls: callsText(inAnyRun) });
+  if (inRoot.every(({ isExcluded }) => isExcluded)) return note('excluded-writes', { calls: callsText(inRoot), what });
+  const text = `${what} was made by ${callsText(inRoot)}, which got no fault: ${remedyFor(inRoot)}`;
+  return { effect, whyNotJudged: text };
+}
+
+/** The search plans every fault at a point of the root. A shard or a time budget may run only some, and reports that itself. */
+const hasPlannedFaults = ({ point }: Writer, { points }: Run): boolean =>
+  points.some(({ id, faults }) => id === point && faults.length > 0);
+
+/** Some run has injected a fault at this writer. If the writer's own faults are excluded, a concurrent request or a delay there counts. */
+function gotFault({ point, isExcluded }: Writer, nodes: readonly Node<Run>[]): boolean {
+  if (point === undefined) return false;
+  const { scope, place } = parsePoint(point);
+  /** The place is less exact than the id, since the commits of all transactions have the same place. So it is only a fallback. */
+  const isAtSamePlace = (id: string) => parsePoint(id).scope === scope && parsePoint(id).place === place;
+  const isAtWriter = (id: string) => id === point || (isExcluded && isAtSamePlace(id));
+  const injectedIn = ({ schedule, run }: Node<Run>) => schedule.slice(0, run.struck.length);
+  return nodes.some((node) => injectedIn(node).some(({ at }) => isAtWriter(at)));
+}
+
+const callsText = (writers: readonly Writer[]): string => [...new Set(writers.map(({ call }) => call))].join(', ');
+
+function remedyFor(writers: readonly Writer[]): string {
+  const asAction = 'let an action with "run" do that work once';
+  if (writers.some(({ isPoll }) => isPoll))
+    return `the idle program repeats that statement, so no schedule can name it; ${asAction}, or accept it by "ignore"`;
+  if (writers.every(({ isOfRecover }) => isOfRecover))
+    return `only "recover" sends that, and it gets no faults; ${asAction}, or accept it by "without"`;
+  return `it came after the harness had stopped injecting faults; add the worker to the file, or give the request its "pending" answer. If a timer does it, ${asAction}`;
+}
+
+/** The verdict on a case whose situation never arose. Undefined if it arose in some run, or if the rule needs none. */
+export function unexercised(id: string, nodes: readonly Node<Run>[]): CheckVerdict | undefined {
+  const { rule, name } = parseCaseId(id);
+  const { situation } = RULE[rule];
+  if (situation === undefined) return undefined;
+  const { otherwise, faults } = situation;
+  /** A run that release 0.4 has stored does not say what it exercised. There a fitting fault at the case's resource must do. */
+  const resourceAt = (point: string) => parsePoint(point).scope.split('.')[0];
+  const mayHaveExercised = ({ schedule }: Node<Run>) =>
+    faults === undefined || schedule.some(({ at, fault }) => faults.includes(fault) && resourceAt(at) === name);
+  if (nodes.some((node) => node.run.exercised?.includes(id) ?? mayHaveExercised(node))) return undefined;
+  const needs = faults === undefined ? '' : ` (that takes the fault ${faults.join(' or ')})`;
+  return { verdict: 'not applicable', why: `not exercised: ${otherwise}${needs}` };
+}

@@ -1,0 +1,65 @@
+/**
+ * The *effort* of an effects file: the settings that decide how hard its test is. The gate compares it with its policy, so that
+ * nobody can make a run pass by weakening the file, as by a shorter outage, one invariant less, or one more fault left out.
+ */
+
+import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
+import { longestHoldOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { databasesOf, hasRedis, hasReplicas } from '../../../conformance/harness/effects-file/spec.ts';
+import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
+
+export const effortOf = (spec: Spec): Effort => ({
+  ...boundsOf(spec),
+  with: switchedOn(spec),
+  without: [...new Set(leftOut(spec))],
+});
+
+/** Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. */
+function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
+  const { limits, clock } = spec;
+  const ofDefaultWait = spec.isSystem ? { holdMs: longestHoldOf(spec) } : {};
+  const holdMs = clock === undefined ? ofDefaultWait : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
+  const { atLeast, atMost } = boundLimits<Record<string, number>>(
+    { ...limits, ...holdMs },
+    { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },
+  );
+  return { atLeast: { ...atLeast, ...(clock && { 'clock in seconds': msOf(clock) / 1000 }) }, atMost };
+}
+
+/** The checks and faults that the file asks for. */
+function switchedOn(spec: Spec): string[] {
+  const { clock, allOrNone = [], actions, server, books, always } = spec;
+  return [
+    ...(clock === undefined ? [] : ['a clock']),
+    ...allOrNone.map((name) => `${name} in allOrNone`),
+    ...actions.map(({ name }) => `the action ${name}`),
+    ...(databasesOf(spec).length > 0 ? ['faults at statements'] : []),
+    ...(hasRedis(spec) ? ['faults at commands to Redis'] : []),
+    ...(server?.fresh === true ? ['a new process for each schedule'] : []),
+    ...(hasReplicas(spec) && !spec.isSystem ? ['a second worker'] : []),
+    ...(spec.isSystem ? partsOfSystem(spec) : []),
+    ...books.map(({ name }) => `the books of ${name}`),
+    ...always.map(({ name }) => `the invariant ${name}`),
+  ];
+}
+
+const partsOfSystem = ({ ownServices, installed }: Spec): readonly string[] => [
+  ...ownServices.flatMap(({ name, hasFaults }) => (hasFaults ? `faults of the service ${name}` : [])),
+  ...ownServices.flatMap(({ name, replicas }) => (replicas > 1 ? `replicas of ${name}` : [])),
+  ...installed.flatMap(({ name, has }) => (has?.includes('restart') ? `restarts of ${name}` : [])),
+];
+
+/** The checks and faults that the file switches off. */
+function leftOut({ without = [], effects, books, actions, installed, server, exemptPorts }: Spec): string[] {
+  const faultsOfOneEffect = [...effects, ...actions].flatMap(({ name, without: faults = [] }) =>
+    faults.map((fault) => `${name}: ${fault}`),
+  );
+  const allowedDoubles = [...effects, ...books]
+    .filter(({ atLeastOnce }) => atLeastOnce)
+    .map(({ name }) => `doubles of ${name}`);
+  const ignored = installed.flatMap(({ ignore = [] }) => ignore).map((text) => `statements with ${text}`);
+  const kills = server?.url === undefined ? [] : ['kills of a server that is given by its URL'];
+  const ports = exemptPorts.map((port) => `faults at port ${port}`);
+  return [...without, ...faultsOfOneEffect, ...allowedDoubles, ...ignored, ...kills, ...ports];
+}

@@ -1,0 +1,121 @@
+/** Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`: its shortest schedule, cause, fix and trace. */
+import { createHash } from 'node:crypto';
+import { scheduleText } from '../../../conformance/harness/search/faults.ts';
+import { isRace, type Node } from '../../../conformance/harness/search/tree.ts';
+import type { TreeFailure } from '../../../conformance/harness/search/tree-search.ts';
+import type { CaseResult } from '../../../properties/results/result.ts';
+import { followsFrom } from '../advice/reasons.ts';
+import { markOf } from '../advice/rows.ts';
+import { essentialEventsIn, stepsOf, timelineOf } from '../advice/timeline.ts';
+import { parseCaseId, RULE } from '../check/rules/index.ts';
+import { besideNearest } from './nearest.ts';
+import { ROLE } from './plan.ts';
+import { findingFor, type Run } from './run.ts';
+
+/** It names the file of a saved failure. Two rules that one schedule breaks share that file. */
+export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {
+  const digest = createHash('sha256')
+    .update(JSON.stringify([target, schedule]))
+    .digest('hex');
+  return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
+}
+
+/**
+ * The nodes that break a case, without those that a simpler failure explains. If a server doubles every repeated request, it says
+ * nothing new that it also does so after a restart. The simpler failure must not need more faults.
+ */
+export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+  const failing = nodes.flatMap((node) => {
+    const reason = findingFor(id, node.run)?.reason;
+    return reason === undefined ? [] : [{ node, reason }];
+  });
+  const isExplainedByOther = ({ node, reason }: (typeof failing)[number]) =>
+    failing.some((other) => other.node.schedule.length <= node.schedule.length && followsFrom(reason, other.reason));
+  return failing.filter((each) => !isExplainedByOther(each)).map(({ node }) => node);
+}
+
+function harmKindOf(id: string, { run }: Node<Run>): string | undefined {
+  const finding = findingFor(id, run);
+  return finding?.harmKind ?? finding?.harm;
+}
+
+/** `announced`: the run of which `found:` has told the user. */
+export function failedCase(
+  failure: TreeFailure<Run>,
+  target: string,
+  nodes: readonly Node<Run>[],
+  announced?: Node<Run>,
+): CaseResult {
+  const { label: id, run, schedule, reproduced } = failure;
+  const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, run) ?? {};
+  const { rule } = parseCaseId(id);
+  const mark = effect === null ? null : markOf(effect, order);
+  /** A short trace is shown whole if the cause goes through its steps, or if its only fault is a kill. */
+  const isRetoldByCause =
+    reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
+  const withSameHarm = nodes.filter((node) => harmKindOf(id, node) === harmKindOf(id, failure));
+  const passes = besideNearest(failure, nodes);
+  return {
+    id,
+    title: RULE[rule].statement,
+    verdict: { verdict: 'failed' },
+    failed: [{ clause: rule, saw: `${harm}: ${cause}` }],
+    kept: [],
+    violated: [],
+    schedule: stepsOf(run.story, mark),
+    hint: fix,
+    ...(reason === undefined
+      ? {}
+      : { reasons: [{ rule, ...reason, events: essentialEventsIn(run.story, isRetoldByCause) }] }),
+    timeline: timelineOf(run.story, mark),
+    finding: {
+      id: failureIdOf(failure, target),
+      harm,
+      cause,
+      faults: scheduleText(schedule),
+      ...(passes !== undefined && { passes }),
+      schedules: Math.max(1, withSameHarm.length),
+      reproduced,
+      others: [...otherFixesFor(failure, withSameHarm), ...otherHarmsOf(failure, nodes, announced)],
+    },
+  };
+}
+
+/**
+ * Other schedules may do the same harm for a reason that needs another fix. One of them is listed for each such fix,
+ * and in a system for each edge.
+ */
+function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
+  const shown = findingFor(failure.label, failure.run);
+  /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
+  const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
+  const groupOf = (finding: typeof shown) => `${finding?.fix ?? ''}${finding?.reason.facts.edge ?? ''}`;
+  const knownFixes = new Set([shown?.fix]);
+  const knownGroups = new Set([groupOf(shown), '']);
+  return withoutConsequences(failure.label, nodes).flatMap((node) => {
+    const finding = findingFor(failure.label, node.run);
+    const { cause = '', fix = '' } = finding ?? {};
+    if (isImplied(node) || knownGroups.has(groupOf(finding))) return [];
+    knownGroups.add(groupOf(finding));
+    /** The terms of a sum are shown only for the first schedule. */
+    const seen = finding?.reason.code.startsWith('edge/') ? String(finding.reason.facts.seen) : cause;
+    const isFixNew = !knownFixes.has(fix);
+    knownFixes.add(fix);
+    return [{ cause: seen, fix: isFixNew ? fix : '', faults: scheduleText(node.schedule) }];
+  });
+}
+
+/** One schedule for each other harm that breaks the same case. The announced harm is listed also if only its words differ. */
+function otherHarmsOf(failure: TreeFailure<Run>, nodes: readonly Node<Run>[], announced: Node<Run> | undefined) {
+  const { label } = failure;
+  const shown = findingFor(label, failure.run);
+  const isAnnouncedShown = announced === undefined || findingFor(label, announced.run)?.harm === shown?.harm;
+  const listed = isAnnouncedShown ? [] : [announced];
+  for (const node of nodes.filter(({ run }) => run.broken.includes(label)))
+    if ([failure, ...listed].every((known) => harmKindOf(label, known) !== harmKindOf(label, node))) listed.push(node);
+  return listed.map(({ schedule, run }) => {
+    const { harm = '', cause = '', fix = '', reason } = findingFor(label, run) ?? {};
+    const seen = reason?.code.startsWith('edge/') ? String(reason.facts.seen) : cause;
+    return { harm, cause: seen, fix: fix === shown?.fix ? '' : fix, faults: scheduleText(schedule) };
+  });
+}

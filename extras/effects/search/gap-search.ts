@@ -1,0 +1,160 @@
+/**
+ * Searches the gaps before the client's steps (`history/gaps.ts`). The harness cannot tell whether a late change of the program is a
+ * job, for which a client waits, or an expiry, before which it comes. So it tries both orders:
+ * - The *base gap* of a request is the smallest at which it succeeds. All faults are tried there.
+ * - Each later gap gets faults at the calls that no earlier one has, and single faults at its writes to providers. A refusal there is
+ *   no failure, but a double is.
+ */
+
+import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
+import { type Action, formOf, hasWorker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { pooled } from '../../../conformance/harness/search/pooled.ts';
+import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
+import { isProviderWrite, parsePoint } from '../history/points.ts';
+import type { Part } from './job.ts';
+import type { LaterGap, Run } from './run.ts';
+
+export type Play = (part: Part) => Promise<Run | undefined>;
+
+/** A request that is refused is tried after each turn, up to so many. */
+const MAX_TURNS = 8;
+const EVERY_GAP: readonly Gap[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
+
+export const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+
+/** The gaps that may help a request which is refused. A cancel may work only while the job that it cancels is pending. */
+function gapsToTry(name: string, spec: Spec): readonly Gap[] {
+  if (formOf(spec) === 'resource') return EVERY_GAP;
+  const action = spec.actions.find((each) => each.name === name);
+  if (action === undefined || action.after.length === 0) return [];
+  const cancelsJob = actionsBefore(action, spec).some((each) => undoesAction(action, each) && mayQueueJob(each, spec));
+  return cancelsJob ? ['pending', ...EVERY_GAP] : EVERY_GAP;
+}
+
+/** The run without faults at its base gaps. If a request is refused at every gap, it is the run that got to it soonest. */
+export async function playAtBaseGaps(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+  const run = await play(part);
+  return run && withRefusalOvercome(run, part, spec, play);
+}
+
+async function withRefusalOvercome(refused: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+  const { firstRefused: name } = refused;
+  const { gaps = {} } = part;
+  const mayGapHelp = doesNotWork(refused) && refused.isRefusedAtOnce !== true;
+  if (!mayGapHelp || name === undefined || gapBefore(name, gaps) !== 0) return refused;
+  for (const gap of gapsToTry(name, spec)) {
+    const later = { ...part, gaps: { ...gaps, [name]: gap } };
+    const run = await play(later);
+    if (run === undefined) return undefined;
+    const isOvercome = run.unjudged === null && (!doesNotWork(run) || run.firstRefused !== name);
+    if (isOvercome) return withRefusalOvercome(run, later, spec, play);
+    if (run.isGapTooLong === true) break;
+  }
+  return refused;
+}
+
+/** The actions that get a run of their own. */
+export const testedActionsOf = ({ actions }: Spec, gaps: Gaps = {}): readonly Action[] =>
+  actions.filter(({ name }) => gapBefore(name, gaps) !== 'running');
+
+/** The requests of an action's run whose gap varies: the action itself, and a buyer's return page after it. */
+function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
+  const following = sentActions.slice(sentActions.indexOf(action.name) + 1);
+  return [...(action.after.length > 0 ? [action.name] : []), ...following];
+}
+
+const gapsAfter = (base: Gap): readonly Gap[] => (typeof base === 'number' ? [base + 1, base + 2, 'last'] : []);
+
+/** A run at a later gap, and where that gap lies. */
+interface Tried {
+  readonly action: Action;
+  readonly step: string;
+  readonly gaps: Gaps;
+  readonly run: Run;
+}
+
+async function playLaterGaps(action: Action, step: string, root: Run, play: Play): Promise<readonly Tried[]> {
+  const base = gapBefore(step, root.gaps ?? {});
+  const tried: Tried[] = [];
+  for (const gap of gapsAfter(base)) {
+    const gaps = { ...root.gaps, [step]: gap };
+    const run = await play({ schedule: [], root, action, gaps, isClientLate: true });
+    if (run === undefined) break;
+    tried.push({ action, step, gaps, run });
+    /** The whole horizon has passed, so this was the last gap. Something may have expired in the program's memory. */
+    if (run.isGapTooLong === true) break;
+  }
+  return tried;
+}
+
+const lateViolationText = ({ step, run }: Tried): string =>
+  [
+    `${run.broken.join(', ')} failed when the client waited for the program's background work before ${step}.`,
+    'The result does not count this, since a late action may rightly have no effect.',
+    'Check what the program does when a client is slow',
+  ].join(' ');
+
+/** Adds the points that only a later gap has, or returns its run if that has a double. `runs` has the run of each action, in their order, and `root` is made of them. */
+export async function withLaterGaps(
+  root: Run,
+  runs: readonly Run[],
+  spec: Spec,
+  jobs: number,
+  play: Play,
+): Promise<Run> {
+  if (!hasWorker(spec) && !root.hasBackground) return root;
+  const steps = testedActionsOf(spec, root.gaps).flatMap((action, index) =>
+    stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
+  );
+  const allTried = (await pooled(steps, jobs, ({ action, step }) => playLaterGaps(action, step, root, play))).flat();
+
+  const doubled = allTried.find(({ run }) => run.harms.some(({ rule }) => rule === 'SAGA-DOUBLE'));
+  if (doubled !== undefined) return doubled.run;
+
+  const [points, warnings, tables] = [[...root.points], [...root.warnings], { ...root.tables }];
+  const laterGaps: LaterGap[] = [];
+  for (const tried of allTried) {
+    const { gaps, run } = tried;
+    if (run.broken.length > 0 && run.firstRefused === undefined) warnings.push(lateViolationText(tried));
+    if (run.broken.length > 0 || run.unjudged !== null) continue;
+    const knownCalls = new Set(points.map(({ call }) => call));
+    const own = run.points.filter(({ call, faults }) => faults.length > 0 && !knownCalls.has(call));
+    points.push(...own);
+    Object.assign(tables, run.tables);
+    const isServedAfterTurn = run.firstRefused === undefined && run.isGapTooLong !== true;
+    laterGaps.push({
+      gaps,
+      points: run.points.map(({ id }) => id),
+      ownPoints: own.map(({ id }) => id),
+      isServedAfterTurn,
+    });
+  }
+  const workerStatements = [root, ...allTried.map(({ run }) => run)].flatMap((run) => run.workerStatements ?? []);
+  return { ...root, points, warnings, tables, laterGaps, workerStatements };
+}
+
+/**
+ * Runs a schedule at the gap to which its first point belongs. A saved failure does not say at which gap it was found, and a change of
+ * the program may have moved it. So a replay runs at each gap that has the point, and passes only if all of them do.
+ * The same call to a provider may be made by other code after a job, so a single fault at a write is run at those gaps too.
+ */
+export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): Promise<Run | undefined> {
+  const at = part.schedule[0]?.at ?? '';
+  const reaching = part.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
+  const owner = reaching.find(({ ownPoints }) => ownPoints.includes(at));
+  const playAt = (later: LaterGap | undefined) =>
+    play(later === undefined ? part : { ...part, gaps: later.gaps, isClientLate: true });
+  const isWrong = (run: Run | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
+
+  const { place, companion } = parsePoint(at);
+  const isAtWrite = part.schedule.length === 1 && companion === undefined && isProviderWrite(place);
+  const others = reaching.filter((each) => each !== owner && (isReplay || (isAtWrite && each.isServedAfterTurn)));
+
+  let chosen = await playAt(owner);
+  for (const later of others) {
+    if (isWrong(chosen)) break;
+    const run = await playAt(later);
+    if (isWrong(run) || (run?.struck.length ?? 0) > (chosen?.struck.length ?? 0)) chosen = run;
+  }
+  return chosen;
+}

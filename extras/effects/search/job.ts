@@ -1,0 +1,220 @@
+/**
+ * A job is one of the slots in which a search runs schedules side by side (`--jobs`). It runs one schedule at a time. It owns a
+ * *site*, the ports at which the harness listens, and a *deployment*: the program's folder, database and processes. The deployment
+ * is either made anew for a run (`playFresh`), or kept from the last one (`playAgain`).
+ */
+
+import type { Followers } from '../../../conformance/harness/clock/followers.ts';
+import { faultedPortsOf } from '../../../conformance/harness/effects-file/spec.ts';
+import { Machine } from '../../../conformance/harness/power/machine.ts';
+import type { Control, Cut } from '../../../conformance/harness/power/supply.ts';
+import { scheduleText } from '../../../conformance/harness/search/faults.ts';
+import { hasSqliteDatabase, SqliteWatch } from '../../../conformance/io/power/sqlite-watch.ts';
+import { misspeltName } from '../../../model/nearest-name.ts';
+import { reportBlindSpots } from '../check/blind-spots.ts';
+import { Deployment, type OpenableServer } from '../drivers/deployment.ts';
+import type { Driver } from '../drivers/driver.ts';
+import { driverFor } from '../drivers/index.ts';
+import { RunContext } from '../drivers/run-context.ts';
+import type { RunOptions } from '../drivers/run-options.ts';
+import { SqlitePoints } from '../drivers/sqlite-points.ts';
+import type { Watchdog } from '../drivers/watchdog.ts';
+import { reportIdleNames } from '../file/idle-names.ts';
+import { type Unseen, unseen } from '../history/unseen.ts';
+import { reportBatches } from '../provider/batches.ts';
+import { listeningPortsOf } from '../sandbox/callers.ts';
+import type { Site } from '../sandbox/site.ts';
+import type { Run } from './run.ts';
+import type { Activity } from './stalls.ts';
+import { lastErrorIn, summaryOf, traceOfPass } from './summary.ts';
+
+/** What a job needs to know for one run: its schedule, and the options that differ from run to run. */
+export type Part = {
+  /** The run without faults, once that is known. */
+  readonly root: Run | undefined;
+  /** With `--power-loss`: a failure is run again with less loss. */
+  readonly control?: Control;
+  /** This one run does without the clock. It needs a new process. */
+  readonly isRealTime?: boolean;
+  /** It shows whether the program still works, and may be tried again whatever its result. */
+  readonly isControl?: boolean;
+} & Pick<
+  RunOptions,
+  | 'schedule'
+  | 'action'
+  | 'beside'
+  | 'isHurried'
+  | 'grain'
+  | 'traced'
+  | 'pollingTransactions'
+  | 'gaps'
+  | 'isClientLate'
+  | 'isOutageLong'
+  | 'isPatient'
+  | 'variant'
+  | 'sequel'
+  | 'isSequelEarly'
+>;
+
+export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {
+  readonly site: Site;
+  /** The deployment is kept after a run, so that the next one may reuse it. */
+  readonly isKeeping: boolean;
+  readonly signal: AbortSignal | undefined;
+  /** In place of the driver that the file's form asks for. */
+  readonly open?: ((context: RunContext) => Driver) | undefined;
+  /** With `--power-loss`, if it can run: the path of the supervisor. */
+  readonly supervisor: string | undefined;
+  /** These are the fields of `SqliteSupport`, which change during the run without faults. */
+  readonly sqlite: { readonly supervisor: string | undefined; readonly isLookedFor: boolean } | undefined;
+  readonly processor: Deployment['processor'];
+  /** `followers` is undefined in real time. */
+  newStores(followers: Followers | undefined): readonly OpenableServer[];
+  /** Sets the clock back before a new deployment, if that can be done. */
+  resetClock(): void;
+  /** The processes that follow this job's clock. Undefined if it runs without one. */
+  followers(): Followers | undefined;
+}
+
+export class Job implements Activity {
+  step = 'beginning a run';
+  /** In its last run the action has succeeded, and the process was not restarted. */
+  hasSucceeded = false;
+  /** The power cuts of its last run. */
+  cuts: readonly Cut[] = [];
+  /** A run that passes has no trace, but the order after it may yet fail. */
+  traceOfLastRun: () => Run['story'] = () => [];
+  lastError: string | undefined;
+  private readonly options: JobOptions;
+  private deployment: Deployment | undefined;
+  /** That of its latest run. */
+  private watchdog: Watchdog | undefined;
+
+  constructor(options: JobOptions) {
+    this.options = options;
+  }
+
+  get isServing(): boolean {
+    return this.deployment?.isServing === true;
+  }
+
+  wasActiveAfter(time: number): boolean {
+    return this.watchdog?.wasActiveAfter(time) === true;
+  }
+
+  /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
+  async playFresh(part: Part): Promise<Run | undefined> {
+    const { site, spec, newStores, supervisor, sqlite, processor } = this.options;
+    await this.clear();
+    this.options.resetClock();
+    const followers = part.isRealTime === true ? undefined : this.options.followers();
+    this.deployment = new Deployment(spec, site, newStores(followers), followers, processor);
+    if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
+    if (sqlite?.supervisor !== undefined)
+      this.deployment.sqlite = new SqliteWatch(this.deployment.dir, sqlite.supervisor);
+    return this.play(this.deployment, part);
+  }
+
+  /**
+   * Runs the schedule in the process of the last run. Undefined if that process cannot be used, or if work of an earlier run has
+   * got into this one.
+   */
+  async playAgain(part: Part, { restores = true } = {}): Promise<Run | undefined> {
+    const { deployment } = this;
+    const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
+    const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
+    if (!isUsable || !isWatchedAsWanted) return undefined;
+    this.step = 'restoring the stores after a run';
+    if (restores && !(await deployment.restore())) return undefined;
+    const run = await this.play(deployment, part);
+    return deployment.isMixed ? undefined : run;
+  }
+
+  /** Ends the deployment, if there is one. */
+  async clear(): Promise<void> {
+    const { deployment } = this;
+    this.deployment = undefined;
+    this.step = 'ending a process and removing its stores';
+    await deployment?.end();
+  }
+
+  private async play(deployment: Deployment, part: Part): Promise<Run | undefined> {
+    const { spec, here, watcher, signal, isKeeping, open = driverFor } = this.options;
+    const isSearchEnded = () => signal?.aborted === true;
+    if (isSearchEnded()) return undefined;
+    const context = new RunContext({ ...part, spec, here, watcher, deployment });
+    this.watchdog = context.watchdog;
+    this.step = `running the schedule "${scheduleText(part.schedule)}"`;
+    const halt = () => context.halt();
+    const transactions = new SqlitePoints(context);
+    if (deployment.sqlite !== undefined) deployment.sqlite.atStep = transactions.atStep;
+    let keepsDeployment = false;
+    signal?.addEventListener('abort', halt);
+    try {
+      if (context.isFaultless) reportGapsOfFile(context);
+      const recording = await context.run(open(context));
+      if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
+
+      const hasVerdict = context.watchdog.problem === undefined;
+      const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
+      const history = context.history(recording, hasPreparedTransaction);
+      this.hasSucceeded = recording.isDone === true && context.supervisor.restarts === 0;
+      keepsDeployment = isKeeping && (part.isControl === true || (!context.signal.aborted && hasVerdict));
+      this.traceOfLastRun = () => traceOfPass(context, history);
+      if (part.isControl === true) this.lastError = lastErrorIn(context);
+      if (isSearchEnded()) return undefined;
+
+      if (context.isFaultless) context.unseen.push(...transactions.keptLocks, ...innerPortsOf(context));
+      const run = { ...summaryOf(context, recording, history), ...this.sqliteIn(deployment, transactions) };
+      if (deployment.machine === undefined) return run;
+      /** With `--power-loss` the machine is shut down now. The run is halted first, or it would restart its worker. */
+      context.watchdog.halt();
+      this.cuts = deployment.machine.cuts;
+      return { ...run, power: await deployment.machine.end() };
+    } finally {
+      signal?.removeEventListener('abort', halt);
+      context.end();
+      if (!keepsDeployment) await this.clear();
+    }
+  }
+
+  private sqliteIn({ sqlite, dir }: Deployment, { wasRivalUnread, wereTooMany }: SqlitePoints): Pick<Run, 'sqlite'> {
+    if (sqlite !== undefined) return { sqlite: { isWatched: true, wasRivalUnread, wereTooMany } };
+    return this.options.sqlite?.isLookedFor === true && hasSqliteDatabase(dir) ? { sqlite: { isWatched: false } } : {};
+  }
+}
+
+/** From here on, Linux hands out the ports that a program leaves to it. They differ from run to run. */
+const FIRST_EPHEMERAL_PORT = 32_768;
+
+/** What goes to such a port does not pass the harness. */
+function innerPortsOf({ spec, deployment }: RunContext): readonly Unseen[] {
+  const tested = deployment.instances.filter(({ service }) => service.hasFaults);
+  return tested.flatMap(({ service, pids, host }) =>
+    listeningPortsOf(pids)
+      .filter((port) => port !== host.port && !service.ports?.includes(port))
+      .map((number) => {
+        const port = number < FIRST_EPHEMERAL_PORT ? `port ${number}` : 'a further port';
+        return spec.isSystem ? unseen('unnamed-port', { service: service.name, port }) : unseen('inner-port', { port });
+      }),
+  );
+}
+
+/** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */
+function reportGapsOfFile({ spec, lookups, site }: RunContext): void {
+  reportIdleNames(spec, lookups);
+  reportBlindSpots(spec, lookups);
+  /** Every effect at a provider counts as never called, until a call is for it. */
+  for (const { name } of spec.effects.filter(({ at }) => at !== undefined))
+    lookups.miss(['effects', name], `no call was for ${name}`, false);
+  for (const port of faultedPortsOf(spec, site.isContained)) {
+    const text = `the program sent nothing to port ${port} while it was tested, so it got no faults there`;
+    lookups.miss(['allow', spec.allow?.indexOf(port) ?? 0], text, false);
+  }
+  for (const [index, name] of (spec.passEnv ?? []).entries()) {
+    if (process.env[name] !== undefined) continue;
+    const meant = misspeltName(name, Object.keys(process.env));
+    const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
+    lookups.miss(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`, false);
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * The fault `time-passes` makes the clock *jump*, and a schedule does not say how far. The search tries the longest jump. A failure is
+ * confirmed with the shortest one that still causes it, so that the report can say "16 minutes pass" for a timeout of 15.
+ */
+
+import { DEFAULT_HORIZON_MS } from '../../../conformance/harness/effects-file/horizon.ts';
+import { JUMPS, lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import type { Run } from './run.ts';
+
+type Play = (schedule: FaultSchedule) => Promise<Run | undefined>;
+
+export const withJump = (schedule: FaultSchedule, ms: number | undefined): FaultSchedule =>
+  schedule.map((step) => (step.fault === 'time-passes' && ms !== undefined ? { ...step, ms } : step));
+
+/** So many shorter jumps are tried after the longest has passed. */
+const MAX_SHORTER_JUMPS = 3;
+
+const fails = (run: Run | undefined): boolean => run !== undefined && run.broken.length > 0;
+
+export const hasOpenJump = (schedule: FaultSchedule): boolean =>
+  schedule.some(({ fault, ms }) => fault === 'time-passes' && ms === undefined);
+
+/**
+ * A long jump can hide a bug, because the caller gives up or a payment page expires on the way. `turnMs` says when that last
+ * happened. So if a run passes, a jump that ends just before that moment is tried too.
+ */
+export async function searchJumps(schedule: FaultSchedule, play: Play): Promise<Run | undefined> {
+  const longest = await play(schedule);
+  let run = longest;
+  for (let tries = 0; tries < MAX_SHORTER_JUMPS && !fails(run); tries++) {
+    const turnMs = run?.time?.turnMs ?? 0;
+    const ms = JUMPS.findLast((each) => each < turnMs);
+    if (ms === undefined) break;
+    run = await play(withJump(schedule, ms));
+  }
+  return run === undefined || fails(run) ? run : longest;
+}
+
+/** Finds the shortest jump that fails by `play`, and gives that to `confirm`. A jump of `failingMs` is known to fail. */
+export async function confirmShortestJump(
+  schedule: FaultSchedule,
+  failingMs: number,
+  play: Play,
+  confirm: Play,
+): Promise<Run | undefined> {
+  const lengths = [...JUMPS.filter((each) => each < failingMs), failingMs];
+  let [low, high] = [0, lengths.length - 1];
+  while (low < high) {
+    /** Most timeouts are short, so the bisection cuts off the lower third. */
+    const probe = Math.floor((2 * low + high) / 3);
+    if (fails(await play(withJump(schedule, lengths[probe])))) high = probe;
+    else low = probe + 1;
+  }
+  const shortest = lengths[high] ?? failingMs;
+  /** In exact steps a poller may notice the same timeout a little later, so about twice the length is tried too. */
+  const doubled = lengths.find((each) => each >= 2 * shortest) ?? failingMs;
+  /** A periodic timer has another phase on a new start. Beyond the horizon even exact steps make timers late. */
+  const longest = Math.max(doubled, Math.min(failingMs, DEFAULT_HORIZON_MS));
+  let run: Run | undefined;
+  for (const ms of new Set([shortest, doubled, longest])) if (!fails(run)) run = await confirm(withJump(schedule, ms));
+  if (run === undefined || fails(run) || longest === failingMs) return run;
+  const warning = `waits of more than ${lengthText(longest)} were not judged, since they fail if the program's timers are late`;
+  return { ...run, warnings: [...run.warnings, warning] };
+}

@@ -1,0 +1,80 @@
+/**
+ * A *level* of the search has all schedules with the same number of faults. Each level is a case of the result, such as
+ * `single-faults` or `pairs`. It passes if its schedules were run, got their faults, and could be judged. Whether they broke
+ * a rule is the matter of other cases.
+ */
+
+import { scheduleText } from '../../../conformance/harness/search/faults.ts';
+import { isReached, type Node } from '../../../conformance/harness/search/tree.ts';
+import type { Level } from '../../../conformance/harness/search/tree-search.ts';
+import type { CheckVerdict } from '../../../properties/results/verdict.ts';
+import { exchangeAt, isAtTransaction, parsePoint } from '../history/points.ts';
+import { hasPassed, type Run } from './run.ts';
+
+/** Why the search ended early; null if it did not. A time budget is the user's choice, so it may leave pairs and triples out. */
+export type Stop = { readonly why: string; readonly isBudget: boolean } | null;
+
+export const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
+
+/** The run never came to the point of one of its faults, and has neither failed nor met a problem. So it shows nothing. */
+export const isUnreached = (node: Node<Run>): boolean => !isReached(node) && hasPassed(node.run);
+
+/**
+ * The schedule's only fault is at a statement of the worker that makes no counted effect. If such a statement does not come again,
+ * a timer had sent it, and the program is not taken to differ from run to run.
+ */
+export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined): boolean =>
+  schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;
+
+/** The schedule's only fault is at a port under `allow`. There timing decides which bytes form one exchange. */
+export const isAtPort = ({ schedule }: Node<Run>): boolean =>
+  schedule.length === 1 && exchangeAt(parsePoint(schedule[0]?.at ?? '').place) !== undefined;
+
+/** The schedule's only fault is at a transaction of SQLite. Those have no names, so one that does not come again may be a timer's. */
+export const isAtOneTransaction = ({ schedule }: Node<Run>): boolean =>
+  schedule.length === 1 && isAtTransaction(schedule[0]?.at ?? '');
+
+/** The clock was given up after the schedule had been planned. "Not seen" says so. */
+const lacksClock = ({ schedule, run }: Node<Run>): boolean =>
+  run.whyRealTime !== undefined && schedule.some(({ fault }) => fault === 'time-passes');
+
+export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isReplay: boolean, stop: Stop): CheckVerdict {
+  const { faults, planned, possible, nodes } = level;
+  const unjudged = nodes.find(({ run }) => run.unjudged !== null);
+  if (unjudged !== undefined) return verdictOnUnjudged(unjudged);
+
+  /** Every single fault must be run and reached. Of longer schedules, a time budget or a race may leave some out. */
+  const mustBeComplete = faults < 2 || isReplay;
+  const mayBePartial = !mustBeComplete && stop?.isBudget === true && nodes.length > 0;
+  if (nodes.length < planned && !mayBePartial)
+    return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
+
+  const mayVary = (node: Node<Run>) =>
+    isOfWorkerTimer(node, root) || isAtPort(node) || isAtOneTransaction(node) || lacksClock(node);
+  const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !mayVary(node));
+  const unreached = nodes.find((node) => isUnreached(node) && mustBeReached(node));
+  if (unreached !== undefined)
+    return notJudged(
+      `the program never made the call of ${scheduleText(unreached.schedule)}: it has changed, or differs from run to run`,
+    );
+
+  return possible > 0 ? { verdict: 'passed' } : verdictOnEmptyLevel(faults, root);
+}
+
+/** A search may have no pairs. Without single faults it has tested nothing. */
+function verdictOnEmptyLevel(faults: number, root: Run | undefined): CheckVerdict {
+  if (faults > 1) return { verdict: 'not applicable', why: 'no schedule with fewer faults could be extended' };
+  return notJudged(
+    hasPassed(root)
+      ? 'the file leaves out every fault that could be injected, or --only does'
+      : 'no fault is tried until the program succeeds without faults',
+  );
+}
+
+/** A program that cannot be run at all is unusable. One that cannot be run under some fault is only not judged. */
+function verdictOnUnjudged({ run, schedule }: Node<Run>): CheckVerdict {
+  const isFaultless = schedule.length === 0;
+  const fault = run.blame === 'harness' || (run.blame === 'target' && isFaultless) ? run.blame : 'limit';
+  const why = isFaultless ? `${run.unjudged}` : `${run.unjudged} (${scheduleText(schedule)})`;
+  return { verdict: 'could not run', fault, why };
+}

@@ -1,0 +1,31 @@
+/**
+ * With `--power-loss`, a kill also takes back what the program had written and not synced. This file finds out whether that loss is
+ * the cause of a failure. It runs the schedule again with plain kills. If it passes then, further runs find the file whose loss
+ * matters, and that becomes the cause.
+ */
+import { culpritIn, reasonOf } from '../../../conformance/harness/power/blame.ts';
+import type { Control } from '../../../conformance/harness/power/supply.ts';
+import type { Job, Part } from './job.ts';
+import { hasPassed, type Run } from './run.ts';
+
+const PLAIN_KILLS: Control = {};
+
+/** `run` must be the job's last one. `culprits` has the files whose loss has caused earlier failures. */
+export async function withMissingSync(run: Run, job: Job, part: Part, culprits: Set<string>): Promise<Run> {
+  const { cuts } = job;
+  const hasLostData = cuts.some(({ losses }) => losses.length > 0);
+  if (run.broken.length === 0 || !hasLostData) return run;
+
+  /** A pass counts only if it got as many faults as the failure. */
+  const passesWith = async (control: Control): Promise<boolean> => {
+    const again = await job.playFresh({ ...part, control });
+    return again !== undefined && hasPassed(again) && again.struck.length === run.struck.length;
+  };
+  if (!(await passesWith(PLAIN_KILLS))) return run;
+  const culprit = await culpritIn(cuts, { culprits }, passesWith);
+  if (culprit === undefined) return run;
+
+  const reason = reasonOf(culprit);
+  const cause = `the power cut took back a change of ${culprit.loss.path}`;
+  return { ...run, harms: run.harms.map((finding) => ({ ...finding, cause, fix: '', reason, isTraceable: false })) };
+}

@@ -1,0 +1,70 @@
+/** The lines under "Not seen": those of the plan, corrected by what the runs have shown, and those that the runs have added. */
+import type { Node } from '../../../conformance/harness/search/tree.ts';
+import { MAX_IN_BACKGROUND, MAX_TRANSACTIONS } from '../drivers/sqlite-points.ts';
+import { exchangeAt, parsePoint } from '../history/points.ts';
+import { type Unseen, type UnseenCode, unseen, unseenOfText } from '../history/unseen.ts';
+import { isAtOneTransaction, isUnreached } from './levels.ts';
+import type { EffectsPlan } from './plan.ts';
+import type { Run } from './run.ts';
+import { hasSeenTransactions } from './run.ts';
+
+/** `nodes` begins with the run without faults. */
+export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly Unseen[] {
+  const planned = plan.unseen ?? plan.limitations.map(unseenOfText);
+  const hasTimers = nodes.some(({ run }) => run.hasBackground);
+  return [
+    ...planned
+      .filter((line) => stillHolds(line, nodes))
+      .map((line) => (line.code === 'timeouts' && hasTimers ? unseen('timers') : line)),
+    ...nodes.flatMap(({ run }) => run.unseen ?? []),
+    ...limitsOfSqlite(nodes),
+  ];
+}
+
+function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boolean {
+  const isRealTime = nodes.some(({ run }) => run.whyRealTime !== undefined);
+  switch (code) {
+    case 'port-without-faults':
+    case 'port-by-order':
+    case 'port-by-size':
+      return code === codeForPort(Number(facts.port), nodes);
+    case 'older-version':
+      return nodes.every(({ run }) => run.broken.length === 0);
+    case 'one-consumer':
+      return !nodes.some(({ run }) => run.hasTwoConsumers);
+    case 'no-job':
+      return !nodes.some(({ run }) => run.hasPointInJob);
+    case 'between-writes':
+      return !nodes.some(({ run }) => hasSeenTransactions(run));
+    case 'counted-sleeps':
+    case 'default-wait':
+      return !isRealTime;
+    case 'late-work':
+    case 'no-wait':
+      return isRealTime;
+    default:
+      return true;
+  }
+}
+
+/** A plan has three lines for each port that may get faults, of which one applies. */
+function codeForPort(port: number, nodes: readonly Node<Run>[]): UnseenCode {
+  const injected = nodes.flatMap(({ schedule, run }) => schedule.slice(0, run.struck.length));
+  const exchanges = injected.map(({ at }) => exchangeAt(parsePoint(at).place)).filter((each) => each?.port === port);
+  if (exchanges.length === 0) return 'port-without-faults';
+  return exchanges.every((each) => each?.kind === 'size') ? 'port-by-size' : 'port-by-order';
+}
+
+function limitsOfSqlite(nodes: readonly Node<Run>[]): readonly Unseen[] {
+  const { isWatched, whyNot } = nodes[0]?.run.sqlite ?? {};
+  if (whyNot !== undefined) return [unseen('sqlite-unwatched', { why: whyNot })];
+  if (isWatched !== true) return [];
+  if (!nodes.some(({ run }) => hasSeenTransactions(run))) return [unseen('sqlite-no-transaction')];
+  const tooMany = unseen('sqlite-too-many', { most: MAX_TRANSACTIONS, inBackground: MAX_IN_BACKGROUND });
+  return [
+    ...(nodes.some(({ run }) => run.sqlite?.wasRivalUnread) ? [unseen('sqlite-unread-rival')] : []),
+    ...(nodes.some(({ run }) => run.sqlite?.wereTooMany) ? [tooMany] : []),
+    ...(nodes.some((node) => isUnreached(node) && isAtOneTransaction(node)) ? [unseen('sqlite-unsteady')] : []),
+    unseen('beyond-sqlite'),
+  ];
+}

@@ -1,0 +1,42 @@
+/** When a search cannot use the clock, and runs in real time. Each reason completes the sentence "It ran in real time, since …". */
+
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { whyNatsIsDeaf } from '../brokers/index.ts';
+import { hasPassed, type Run } from './run.ts';
+
+export const BY_FLAG = '--real-time was given';
+export const FOR_POWER_LOSS = '--power-loss needs it';
+
+/** The program relies on a server that the harness does not start. */
+export function whyClockCannotWork({ installed, server, services, allow = [] }: Spec): string | undefined {
+  const nats = installed.find(({ kind }) => kind === 'nats');
+  const whyDeaf = nats && whyNatsIsDeaf();
+  if (whyDeaf) return `${nats.name} does not follow the clock: ${whyDeaf}. The nats-server of Debian would`;
+  const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
+  const outsider =
+    (installed.find((each) => each.server)?.server && 'your own database server') ??
+    (server?.url && 'a server that is running already') ??
+    (external && `the upstream of ${external.name}`) ??
+    (allow.length > 0 ? `the server at ${allow[0]} ("allow")` : undefined);
+  return outsider && `${outsider} does not follow the clock: only what the harness starts does`;
+}
+
+/**
+ * Whether this run may have gone wrong only because of the clock. A slow timer may have made a call that the file does not name. And a
+ * program that waits for something outside may fail a request without faults, or miss an effect. That is no excuse for a double or a
+ * broken invariant, which real time would only hide.
+ */
+export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run, isRoot: boolean): boolean {
+  if (unjudged !== null) return isProblemLate === true || (isRoot && blame === 'target');
+  return isRoot && harms.length > 0 && !harms.some(({ rule }) => rule === 'SAGA-DOUBLE' || rule === 'EFFECT-INVARIANT');
+}
+
+/** The run in real time counts if it has passed, or if only it has a verdict. A warning then says what the clock has shown. */
+export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean): Run {
+  const { unjudged, harms } = underClock;
+  const isBetter = hasPassed(real) || (unjudged !== null && real?.unjudged === null);
+  if (real === undefined || !isBetter) return underClock;
+  const subject = isRoot ? 'the run without faults' : 'a schedule';
+  const warning = `under the clock, ${subject} went wrong: ${unjudged ?? `${harms[0]?.harm}: ${harms[0]?.cause}`}`;
+  return { ...real, whyRealTime: `${subject} works only in real time`, warnings: [...real.warnings, warning] };
+}

@@ -1,0 +1,77 @@
+/**
+ * A saved failure names a fault point by its place and its number, as in `pay/sql(COMMIT)#2`. A change of the program, or a release
+ * that spares other calls, can give that number to another call. The replay would then pass although the bug is still there. So before
+ * a replay passes, its faults are also tried at the other numbers of their places.
+ */
+import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
+import { callOfPoint } from '../history/points.ts';
+import type { SavedFailure } from './plan.ts';
+import type { EffectsPlayer } from './player.ts';
+import { hasPassed, type Run } from './run.ts';
+
+type Play = EffectsPlayer['play'];
+
+/** The combinations of numbers grow fast with the faults of a schedule, so only so many of the nearest are tried. */
+const MAX_RENUMBERINGS = 100;
+
+const numberOf = (id: string): number => Number(id.slice(callOfPoint(id).length + 1));
+
+const distance = (one: FaultSchedule, other: FaultSchedule): number =>
+  one.reduce((sum, { at }, index) => sum + Math.abs(numberOf(at) - numberOf(other[index]?.at ?? at)), 0);
+
+/** The schedules that have one fault at another point of its place. The first fault may cut a run short, so it is also moved within the root. */
+function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly FaultSchedule[] {
+  return schedule.flatMap((step, index) =>
+    [...run.points, ...(index === 0 ? root.points : [])]
+      .filter(({ id, call }) => call === callOfPoint(step.at) && !schedule.some(({ at }) => at === id))
+      .map(({ id }) => schedule.with(index, { ...step, at: id })),
+  );
+}
+
+const withWarning = (run: Run, warning: string): Run => ({ ...run, warnings: [...run.warnings, warning] });
+
+/** Only a violation of the saved cases counts at another number, since any other is a different bug. */
+async function playRenumbered(
+  steps: FaultSchedule,
+  breaks: readonly string[],
+  root: Run,
+  play: (schedule: FaultSchedule) => Promise<Run | undefined>,
+): Promise<Run | undefined> {
+  const asSaved = await play(steps);
+  if (asSaved === undefined || !hasPassed(asSaved)) return asSaved;
+
+  const known = new Set([scheduleText(steps)]);
+  const waiting: FaultSchedule[] = [];
+  const addNeighbours = (schedule: FaultSchedule, run: Run) => {
+    for (const each of neighboursOf(schedule, run, root)) {
+      if (!known.has(scheduleText(each))) waiting.push(each);
+      known.add(scheduleText(each));
+    }
+    waiting.sort((one, other) => distance(one, steps) - distance(other, steps));
+  };
+  addNeighbours(steps, asSaved);
+
+  let unjudged: Run | undefined;
+  for (let tries = 0; tries < MAX_RENUMBERINGS; tries++) {
+    const schedule = waiting.shift();
+    if (schedule === undefined) break;
+    const run = await play(schedule);
+    if (run === undefined) return undefined;
+    if ([...run.broken, ...run.alsoBroken].some((id) => breaks.includes(id)))
+      return withWarning(run, `the failure has moved to ${scheduleText(schedule)}; the run passed as it was saved`);
+    if (run.unjudged !== null) unjudged ??= run;
+    addNeighbours(schedule, run);
+  }
+  const partial = `only the ${MAX_RENUMBERINGS} nearest other numbers of the saved fault points were tried`;
+  return unjudged ?? (waiting.length > 0 ? withWarning(asSaved, partial) : asSaved);
+}
+
+/** Like `play`, and tries other numbers for the schedules of these saved failures. */
+export const withRenumbering =
+  (failures: readonly SavedFailure[], play: Play): Play =>
+  (schedule, root, ...rest) => {
+    const saved = failures.filter(({ steps }) => scheduleText(steps) === scheduleText(schedule));
+    const breaks = saved.flatMap((each) => each.breaks);
+    if (breaks.length === 0 || root === undefined) return play(schedule, root, ...rest);
+    return playRenumbered(schedule, breaks, root, (each) => play(each, root, ...rest));
+  };

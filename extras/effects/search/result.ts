@@ -1,0 +1,325 @@
+/**
+ * Makes an ordinary conformance result of all the runs of a search. It has two kinds of cases:
+ * - one for each rule and effect, such as `SAGA-DOUBLE.charge`, which fails if some run has violated it;
+ * - one for each level, such as `single-faults`, which says whether its schedules were all run.
+ *
+ * A case that no run has violated is not passed by that alone. `verdictWithoutFailure` has the other conditions.
+ */
+
+import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type Miss, missedIn } from '../../../conformance/harness/effects-file/lookups.ts';
+import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
+import { clausesOf } from '../../../conformance/harness/runner/clause-results.ts';
+import { scheduleText } from '../../../conformance/harness/search/faults.ts';
+import type { Node } from '../../../conformance/harness/search/tree.ts';
+import type { Level, TreeResult } from '../../../conformance/harness/search/tree-search.ts';
+import type { CaseResult, ConformanceResult, SearchResult } from '../../../properties/results/result.ts';
+import type { CheckVerdict } from '../../../properties/results/verdict.ts';
+import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
+import { parsePoint } from '../history/points.ts';
+import { inOrderOfReport, isGeneral, unseen, unseenText } from '../history/unseen.ts';
+import { type Gap, gapsIn, unexercised } from './coverage.ts';
+import { failedCase, failureIdOf } from './failed-case.ts';
+import { withJump } from './jumps.ts';
+import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
+import { notSeenIn } from './not-seen.ts';
+import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
+import type { Run } from './run.ts';
+import { edgesIn, whatToCheck } from './seen-edges.ts';
+import { isExplained, sightingText, traceOf, unrepeatedText } from './unconfirmed.ts';
+
+export interface EffectsResult {
+  readonly result: ConformanceResult;
+  /** The failures, each as the content of its file. */
+  readonly schedules: readonly { readonly id: string; readonly schedule: SavedFailure }[];
+}
+
+const LEVEL_IDS = ['no-faults', 'single-faults', 'pairs', 'triples'];
+const MAX_LISTED = 200;
+
+/** What the verdict on a case depends on, beside its own failure. */
+interface Searched {
+  readonly plan: EffectsPlan;
+  readonly nodes: readonly Node<Run>[];
+  /** The names in the file, such as a misspelt field, that no run has found. */
+  readonly missed: readonly Miss[];
+  /** The effects whose calls got no faults. */
+  readonly gaps: readonly Gap[];
+  /** Why no case at all can be passed. */
+  readonly blocker: CheckVerdict | undefined;
+  readonly stop: Stop;
+}
+
+/** `whyNoPower`: why `--power-loss` cannot run here. `replayed`: the result of the plan's corpus. */
+export function resultOf(
+  plan: EffectsPlan,
+  tree: TreeResult<Run>,
+  stop: Stop,
+  whyNoPower?: string,
+  replayed?: EffectsResult,
+): EffectsResult {
+  const { levels, failures, unconfirmed } = tree;
+  const nodes = levels.flatMap((level) => level.nodes);
+  const unrepeated = tree.unrepeated.filter((each) => !isExplained(each, nodes));
+  /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
+  const isReplay = plan.only !== null;
+  const missed = missedIn(nodes.map(({ run }) => run.names)).filter(({ isDecisive }) => isDecisive || !isReplay);
+  const gaps = isReplay ? [] : gapsIn(nodes);
+
+  const levelVerdicts = levels.map((level) => verdictOnLevel(level, nodes[0]?.run, isReplay, stop));
+  /** Any pass needs the run without faults and all single faults. It does not need all pairs. */
+  const requiredLevels = levelVerdicts.slice(0, 2);
+  const incomplete = requiredLevels.find(({ verdict }) => verdict === 'could not run');
+  const misnamed = missed[0]?.isDecisive === true ? notJudged(missed[0].text) : undefined;
+  const whyUnclocked = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
+  const unclocked =
+    whyUnclocked === undefined ? undefined : notJudged(`it was run without "clock", since ${whyUnclocked}`);
+  const root = nodes[0]?.run;
+  const unchecked = plan.lacksCheck === true && root !== undefined ? notJudged(whatToCheck(root)) : undefined;
+  const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
+
+  const replayedCases = replayed?.result.cases ?? [];
+  /** A trace without a warning is that of a failure which there was no time to confirm. */
+  const hasFailed = ({ verdict, timeline, warning }: CaseResult) =>
+    verdict.verdict === 'failed' || (timeline !== undefined && warning === undefined);
+  const isConfirmed = (id: string): boolean => failures.some(({ label }) => label === id);
+  const failedOnlyInCorpus = replayedCases.filter((each) => hasFailed(each) && !isConfirmed(each.id));
+  const isOfCorpus = (id: string): boolean => failedOnlyInCorpus.some((each) => each.id === id);
+  const searchedCases = ruleCasesOf({ ...tree, unrepeated }, { plan, nodes, missed, gaps, blocker, stop });
+  const ruleCases = [...failedOnlyInCorpus, ...searchedCases.filter(({ id }) => !isOfCorpus(id))];
+  const rows = ruleCases.map(({ id, title, hint }) => ({ id, title, hint, clauses: [parseCaseId(id).rule] }));
+  const hasFailure = failures.length + unconfirmed.length + failedOnlyInCorpus.length > 0;
+  const isFullPass = !hasFailure && blocker === undefined && !gaps.some(({ whyNotJudged }) => whyNotJudged);
+  const power = plan.powerLoss === true ? powerCoverageOf(nodes, whyNoPower) : undefined;
+  const options = [
+    ...(plan.isContained ? [] : ['--no-contain --yes-sandbox']),
+    ...(power ? ['--power-loss'] : []),
+    ...(plan.realTime ? ['--real-time'] : []),
+  ];
+  const coveredMs = coveredMsOf(nodes);
+  const notSeen = inOrderOfReport([
+    ...(stop?.isBudget === true ? [unseen('budget', { why: stop.why })] : []),
+    ...(power?.limitations ?? []).map((text) => unseen('power', { text })),
+    ...(coveredMs < Infinity ? [unseen('short-horizon', { length: lengthText(coveredMs) })] : []),
+    ...notSeenIn(plan, nodes),
+    ...(blocker === undefined ? gaps.flatMap(({ note }) => note ?? []) : []),
+  ]);
+  const result: ConformanceResult = {
+    target: plan.target,
+    ...(options.length > 0 && { options: options.join(' ') }),
+    role: ROLE,
+    sink: nodes.length === 0 ? null : { name: plan.target, version: '' },
+    suite: plan.suite,
+    requirements: 'effects/1',
+    profile: profileOf(plan, isFullPass),
+    level: 'MUST',
+    clauses: clausesOf(rows, ruleCases, (id) => ({ level: 'MUST', statement: RULE[id as RuleId].statement })),
+    cases: [
+      ...ruleCases,
+      ...replayedCases.filter(({ id }) => id === 'replay'),
+      ...levels.map((level, index) => levelCase(level, levelVerdicts[index], nodes, isReplay)),
+      ...(unclocked === undefined ? [] : [plainCase('clock', 'Time passes for every process.', unclocked)]),
+      ...(power === undefined ? [] : [power.result]),
+    ],
+    coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
+    random: null,
+    oddities: [
+      ...missed.map(({ text }) => text),
+      ...replayedCases.flatMap(({ warning }) => warning ?? []),
+      ...unrepeated
+        .filter(({ label }) => isConfirmed(label))
+        .slice(0, 1)
+        .map(unrepeatedText),
+      ...warningsOf(nodes),
+      ...idleWarningOf(nodes),
+      ...timerWarningOf(nodes),
+      ...portWarningOf(nodes),
+    ],
+    unseen: notSeen.map(unseenText),
+    search: {
+      ...searchResultOf(plan, levels),
+      notSeen: notSeen.map((line) => ({ ...line, isGeneral: isGeneral(line) })),
+    },
+  };
+  const ofCorpus = replayed?.schedules.filter(({ schedule }) => schedule.breaks.some(isOfCorpus)) ?? [];
+  return { result, schedules: [...ofCorpus, ...savedFailuresOf(tree, plan)] };
+}
+
+function powerCoverageOf(nodes: readonly Node<Run>[], whyNot: string | undefined): PowerCoverage {
+  const coverage = new PowerCoverage();
+  if (whyNot !== undefined) coverage.noteWhyNot(`--power-loss cannot run: ${whyNot}`);
+  for (const { run } of nodes) coverage.recall(run.power);
+  return coverage;
+}
+
+function plainCase(id: string, title: string, verdict: CheckVerdict, kept: readonly string[] = []): CaseResult {
+  return { id, title, verdict, failed: [], kept, violated: [], schedule: [], hint: '' };
+}
+
+/** The verdict on a case that another case's failure has spoilt. It is no second failure, and no pass either. */
+const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerdict => ({
+  verdict: 'not applicable',
+  why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${consequence}`,
+  followsFrom: run.broken[0] ?? '',
+});
+
+/** The cases of the rules, the worst rule first. A replay has only those that its saved failures name, and those that fail. */
+function ruleCasesOf(
+  { failures, unconfirmed, unrepeated, announced }: TreeResult<Run>,
+  searched: Searched,
+): readonly CaseResult[] {
+  const { plan, nodes, stop } = searched;
+  const asked = plan.only?.flatMap(({ breaks }) => breaks.filter((id) => plan.cases.includes(id))) ?? plan.cases;
+  const ids = [...new Set([...asked, ...[...failures, ...unconfirmed, ...unrepeated].map(({ label }) => label)])];
+  const rankOf = (id: string) => RULES.indexOf(parseCaseId(id).rule);
+  const rulesAlsoBroken = new Set(nodes.flatMap(({ run }) => run.alsoBroken.map((id) => parseCaseId(id).rule)));
+  return ids
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((id) => {
+      const failure = failures.find(({ label }) => label === id);
+      const first = announced.find(({ label }) => label === id);
+      if (failure !== undefined) return failedCase(failure, plan.target, nodes, first);
+      const { rule } = parseCaseId(id);
+      const open = unconfirmed.find(({ label }) => label === id);
+      if (open !== undefined) {
+        const sightings = new Set([open, first ?? open].map(sightingText));
+        const why = `It was not confirmed, since ${stop?.why ?? 'no shard has run it again'}`;
+        const verdict = notJudged(`a run failed ${[...sightings].join('. Another run failed ')}. ${why}`);
+        return { ...plainCase(id, RULE[rule].statement, verdict), ...traceOf(open) };
+      }
+      const verdict = verdictWithoutFailure(id, searched);
+      /** A pass counts for its rule as a whole only if no run has broken that rule as a consequence of another. */
+      const upholdsRule = verdict.verdict === 'passed' && !rulesAlsoBroken.has(rule);
+      const result = plainCase(id, RULE[rule].statement, verdict, upholdsRule ? [rule] : []);
+      const once = unrepeated.find(({ label }) => label === id);
+      return once === undefined ? result : { ...result, warning: unrepeatedText(once), ...traceOf(once) };
+    });
+}
+
+function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker }: Searched): CheckVerdict {
+  const { name } = parseCaseId(id);
+  const breaking = nodes.find(({ run }) => run.alsoBroken.includes(id));
+  if (breaking !== undefined) return leftOutBy(breaking, 'breaks this rule too');
+  if (blocker !== undefined) return blocker;
+  const neverCalled = missed.find((miss) => miss.id === `/effects/${name}`);
+  if (neverCalled !== undefined) return { verdict: 'not applicable', why: neverCalled.text };
+  const gap = gaps.find(({ effect, whyNotJudged }) => whyNotJudged && effect === name);
+  if (gap?.whyNotJudged !== undefined) return notJudged(gap.whyNotJudged);
+  const isReplay = plan.only !== null;
+  if (isReplay) return { verdict: 'passed' };
+  return unexercised(id, nodes) ?? { verdict: 'passed' };
+}
+
+/** A schedule that fails gets no further fault. So its level and the deeper ones are incomplete, and do not count as passed. */
+function levelCase(
+  { faults }: Level<Run>,
+  verdict: CheckVerdict | undefined,
+  nodes: readonly Node<Run>[],
+  isReplay: boolean,
+): CaseResult {
+  const id = isReplay && faults > 0 ? 'replay' : (LEVEL_IDS[faults] ?? '');
+  const title = `Every planned schedule with ${faults} ${faults === 1 ? 'fault' : 'faults'} is run and checked.`;
+  if (verdict !== undefined && verdict.verdict !== 'passed') return plainCase(id, title, verdict);
+  const failed = nodes.find(({ schedule, run }) => schedule.length <= faults && run.broken.length > 0);
+  return plainCase(
+    id,
+    title,
+    failed === undefined ? { verdict: 'passed' } : leftOutBy(failed, 'ends the search there'),
+  );
+}
+
+/** A server without an abort can at best reverse an effect. One with an abort has shown that it can prepare only by a full pass. */
+function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): ConformanceResult['profile'] {
+  if (canPrepare === false) return 'mitigation';
+  return canPrepare === true && isFullPass ? 'strict' : null;
+}
+
+/** Each warning once, with the first schedule that gave it. */
+function warningsOf(nodes: readonly Node<Run>[]): readonly string[] {
+  return [...new Set(nodes.flatMap(({ run }) => run.warnings))].slice(0, MAX_LISTED).map((warning) => {
+    const [first, ...others] = nodes.filter(({ run }) => run.warnings.includes(warning));
+    const more = others.length === 0 ? '' : `, and in ${others.length} more`;
+    return `${warning}: with ${scheduleText(first?.schedule ?? [])}${more}`;
+  });
+}
+
+function idleWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+  const calls = new Set(nodes.flatMap(({ run }) => run.idle ?? []));
+  const names = [...calls].sort().map((call) => `"${call}"`);
+  return calls.size === 0
+    ? []
+    : [`reads and statements that the idle program repeats got no faults: ${names.join(', ')}`];
+}
+
+function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+  const missed = nodes.filter((node) => isUnreached(node) && isOfWorkerTimer(node, nodes[0]?.run));
+  const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
+  return places.size === 0
+    ? []
+    : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
+}
+
+function portWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+  const missed = nodes.filter((node) => isUnreached(node) && isAtPort(node));
+  const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
+  return places.size === 0
+    ? []
+    : [`messages that come only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
+}
+
+/** Infinite unless the clock has left a loop of sleeps unfinished. */
+const coveredMsOf = (nodes: readonly Node<Run>[]): number =>
+  nodes.reduce((least, { run }) => Math.min(least, run.coveredMs ?? Infinity), Infinity);
+
+/** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */
+function timeOf(nodes: readonly Node<Run>[]): SearchResult['time'] {
+  const { horizonMs, whyRealTime: why } =
+    (nodes.find(({ run }) => run.whyRealTime !== undefined) ?? nodes[0])?.run ?? {};
+  if (horizonMs === undefined) return undefined;
+  return why === undefined
+    ? { mode: 'virtual', horizonMs: Math.min(horizonMs, coveredMsOf(nodes)) }
+    : { mode: 'real', horizonMs, why };
+}
+
+function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): SearchResult {
+  const unreached = levels.flatMap(({ nodes }) => nodes.filter(isUnreached));
+  const root = levels[0]?.nodes[0]?.run;
+  const time = timeOf(levels.flatMap(({ nodes }) => nodes));
+  return {
+    subject: plan.subject,
+    isContained: plan.isContained,
+    isPruned: plan.isPruned,
+    isReplay: plan.only !== null,
+    seed: plan.seed,
+    ...(time && { time }),
+    ...(plan.lacksCheck && root && { edges: edgesIn(root) }),
+    levels: levels.map(({ faults, possible, planned, nodes }) => ({
+      faults,
+      possible,
+      planned,
+      ran: nodes.length,
+      failed: nodes.filter(({ run }) => run.broken.length > 0).length,
+      notJudged: nodes.filter(({ run }) => run.unjudged !== null).length,
+      notReached: nodes.filter(isUnreached).length,
+    })),
+    unreached: unreached.slice(0, MAX_LISTED).map(({ schedule }) => scheduleText(schedule)),
+  };
+}
+
+function savedFailuresOf(
+  { failures }: TreeResult<Run>,
+  { target, powerLoss }: EffectsPlan,
+): EffectsResult['schedules'] {
+  const byId = new Map(failures.map((failure) => [failureIdOf(failure, target), failure]));
+  return [...byId].map(([id, { schedule, run }]) => ({
+    id,
+    schedule: {
+      format: 'composite-finality/effects-failure',
+      version: 1,
+      target,
+      ...(powerLoss && { options: '--power-loss' as const }),
+      breaks: run.broken,
+      steps: [...withJump(schedule, run.time?.jumpMs)],
+    },
+  }));
+}

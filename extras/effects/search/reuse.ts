@@ -1,0 +1,206 @@
+/**
+ * Runs many schedules on one running program. What that remembers of earlier ones could hide a failure, so a pass counts only if the
+ * program has worked before and after it. A *control* shows that: one more order, without faults. If a system serves no such order
+ * after a fault, that is the schedule's failure.
+ */
+
+import { type Action, databasesOf, isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { CLIENT } from '../../../conformance/harness/events/events.ts';
+import type { Point } from '../../../conformance/harness/search/tree.ts';
+import { placeholdersIn } from '../../../conformance/io/values.ts';
+import { advise } from '../advice/reasons.ts';
+import type { Row } from '../advice/rows.ts';
+import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
+import { doesNotWork } from './gap-search.ts';
+import type { Job, Part } from './job.ts';
+import { hasPassed, type Run } from './run.ts';
+
+/** Reuse is given up once so many more attempts have been wasted than have succeeded. */
+const INITIAL_CREDIT = 4;
+
+/** Whether the file allows one process to serve many schedules. */
+export function isReused(spec: Spec): boolean {
+  const { version, kind, server, isSystem, ownServices, env, cwd, setup, given, actions, always } = spec;
+  const startsReusableServer = version > 1 && kind === 'serve' && server?.run !== undefined && server.fresh !== true;
+  const startsCalleesForEachRun = !isSystem && ownServices.some(({ hasFaults }) => !hasFaults);
+  if (!startsReusableServer || startsCalleesForEachRun) return false;
+
+  const placeholdersOf = (fields: unknown) => placeholdersIn(JSON.stringify(fields));
+  const isStartedForOneSchedule = placeholdersOf([ownServices, env, cwd, setup]).some(
+    (name) => name === 'order' || name === 'schedule',
+  );
+  /**
+   * Invariants and `atMost` depend on what earlier customers have left, such as the stock. So each schedule needs its own. A sum
+   * is compared with its first value in the same run.
+   */
+  const dependsOnSharedState =
+    always.some(({ terms }) => terms === undefined) || actions.some(({ atMost }) => atMost === 1);
+  /** A database is restored after each run, and requests with `{schedule}` in them name new things each time. */
+  const isStateNewForEachSchedule = hasRestoredState(spec) || placeholdersOf([given, actions]).includes('schedule');
+  return !isStartedForOneSchedule && (!dependsOnSharedState || isStateNewForEachSchedule);
+}
+
+const hasRestoredState = (spec: Spec): boolean =>
+  spec.isSystem ? spec.installed.some((each) => !isBroker(each)) : databasesOf(spec).length > 0;
+
+const timesCalled = ({ points }: Run, call: string): number => points.filter((each) => each.call === call).length;
+
+/** The points of the run that none of the others has. */
+const pointsOnlyIn = (run: Run, ...others: readonly Run[]): readonly Point[] =>
+  run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
+
+/**
+ * A new process (the `root`) may make a call more often than a used one (the `control`), as to fill a cache. A fault at such a
+ * call needs a new process. So does a run without faults if its action has any such call, since it must learn all points.
+ */
+function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, control: Run): boolean {
+  const callsOfAction = root.points.map(({ call }) => call).filter((call) => parsePoint(call).scope === action?.name);
+  const relevantCalls = firstFault === undefined ? callsOfAction : [callOfPoint(firstFault.at)];
+  return relevantCalls.some((call) => timesCalled(root, call) !== timesCalled(control, call));
+}
+
+/** The run without faults for this action. It need not wait for later calls unless the program works in the background. */
+function controlFor(action: Action | undefined, { hasBackground, pollingTransactions, gaps, grain }: Run): Part {
+  const learnt = { isHurried: !hasBackground, pollingTransactions, gaps, ...(grain && { grain }) };
+  return { schedule: [], root: undefined, action, isControl: true, ...learnt };
+}
+
+const whatFailedIn = ({ unjudged, harms: [first] }: Run): string =>
+  unjudged ?? (first?.rule === 'EFFECT-WORKS' ? first.cause : `${first?.harm}`);
+
+/** A later order may rightly be refused, as when the stock is gone. Any other harm is one that no new start will show. */
+function warningsOfLaterOrder(control: Run | undefined): readonly string[] {
+  if (control === undefined || control.broken.length === 0 || doesNotWork(control)) return [];
+  const remedy = 'if it only cannot bear that its stores and providers are reset, give it "fresh": true';
+  return [`orders without faults failed once the system had served others (${remedy}): ${whatFailedIn(control)}`];
+}
+
+const asSecondOrder = (text: string): string => text.replaceAll('order-1', 'order-2');
+
+/** The run has passed, and the order after it has failed. */
+function withFailedControl(run: Run, trace: readonly Row[], control: Run, lastError: string | undefined): Run {
+  const seen = `${whatFailedIn(control)}${lastError === undefined ? '' : `. The last error was: ${lastError}`}`;
+  const harm = 'after this fault, the next order fails';
+  const text = 'waits through the horizon, and begins a new order, which gets no fault';
+  const pause: Row = { kind: 'other', from: CLIENT, to: null, text, result: '', changed: [], isTelling: true };
+  const ofFault = trace.map((row) => ({ ...row, isTelling: row.kind === 'fault' }));
+  const lastTry = control.story.slice(control.story.findLastIndex(({ from, to }) => from === CLIENT && to !== null));
+  const ofNextOrder = lastTry.map((row) => ({ ...row, text: asSecondOrder(row.text), isTelling: true }));
+  return {
+    ...run,
+    broken: ['EFFECT-WORKS'],
+    harms: [{ rule: 'EFFECT-WORKS', effect: null, harm, ...advise('edge/stays-down', { seen: asSecondOrder(seen) }) }],
+    story: [...ofFault, pause, ...ofNextOrder],
+  };
+}
+
+export class Reuse {
+  private readonly spec: Spec;
+  /** The latest control of each action that has passed in a process which had served before. */
+  private readonly controls = new Map<Action | undefined, Run>();
+  /** The jobs whose process has been seen to work since its last schedule. */
+  private readonly workingJobs = new Set<Job>();
+  private credit = INITIAL_CREDIT;
+
+  constructor(spec: Spec) {
+    this.spec = spec;
+  }
+
+  async play(job: Job, part: Part, root: Run, needsNewStart: boolean): Promise<Run | undefined> {
+    const { schedule, action } = part;
+    const control = controlFor(action, root);
+    const warnings: string[] = [];
+    /** Two first requests at once can expose a race in lazy initialization, which a used process has behind it. */
+    const isFirstRace = schedule.length === 1 && schedule[0]?.fault === 'overlap';
+    const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
+    if (this.credit > 0 && !this.controls.has(action)) {
+      if (!job.isServing) await job.playFresh(control);
+      const laterOrder = await this.playControl(job, control, warnings);
+      if (!hasPassed(laterOrder)) this.credit--;
+      if (this.spec.isSystem) warnings.push(...warningsOfLaterOrder(laterOrder));
+    } else if (mayReuse && !this.workingJobs.has(job)) await this.playControl(job, control, warnings);
+
+    const isWorking = this.workingJobs.delete(job);
+    const isUsable = mayReuse && isWorking && !needsColdProcess(part, root, this.controls.get(action) ?? root);
+    const reused = isUsable ? await this.playReused(job, part, root, warnings) : undefined;
+    const run = reused ?? (await this.playFresh(job, part, control, warnings));
+    return run && { ...run, warnings: [...run.warnings, ...warnings] };
+  }
+
+  /** Undefined if the schedule needs a new start after all. */
+  private async playReused(job: Job, part: Part, root: Run, warnings: string[]): Promise<Run | undefined> {
+    const run = await job.playAgain(part);
+    if (run === undefined) return void this.credit--;
+    /** A run without faults shows which points there are, and nothing confirms it later. */
+    const isInDoubt = part.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, part, root)));
+    if (isInDoubt || run.unjudged !== null) return undefined;
+    const judged = await this.withNextOrder(run, job, part, controlFor(part.action, root), warnings);
+    if (hasPassed(judged) && !this.workingJobs.has(job)) return void this.credit--;
+    this.credit++;
+    return judged;
+  }
+
+  private async playFresh(job: Job, part: Part, control: Part, warnings: string[]): Promise<Run | undefined> {
+    const run = await job.playFresh(part);
+    const canServeAgain = this.controls.has(part.action) && (this.credit > 0 || this.spec.isSystem);
+    return run !== undefined && canServeAgain ? this.withNextOrder(run, job, part, control, warnings) : run;
+  }
+
+  /** Finds out whether the program still works after the job's last run. */
+  private async withNextOrder(run: Run, job: Job, part: Part, control: Part, warnings: string[]): Promise<Run> {
+    const { traceOfLastRun } = job;
+    const isConfirming = part.grain === 'exact' && hasPassed(run);
+    if (!isConfirming && this.hasShownItWorks(run, job, part.action)) this.workingJobs.add(job);
+    if (this.workingJobs.has(job) || !hasPassed(run)) return run;
+    /** The harness itself may break a program by restoring its stores. */
+    if (isConfirming && hasPassed(await job.playAgain({ ...control, grain: 'exact' }, { restores: false }))) return run;
+
+    const next = await this.playControl(job, control, warnings);
+    const staysDown = next !== undefined && !hasPassed(next) && next.blame !== 'harness' && run.struck.length > 0;
+    if (!staysDown) return run;
+    const failed = withFailedControl(run, traceOfLastRun(), next, job.lastError);
+    await job.clear();
+    /** Files of versions 1 and 2 make no such claim. And in real time, a circuit breaker may stay open for longer than the horizon. */
+    if (this.spec.isSystem && run.time !== undefined) return failed;
+    return { ...run, warnings: [...run.warnings, ...failed.harms.map(({ harm, cause }) => `${harm}: ${cause}`)] };
+  }
+
+  /**
+   * Such a run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system
+   * every edge of the control must have been used, and one that a fault has cut must have been used again.
+   */
+  private hasShownItWorks({ points, struck }: Run, job: Job, action: Action | undefined): boolean {
+    if (!this.spec.isSystem) return hasRestoredState(this.spec) && job.hasSucceeded;
+    const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
+    const edges = points.map(edgeOf);
+    const onlyHolds = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
+    const isMended = (index: number) =>
+      edges[index] === undefined || onlyHolds(index) || edges.lastIndexOf(edges[index]) > index;
+    const usesAllEdges = this.controls.get(action)?.points.every((point) => edges.includes(edgeOf(point))) === true;
+    return usesAllEdges && struck.every(isMended);
+  }
+
+  /** A pool may notice a broken connection only when it is used, so a control that fails gets a second try. */
+  private async playControl(job: Job, control: Part, warnings: string[]): Promise<Run | undefined> {
+    this.workingJobs.delete(job);
+    const first = await job.playAgain(control);
+    if (first === undefined) return undefined;
+    const run = hasPassed(first) ? first : await job.playAgain(control);
+    if (run === undefined || !hasPassed(run)) return run;
+    if (run !== first)
+      warnings.push(`an order without faults failed once between two schedules: ${whatFailedIn(first)}`);
+    this.controls.set(control.action, run);
+    this.workingJobs.add(job);
+    return run;
+  }
+}
+
+/**
+ * The slow timers of an old process make calls that no schedule would meet again. So a point that the root does not have counts only
+ * if a second run has it too.
+ */
+async function hasChancePoints(run: Run, job: Job, part: Part, root: Run): Promise<boolean> {
+  if (pointsOnlyIn(run, root).length === 0) return false;
+  const again = await job.playAgain(part);
+  return again === undefined || pointsOnlyIn(run, root, again).length > 0;
+}

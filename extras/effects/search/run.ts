@@ -1,0 +1,181 @@
+/**
+ * A `Run` is what the search keeps of one run, once its history has been checked. Beside the fields below, it has those that every
+ * search needs (`Played` in `conformance/harness/search/tree.ts`):
+ * - `points`: the moments at which a fault could be injected;
+ * - `struck`: for each fault that was injected, the index of its point;
+ * - `broken`: the ids of the cases that it has violated;
+ * - `unjudged`: why it has no verdict, or null.
+ */
+import * as z from 'zod';
+import { lookedUpSchema } from '../../../conformance/harness/effects-file/lookups.ts';
+import { totalsSchema } from '../../../conformance/harness/power/coverage.ts';
+import { playedSchema } from '../../../conformance/harness/search/tree.ts';
+import { FAULTS } from '../../../properties/results/verdict.ts';
+import { rowSchema } from '../advice/rows.ts';
+import { caseId, RULES } from '../check/rules/index.ts';
+import { CLIENT_VARIANTS } from '../drivers/run-options.ts';
+import { lastingWriteSchema } from '../history/edges.ts';
+import { gapsSchema } from '../history/gaps.ts';
+import { isAtTransaction } from '../history/points.ts';
+import { unseenSchema } from '../history/unseen.ts';
+
+/** A call or a statement that has made an effect. */
+const writerSchema = z.object({
+  /** As a report names it. */
+  call: z.string(),
+  /** The id of its fault point, if it was one. */
+  point: z.string().optional(),
+  /** The user has excluded every fault that applies to it. */
+  isExcluded: z.boolean(),
+  /** The program repeats it even while it is idle. */
+  isPoll: z.boolean(),
+  /** The file's `recover` command has made it. */
+  isOfRecover: z.boolean(),
+});
+export type Writer = z.infer<typeof writerSchema>;
+
+const laterGapSchema = z.object({
+  gaps: gapsSchema,
+  /** The ids of the points that a run with these gaps has, and of those that no earlier gap has. */
+  points: z.array(z.string()),
+  ownPoints: z.array(z.string()),
+  /** The program has had the turns that the gap asks for, and has then refused no request. */
+  isServedAfterTurn: z.boolean(),
+});
+export type LaterGap = z.infer<typeof laterGapSchema>;
+
+/** Journals store runs, so a field keeps its name, and a new one is optional. */
+export const runSchema = playedSchema.extend({
+  /** Its findings: each is a violation, whose text is `harm`, with its advice. */
+  harms: z.array(
+    z.object({
+      rule: z.enum(RULES),
+      effect: z.string().nullable(),
+      order: z.string().optional(),
+      harm: z.string(),
+      cause: z.string(),
+      fix: z.string(),
+      /** Equal for the same harm. Absent if `harm` says no more than that. */
+      harmKind: z.string().optional(),
+      /** A replay that reads the affected record at each step may add to the cause. */
+      isTraceable: z.boolean().optional(),
+      /** What such a replay has seen. */
+      lastChange: z.string().optional(),
+      reason: z
+        .object({ code: z.string(), facts: z.record(z.string(), z.union([z.string(), z.number()])) })
+        .default({ code: 'unexplained', facts: {} }),
+    }),
+  ),
+  /** The ids of further cases that it has violated. They likely follow from those in `broken`, and are not reported as failures. */
+  alsoBroken: z.array(z.string()).default([]),
+  /** The ids of the cases whose situation arose. */
+  exercised: z.array(z.string()).optional(),
+  /** For each counted effect, the calls that made it. */
+  writers: z
+    .array(z.object({ effect: z.string(), isAtProvider: z.boolean(), calls: z.array(writerSchema) }))
+    .optional(),
+  /** The statements and reads that got no faults, because the idle program repeats them. */
+  idle: z.array(z.string()).optional(),
+  /** The program called its services after it had answered. */
+  hasBackground: z.boolean().default(false),
+  /** Only of the run without faults: the successes that its client got. */
+  answers: z.array(z.string()).default([]),
+  /** Only of the run without faults: the tables that each of its statements names. */
+  tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
+  /** Only of the run without faults: how long its requests took, and how long the worker took for its jobs. */
+  requestMs: z.record(z.string(), z.number()).optional(),
+  jobTimes: z.object({ pickupMs: z.number(), workMs: z.number() }).optional(),
+  /** Only of the run without faults: its base gaps, and the later ones that were tried (`gap-search.ts`). */
+  gaps: gapsSchema.optional(),
+  laterGaps: z.array(laterGapSchema).optional(),
+  /** The program has had fewer turns than one of the run's gaps asks for. */
+  isGapTooLong: z.boolean().optional(),
+  /** Only of a run with an empty schedule: its actions in the order in which they were sent, and the first request that failed. */
+  sentActions: z.array(z.string()).optional(),
+  acceptedActions: z.array(z.string()).optional(),
+  firstRefused: z.string().optional(),
+  /** That was its very first request, before which no gap lies. */
+  isRefusedAtOnce: z.boolean().optional(),
+  /** The invariants that were false until the worker's first poll, for longer than the repair time. */
+  invariantsAwaitingPoll: z.array(z.string()).optional(),
+  /** The program did not respond, or end, while its job was held. */
+  waitsForJob: z.boolean().optional(),
+  /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
+  workerStatements: z.array(z.string()).optional(),
+  /** A call that the worker has made for a job was a fault point. */
+  hasPointInJob: z.boolean().optional(),
+  /** Two consumers were at work on jobs at the same time. */
+  hasTwoConsumers: z.boolean().optional(),
+  /** A fault has left a request without a clear response, and time can pass before another try. */
+  mayAskLater: z.boolean().optional(),
+  /** The variants in which the run would have taken another course. */
+  variants: z.array(z.enum(CLIENT_VARIANTS)).optional(),
+  /** The actions or verbs with which its order could go on. */
+  sequels: z.array(z.string()).optional(),
+  earlySequels: z.array(z.string()).optional(),
+  /** The program retried a call until its outage was over. */
+  hasOutlastedOutage: z.boolean().optional(),
+  /** Only under the clock: the length of its jump, and how far into that the caller gave up or a provider last changed. */
+  time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional() }).optional(),
+  /** Only of the run without faults, if that works in no larger steps of the clock, as when the program counts its sleeps. */
+  grain: z.literal('exact').optional(),
+  /** Why it was run without the clock that its file asks for. */
+  unclocked: z.string().optional(),
+  /** Only of the run without faults: the reads that the file does not name, and that a slow timer has sent. */
+  unknownTimerReads: z.array(z.string()).optional(),
+  /** What keeps it from being judged was done by a slow timer, such as a call that the file does not name. */
+  isProblemLate: z.boolean().optional(),
+  /** Why it was run in real time. */
+  whyRealTime: z.string().optional(),
+  /** Only of the run without faults: how long those sleeps were that the clock has skipped. */
+  idleSleepsMs: z.array(z.number()).optional(),
+  /** The clock has followed a new loop of sleeps only for so long after the fault. */
+  coveredMs: z.number().optional(),
+  /** In real time, that is `limits.repairMs`. */
+  horizonMs: z.number().optional(),
+  /** Only of a program that has a database of SQLite in its folder. `whyNot` is only in the run without faults. */
+  sqlite: z
+    .object({
+      /** Its transactions were fault points. */
+      isWatched: z.boolean(),
+      whyNot: z.string().optional(),
+      /** These two are explained in `SqlitePoints`. */
+      wasRivalUnread: z.boolean().optional(),
+      wereTooMany: z.boolean().optional(),
+    })
+    .optional(),
+  /** With `--power-loss`: what its power cuts have tested. */
+  power: totalsSchema.optional(),
+  /** Which names of the file it has found, and which it has looked for in vain. */
+  names: lookedUpSchema.default({ found: [], missed: [] }),
+  /** Whose fault it is if the run has no verdict. */
+  blame: z.enum(FAULTS).nullable(),
+  warnings: z.array(z.string()),
+  /** What it has met, and could not test. */
+  unseen: z.array(unseenSchema).optional(),
+  /** The trace, only of a run that failed. */
+  story: z.array(rowSchema),
+  /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
+  deeds: z.record(z.string(), z.array(z.string())).default({}),
+  /** Only of a system: for each action, its lasting writes. */
+  lastingWrites: z.record(z.string(), z.array(lastingWriteSchema)).optional(),
+  /** The writes that the idle program repeats, so that their number says nothing. */
+  polled: z.array(z.string()).optional(),
+  /** The fingerprints of the transactions that the idle program repeats. */
+  pollingTransactions: z.array(z.string()).optional(),
+  /** Only of the run without faults: the kinds of calls that came while no request was open. */
+  jobs: z.array(z.string()).default([]),
+  /** For each effect, the orders that it was asked for. */
+  orders: z.record(z.string(), z.array(z.string())),
+});
+export type Run = z.infer<typeof runSchema>;
+
+export const caseIdOf = ({ rule, effect }: Run['harms'][number]): string => caseId(rule, effect);
+
+export const findingFor = (id: string, { harms }: Run) => harms.find((finding) => caseIdOf(finding) === id);
+
+/** The run was judged, and has violated nothing. */
+export const hasPassed = (run: Run | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
+
+/** A transaction of SQLite was one of its fault points. */
+export const hasSeenTransactions = ({ points }: Run): boolean => points.some(({ id }) => isAtTransaction(id));

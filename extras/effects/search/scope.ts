@@ -1,0 +1,191 @@
+/** The part of a plan that follows from the effects file alone: the cases that it has, and what a pass says nothing about. */
+
+import { lengthText, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
+import { longestHoldOf, retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
+import { PROGRAM_KINDS } from '../../../conformance/harness/effects-file/reader/program-kinds.ts';
+import {
+  databasesOf,
+  faultedPortsOf,
+  formOf,
+  hasCheck,
+  hasRedis,
+  hasReplicas,
+  hasWorker,
+  isBroker,
+  routeOf,
+  routeText,
+  type Spec,
+} from '../../../conformance/harness/effects-file/spec.ts';
+import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../../conformance/harness/search/faults.ts';
+import { caseId, RULE, RULES } from '../check/rules/index.ts';
+import { jobsOf } from '../clock/jobs.ts';
+import { MEETINGS } from '../drivers/concurrent-requests.ts';
+import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
+import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
+import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
+import { effortOf } from './effort.ts';
+import type { EffectsPlan } from './plan.ts';
+import { isReused } from './reuse.ts';
+
+export function scopeOf(
+  spec: Spec,
+  isContained: boolean,
+  cutsPower = false,
+): Pick<EffectsPlan, 'subject' | 'cases' | 'canPrepare' | 'limitations' | 'unseen' | 'effort' | 'lacksCheck'> {
+  const cases = RULES.flatMap((rule) => RULE[rule].cases(spec).map((name) => caseId(rule, name)));
+  const effort = effortOf(spec);
+  const lines = unseenOf(spec, isContained, cutsPower);
+  return {
+    subject: spec.isSystem && spec.ownServices.length > 1 ? 'system' : PROGRAM_KINDS[spec.kind].title,
+    cases: [...new Set(cases)],
+    ...(!hasCheck(spec) && { lacksCheck: true }),
+    canPrepare: canPrepare(spec),
+    limitations: lines.map(unseenText),
+    unseen: [...lines],
+    effort: cutsPower ? { ...effort, with: [...(effort.with ?? []), '--power-loss'] } : effort,
+  };
+}
+
+/** Whether each resource of a server has an abort. Null if the program has no resources. */
+function canPrepare({ server, effects }: Spec): boolean | null {
+  const resources = effects.filter(({ at }) => at === undefined);
+  if (server === undefined || resources.length === 0) return null;
+  return resources.every((resource) => routeOf(resource, 'abort') !== undefined);
+}
+
+/** `not-seen.ts` drops those that the runs refute. */
+function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly Unseen[] {
+  const { server, installed, actions, services, effects } = spec;
+  const [database] = databasesOf(spec);
+  const hasStatements = database !== undefined || hasRedis(spec);
+  const mocked = services.filter(({ upstream }) => upstream === undefined).map(({ name }) => name);
+  const hasUncountedAmounts =
+    services.length === 0 || effects.some(({ at, amount }) => at !== undefined && amount === undefined);
+  const crashes = hasStatements ? '' : 'crashes between two calls, ';
+  const lines = [
+    ...limitsOfPorts(spec, isContained),
+    ...(spec.isSystem ? limitsOfSystem(spec) : limitsOfStartedServices(spec)),
+    ...excludedFaultsOf(spec, cutsPower),
+    ...limitsOfClock(spec),
+    unseen('uncounted-writes', { more: cutsPower ? '' : `, ${crashes}and fsync without --power-loss` }),
+    unseen('counted-sleeps'),
+    unseen('late-work'),
+    unseen('strict-profile'),
+  ];
+  const addIf = (applies: boolean, ...line: Parameters<typeof unseen>) => {
+    if (applies) lines.push(unseen(...line));
+  };
+  addIf(hasWorker(spec), CAN_TELL_CALLERS ? 'no-job' : 'unknown-callers');
+  addIf(hasWorker(spec) && !hasReplicas(spec) && !spec.isSystem && CAN_TELL_CALLERS, 'one-consumer');
+  addIf(spec.ownServices.some(({ kind }) => kind === 'worker') && hasRedis(spec), 'blocking-pop');
+  addIf(!spec.isSystem, 'older-version', { version: spec.version });
+  addIf(spec.isSystem, 'fixed-orders');
+  addIf(!isContained, 'uncontained');
+  addIf((spec.guessed ?? []).length > 0, 'guessed');
+  addIf(spec.client !== undefined, 'client', { requests: requestsOfClient(spec) });
+  addIf(server?.url !== undefined, 'running-server');
+  addIf(
+    installed.some(({ ignore }) => ignore !== undefined),
+    'ignored-statements',
+  );
+  addIf(actions.length > 0 && database === undefined, 'between-writes', betweenWrites(spec, isContained, cutsPower));
+  addIf(hasStatements && formOf(spec) === 'script', 'script-races');
+  addIf(database !== undefined, 'inside-statements', {
+    what: `${installed.some(({ kind }) => kind === 'mysql') ? 'one statement, ' : ''}a stored procedure`,
+  });
+  addIf(actions.length > 1, 'longer-orders');
+  addIf(isReused(spec), 'cold-process');
+  addIf(mocked.length > 0, 'mocks', { services: mocked.join(', '), are: mocked.length === 1 ? 'is' : 'are' });
+  addIf(hasUncountedAmounts, 'amounts');
+  addIf(spec.recover === undefined, 'repairs', {
+    what: `${services.some(({ webhook }) => webhook) ? '' : 'a webhook or '}a nightly job`,
+  });
+  return inOrderOfReport(lines);
+}
+
+function limitsOfPorts(spec: Spec, isContained: boolean): readonly Unseen[] {
+  const why = isContained ? 'the file exempts it' : 'the program was not contained';
+  return (spec.allow ?? []).flatMap((port) => {
+    if (typeof port === 'string') return unseen('socket', { path: port });
+    if (!faultedPortsOf(spec, isContained).includes(port)) return unseen('port-left-out', { port, why });
+    const facts = { port, most: MAX_EXCHANGES };
+    return [unseen('port-without-faults', { port }), unseen('port-by-order', facts), unseen('port-by-size', facts)];
+  });
+}
+
+function limitsOfSystem(spec: Spec): readonly Unseen[] {
+  const { ownServices, installed } = spec;
+  /** An MCP server is the first service, and cannot have replicas. */
+  const replicable = spec.kind === 'mcp' ? ownServices.slice(1) : ownServices;
+  const single = replicable.filter(
+    ({ kind, replicas, hasFaults, run }) => kind !== 'script' && run && hasFaults && replicas === 1,
+  );
+  const neverRestarted = installed.filter((each) => isBroker(each) && !each.has?.includes('restart'));
+  return [
+    ...(single.length > 0 ? [unseen('no-replica', { services: single.map(({ name }) => name).join(', ') })] : []),
+    ...neverRestarted.map(({ name }) => unseen('broker-restart', { broker: name })),
+  ];
+}
+
+/** The harness takes a known id for a request that was deduplicated. Only a book shows whether the user's own service has done that. */
+function limitsOfStartedServices({ ownServices, effects, books }: Spec): readonly Unseen[] {
+  return ownServices
+    .filter(({ hasFaults }) => !hasFaults)
+    .flatMap(({ name: service }) => {
+      const unbooked = effects.filter(({ at, name }) => at === service && !books.some((book) => book.name === name));
+      return [
+        ...unbooked.map(({ name }) => unseen('counted-by-responses', { effect: name, service })),
+        unseen('never-killed', { service }),
+      ];
+    });
+}
+
+/**
+ * With `client`, the harness has watched the user's client, and has derived the steps and actions from its requests. This text shows
+ * them. Since it is a part of the plan, it also keeps shards from being merged whose clients differed.
+ */
+function requestsOfClient({ given, actions, clientNotes = [] }: Spec): string {
+  const steps = given.flatMap(({ routes }) => routes.map(routeText));
+  const actionTexts = actions.map(({ name, routes, after }) => {
+    const details = [...routes.map(routeText), ...after.map((each) => `after ${each}`)];
+    return `${name} (${details.join(', ')})`;
+  });
+  const stepsText = steps.length === 0 ? '' : `without faults ${steps.join(', ')}, and `;
+  const sent = `${stepsText}as actions ${actionTexts.join(', ')}`;
+  return [sent, ...clientNotes, 'finality learn FILE prints it all'].join('; ').slice(0, 4_000);
+}
+
+/** Lists the faults that are excluded, or those that are tried if that list is shorter. */
+function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
+  const excluded = [...new Set([spec, ...spec.effects].flatMap(({ without = [] }) => without))];
+  if (excluded.length === 0) return [];
+  const tried = [...FAULT_NAMES, ...(cutsPower ? SYNC_FAULT_NAMES : [])].filter((fault) => !excluded.includes(fault));
+  const hasDelays = spec.clock !== undefined && spec.actions.length > 0 && !excluded.includes('time-passes');
+  const races = MEETINGS.filter((fault) => excluded.includes(fault));
+  return [
+    tried.length < excluded.length
+      ? unseen('selected-faults', { faults: tried.join(', ') || 'none' })
+      : unseen('excluded-faults', { faults: excluded.join(', ') }),
+    ...(hasDelays && races.length > 0 ? [unseen('excluded-races', { faults: races.join(', ') })] : []),
+  ];
+}
+
+function limitsOfClock(spec: Spec): readonly Unseen[] {
+  const { clock } = spec;
+  const wait = lengthText(longestHoldOf(spec));
+  if (clock === undefined && spec.isSystem) return [unseen('default-wait', { wait }), unseen('no-wait')];
+  if (clock === undefined) return [unseen(hasWorker(spec) || jobsOf(spec).length > 0 ? 'timers' : 'timeouts')];
+  const repeat = lengthText(Math.min(retryWindowOf(spec), msOf(clock)));
+  return [unseen('long-timers', { clock }), unseen('long-waits', { wait, repeat })];
+}
+
+/** Without `database` the harness does not see the program's writes. `--power-loss` sees enough of them to inject kills. */
+function betweenWrites(spec: Spec, isContained: boolean, cutsPower: boolean): Unseen['facts'] {
+  const [what, faults] = cutsPower ? ['races', 'rivals'] : ['races and kills', 'rivals and kills'];
+  const ports = faultedPortsOf(spec, isContained).length > 0 ? ', and at the ports under "allow"' : '';
+  return {
+    what,
+    faults,
+    places: `providers${spec.isSystem ? ', other services' : ''}${hasRedis(spec) ? ' and Redis' : ''}${ports}`,
+  };
+}

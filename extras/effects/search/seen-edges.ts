@@ -1,0 +1,33 @@
+/** A system without a check is run only without faults. The report then shows its edges, and says what to write next. */
+import type { SearchResult } from '../../../properties/results/result.ts';
+import { edgeAt, parsePoint, statementAt } from '../history/points.ts';
+import type { Run } from './run.ts';
+
+type SeenEdge = NonNullable<SearchResult['edges']>[number];
+
+/** For each action, its edges in the order of their first use. */
+export function edgesIn({ points }: Run): SeenEdge[] {
+  const edges = new Map<string, SeenEdge>();
+  for (const { id, faults } of points) {
+    const { scope: action, place } = parsePoint(id);
+    const edge = edgeAt(place);
+    if (edge === undefined) continue;
+    const [from = '', to = ''] = edge.split('>');
+    const seen = edges.get(`${action} ${edge}`) ?? { action, from, to, messages: [], schedules: 0 };
+    const message = statementAt(place)?.label ?? place.slice(edge.length + 1);
+    const messages = [...new Set([...seen.messages, message])];
+    edges.set(`${action} ${edge}`, { ...seen, messages, schedules: seen.schedules + faults.length });
+  }
+  return [...edges.values()];
+}
+
+export function whatToCheck({ points }: Run): string {
+  /** Only a statement whose write outlasts a crash gets this fault. */
+  const writes = points.filter(({ faults }) => faults.includes('error-before')).map(({ id }) => parsePoint(id).place);
+  const stores = [...new Set(writes.flatMap((place) => (statementAt(place) && edgeAt(place)?.split('>')[1]) ?? []))];
+  const advice =
+    stores.length < 2
+      ? 'Add "books" for what each action must make, or a "sum" under "always"'
+      : `The actions wrote to ${stores.slice(0, -1).join(', ')} and ${stores.at(-1)}: add a "sum" under "always" with a term for each, or "books"`;
+  return `nothing is checked yet, so no fault was tried. ${advice} (docs/guides/services.md)`;
+}

@@ -1,0 +1,356 @@
+/**
+ * Turns a run that has just ended into the `Run` that the search keeps (`run.ts` describes its fields). The history is checked, the
+ * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls.
+ * A *poll* is a read or a statement that the program repeats even while it is idle. It gets no faults.
+ */
+import { createHash } from 'node:crypto';
+import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
+import { endOfTransaction, hasChangedRows, hasWritten } from '../../../conformance/harness/events/statements.ts';
+import type { Point } from '../../../conformance/harness/search/tree.ts';
+import { excerpt } from '../../../model/excerpt.ts';
+import { explain } from '../advice/explanation.ts';
+import { changeText } from '../advice/failure-context.ts';
+import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
+import { check, type Violation } from '../check/check.ts';
+import { caseId, RULES } from '../check/rules/index.ts';
+import type { Recording } from '../drivers/driver.ts';
+import { isNeedlessSize } from '../drivers/port-messages.ts';
+import { usualAnswersIn } from '../drivers/response-shapes.ts';
+import type { RunContext } from '../drivers/run-context.ts';
+import { isLastingWrite, lastingWriteOf, nameOfWrite } from '../history/edges.ts';
+import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
+import { jobTimesIn } from '../history/job-times.ts';
+import { deliveriesIn } from '../history/jobs.ts';
+import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
+import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
+import { isClockStep } from '../history/time.ts';
+import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
+import { countedEffectsOf, writersOf } from '../history/writers.ts';
+import { writersIn } from './coverage.ts';
+import { withoutNeedlessFaults } from './edge-points.ts';
+import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
+import type { Run } from './run.ts';
+
+/** Removes from a text the secrets, and the ids and paths that are new in every run. */
+type Scrub = (text: string) => string;
+
+const SILENT_SECOND_WORKER =
+  'the second worker sent no statement within limits.repairMs of its start, so the race between two consumers may not have taken place';
+
+const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
+
+function scrubberOf(context: RunContext): Scrub {
+  const hideSecrets = context.deployment.credentials.hiding(context.nonce);
+  return (text) => context.scrubbed(hideSecrets(text));
+}
+
+/** Only a violation has a trace, so one is made up. */
+export const traceOfPass = (context: RunContext, history: History): Run['story'] =>
+  explanationOf(context, history, [{ rule: 'EFFECT-WORKS', name: null, text: '' }], scrubberOf(context)).story;
+
+/** What a service has printed, or else the innermost error with which one has responded. */
+export function lastErrorIn(context: RunContext): string | undefined {
+  const scrubbed = scrubberOf(context);
+  const failed = callsIn(context.events).findLast(({ status = 0, text }) => status >= 500 && text);
+  const error =
+    stderrOf(context, []) ??
+    (failed && `${excerpt(scrubbed(failed.text ?? '').replace(/\s+/g, ' '))} (${failed.receiver ?? failed.to})`);
+  return error && scrubbed(error);
+}
+
+export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
+  const { spec, time, scheduler, isFaultless } = context;
+  const { databases } = context.deployment;
+  const scrubbed = scrubberOf(context);
+
+  const verdict = check(spec, history);
+  const problem = problemOf(context, history, verdict.violations);
+  /** A violation is not held against a program whose run cannot be judged. */
+  const violations = problem === undefined ? firstOfEachCase(verdict.violations) : [];
+  const broken = violations.map(idOf);
+  const consequences = violations.length === 0 ? [] : verdict.consequences.map(idOf);
+  reportUnnamedItems(context, history, violations);
+  const warnings = violations.length > 0 ? [] : warningsOf(context, recording, verdict.warnings);
+  const { found, missed } = context.lookups.all;
+  const unknownTimerReads = [...context.provider.unknownReads].flatMap(([read, isOfTimer]) => (isOfTimer ? read : []));
+
+  return {
+    points: pointsOf(context, recording),
+    struck: context.faults.injector.struck,
+    ending: recording.ending,
+    history: digestOfTries(history, recording.ending),
+    broken,
+    alsoBroken: [...new Set(consequences)].filter((id) => !broken.includes(id)),
+    exercised: [...verdict.exercised],
+    writers: writersIn(spec, history, context.faults.firstTriedAt, context.polls.isPoll),
+    ...explanationOf(context, history, violations, scrubbed),
+    unjudged: problem === undefined ? null : scrubbed(problem.message),
+    blame: problem?.fault ?? null,
+    warnings: [...new Set([...databases.flatMap((each) => each.warnings), ...warnings])].map(scrubbed),
+    unseen: unseenIn(context, scrubbed),
+    idle: idleCallsOf(context).map(scrubbed),
+    names: { found, missed: missed.map((miss) => ({ ...miss, text: scrubbed(miss.text) })) },
+    ...writesOf(context, history, scrubbed),
+    hasBackground: callsIn(history.events).some(({ phase }) => phase === 'background'),
+    pollingTransactions: [...context.polls.pollingTransactions],
+    answers: isFaultless ? usualAnswersIn(history.events) : [],
+    jobs: isFaultless ? backgroundKindsIn(history).map(scrubbed) : [],
+    tables: context.schedule.length === 0 ? Object.fromEntries(databases.flatMap(({ tables }) => [...tables])) : {},
+    orders: recording.ordersByEffect ?? {},
+    ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
+    ...(context.schedule.length === 0 && requestsOf(history)),
+    ...(isFaultless && { unknownTimerReads, idleSleepsMs: scheduler.loops.skippedLengthsMs }),
+    coveredMs: scheduler.loops.coveredMs,
+    ...(problem !== undefined &&
+      (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
+    ...(scheduler.isVirtual && context.unanswered.size > 0 && { mayAskLater: true }),
+    ...(context.openVariants.size > 0 && { variants: [...context.openVariants] }),
+    ...(recording.sequels && { sequels: [...recording.sequels] }),
+    ...(recording.earlySequels && { earlySequels: [...recording.earlySequels] }),
+    ...(context.isGapTooLong && { isGapTooLong: true }),
+    horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
+    ...((hasWorker(spec) || spec.isSystem) && workerFactsOf(context, history)),
+    ...(spec.isSystem && { workerStatements: pointsOfTimers(context) }),
+    ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
+    ...(scheduler.isVirtual && { time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs } }),
+  };
+}
+
+function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {
+  const unanswered = context.scheduler.isVirtual ? [] : [...context.unanswered];
+  const lines = inOrderOfReport([...unanswered.map((request) => unseen('unanswered', { request })), ...context.unseen]);
+  return lines.map(({ code, facts }) => ({
+    code,
+    facts: Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, scrubbed(fact)])),
+  }));
+}
+
+function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {
+  return violations
+    .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
+    .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
+}
+
+/** What the search of the gaps needs to know. */
+function requestsOf({
+  operations,
+}: History): Pick<Run, 'sentActions' | 'acceptedActions' | 'firstRefused' | 'isRefusedAtOnce'> {
+  const sent = inOrderOfBeginning(operations);
+  const accepted = sent.filter((operation) => hasSucceeded(operation) || operation.isPending === true);
+  const refused = sent.find((operation) => !accepted.includes(operation));
+  const isRefusedAtOnce = refused !== undefined && refused === sent[0];
+  return {
+    sentActions: sent.map(({ name }) => name),
+    acceptedActions: accepted.map(({ name }) => name),
+    firstRefused: refused?.name,
+    ...(isRefusedAtOnce && { isRefusedAtOnce }),
+  };
+}
+
+/** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
+function pointsOf(context: RunContext, { spared = [] }: Recording): Run['points'] {
+  const { points } = context.faults.injector;
+  const needed = context.spec.isSystem ? withoutNeedlessFaults(points, context) : points;
+  return needed.map((point) => {
+    const isSpared = spared.includes(point.id) || isAtPoll(point, context) || isNeedlessSize(point, points);
+    return { ...point, faults: isSpared ? [] : [...point.faults] };
+  });
+}
+
+function isAtPoll({ id, call }: Point, { faults, polls, events, spec }: RunContext): boolean {
+  const { place } = parsePoint(id);
+  /** The routine of a system is no point at all. Of any other loop, the first round keeps its faults. */
+  if (spec.isSystem) return id !== `${call}#1` && polls.isRepeated(place);
+  const isStatementOfWorker = faults.ofWorker.has(id) && statementAt(place) !== undefined;
+  if (isStatementOfWorker ? polls.isRoutine(place) : polls.isPolled(place)) return true;
+  /** Any other call that the worker or a slow timer repeats may be a loop inside a job, and its first round keeps its faults. */
+  const alike = isStatementOfWorker ? faults.ofWorker : faults.late;
+  const firstRound = faults.injector.points.find((each) => each.call === call && alike.has(each.id));
+  if (!alike.has(id) || firstRound?.id === id) return false;
+  const isIdleWrite = ({ exposure, changes, isReplay }: CallEvent) =>
+    exposure?.point === id && isReplay && changes.length === 0;
+  return polls.isRepeated(place) || callsIn(events).some(isIdleWrite);
+}
+
+/** The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. */
+function pointsOfTimers({ faults, events }: RunContext): string[] {
+  const calls = callsIn(events);
+  const writes = calls.filter((call) => hasWritten(call, events));
+  const commits = writes.flatMap((write) => (write.access?.isInTransaction && endOfTransaction(write, events)) || []);
+  const mayMatter = (call: CallEvent) =>
+    call.isStatement ? writes.includes(call) || commits.includes(call) : call.sort !== 'read';
+  const placesOfWork = new Set(calls.filter(mayMatter).map(({ place }) => place));
+  const pointsOfWork = new Set(calls.filter(mayMatter).map(({ exposure }) => exposure?.point));
+  return [...faults.late].filter((id) => {
+    const { place, companion } = parsePoint(id);
+    return companion === undefined ? !pointsOfWork.has(id) : !placesOfWork.has(place);
+  });
+}
+
+function workerFactsOf(context: RunContext, history: History): Partial<Run> {
+  const { spec, faults, polls, races, isFaultless } = context;
+  const { events } = history;
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const isAtStatementWithoutEffect = (pointId: string) => {
+    const statement = statementAt(parsePoint(pointId).place);
+    return statement !== undefined && !writers.some(({ label }) => label === statement.label);
+  };
+  const pointsOfJobCalls = callsIn(events).flatMap((call) => (call.isOfWorker && call.exposure?.point) || []);
+  const pointsInJobs = new Set([...faults.ofWorker, ...pointsOfJobCalls]);
+  return {
+    waitsForJob: races.hasHeldJobInVain,
+    hasPointInJob: faults.injector.points.some((point) => pointsInJobs.has(point.id) && !isAtPoll(point, context)),
+    hasTwoConsumers: races.hasSeenTwoConsumers,
+    workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
+    ...(isFaultless && {
+      jobTimes: jobTimesIn(events, spec, polls.isPoll),
+      invariantsAwaitingPoll: [...context.invariantsAwaitingPoll],
+    }),
+  };
+}
+
+/** The statements and reads that got no faults because the idle program repeats them. */
+function idleCallsOf(context: RunContext): string[] {
+  const { spec, faults, events, polls } = context;
+  const pollsOfServer = faults.injector.points
+    .filter(({ id }) => !faults.ofWorker.has(id) || spec.isSystem)
+    .map(({ id }) => parsePoint(id).place)
+    .filter((place) => polls.isPolled(place) && exchangeAt(place) === undefined)
+    .map((place) => statementAt(place)?.label ?? place);
+  /**
+   * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
+   * speed of the machine, and would make the report differ from run to run.
+   */
+  const takes = spec.isSystem ? callsIn(events).filter(hasChangedRows) : deliveriesIn(events).map(({ taken }) => taken);
+  const takingJobs = takes.flatMap((take) => (take?.isRoutine ? take.label : []));
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  const makingEffects = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
+  return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
+}
+
+function warningsOf(context: RunContext, recording: Recording, ofChecker: readonly string[]): readonly string[] {
+  const { provider, deployment } = context;
+  const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
+  const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
+  return [
+    ...deployment.takeDeaths(),
+    ...provider.pages.warnings,
+    ...ofChecker,
+    ...(recording.warnings ?? []),
+    ...(hasSparedWrites(context, recording)
+      ? ['writes after the last answer got no faults: they get them only beside a worker or a change at a provider']
+      : []),
+    ...[...provider.lapsed].map((effect) => `a hold of ${effect} ended only because it expired at its provider`),
+    ...[...context.path.outlasted].map(
+      (call) =>
+        `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
+    ),
+    ...[...provider.unknownReads.keys()].slice(0, 1).map(unknownReadText),
+    ...[...context.invariantsAwaitingPoll].map(
+      (name) =>
+        `the invariant ${name} stayed false until the worker's next poll, for longer than the repair time: give it "eventually": true, or raise limits.repairMs`,
+    ),
+    ...(context.races.hasMissedSecondWorker ? [SILENT_SECOND_WORKER] : []),
+  ];
+}
+
+/** Whether the run without faults has taken a write for upkeep, so that it gets no faults. */
+function hasSparedWrites({ isFaultless, faults, polls }: RunContext, { spared = [] }: Recording): boolean {
+  if (!isFaultless) return false;
+  const sparedPoints = faults.injector.points.filter(({ id }) => spared.includes(id));
+  return sparedPoints.some((point) => {
+    const { place } = parsePoint(point.id);
+    /** Unless `--all` is given, only a statement that makes a write durable has this fault. */
+    const isWrite = statementAt(place) !== undefined && point.faults.includes('reply-lost');
+    return isWrite && !polls.isRepeated(place);
+  });
+}
+
+/** The digest is equal for two runs with the same tries and effects, whatever their faults. Only one of them gets a second fault. */
+function digestOfTries({ events }: History, ending: string): string {
+  const tries = withClockStepsJoined(events)
+    .filter((event) => !isClockStep(event))
+    .map((event) => [
+      event.type === 'call' ? [event.from, event.effect, event.verb, event.outcome === 'refused'] : event.type,
+      changesIn(event).map(({ to }) => to),
+    ]);
+  const hasLateCall = callsIn(events).some(({ fault }) => fault === 'late');
+  return createHash('sha256')
+    .update(JSON.stringify([tries, ending, hasLateCall]))
+    .digest('hex')
+    .slice(0, 16);
+}
+
+function explanationOf(
+  context: RunContext,
+  history: History,
+  violations: readonly Violation[],
+  scrubbed: Scrub,
+): Pick<Run, 'harms' | 'story'> {
+  const { spec, root, tracer } = context;
+  const replay = tracer?.isSpoilt === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined;
+  const stderr = stderrOf(context, violations);
+  const usualWrites = root?.lastingWrites?.[context.action?.name ?? ''];
+  const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed, usualWrites });
+  /** The failures of a system are grouped by the edge of their last fault. */
+  const edge = edgeAt(parsePoint(context.faults.injector.played.at(-1)?.at ?? '').place);
+  const harms = findings.map(({ rule, effect, order, harm, harmKind, cause, fix, reason, isTraceable, seen }) => {
+    const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
+    return {
+      rule,
+      effect,
+      order,
+      harm: scrubbed(harm),
+      ...(harmKind !== undefined && { harmKind: scrubbed(harmKind) }),
+      cause: scrubbed(cause),
+      fix,
+      reason: { code: reason.code, facts: { ...Object.fromEntries(facts), ...(edge && { edge }) } },
+      ...(isTraceable && { isTraceable }),
+      ...(seen && { lastChange: scrubbed(seen) }),
+    };
+  });
+  return { harms, story: [...trace] };
+}
+
+/** Servers log much, so the end of stderr is shown only if it names an error, or if nothing else says what went wrong. */
+function stderrOf(
+  { spec, target, watchdog, deployment }: RunContext,
+  violations: readonly Violation[],
+): string | undefined {
+  const failing = spec.isSystem ? deployment.instances.find(({ program }) => program?.error) : undefined;
+  if (failing !== undefined) return `${failing.program?.error} (${failing.name})`;
+  if (spec.server === undefined || target === undefined) return undefined;
+  const isUnexplained = watchdog.limit !== undefined || violations.some(({ rule }) => rule === 'EFFECT-WORKS');
+  return target.error ?? (isUnexplained && target.process.output.stderr.trim() !== '' ? target.said : undefined);
+}
+
+/** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
+function writesOf(
+  { action, polls, spec }: RunContext,
+  { events }: History,
+  scrubbed: Scrub,
+): Pick<Run, 'deeds' | 'polled' | 'lastingWrites'> {
+  const writes = callsIn(events).filter((call) => (spec.isSystem ? isLastingWrite : hasWritten)(call, events));
+  const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(call.place ?? '');
+  const wrote = (call: CallEvent) =>
+    scrubbed(spec.isSystem ? `${nameOfWrite(call)} took effect` : `"${call.label}" wrote`);
+  const changes = [
+    ...events.flatMap(changesIn).map(changeText),
+    ...writes.filter((call) => !isRepeated(call)).map(wrote),
+  ];
+  const name = action?.name ?? '';
+  const lasting = writes.filter((call) => !isRepeated(call)).map(lastingWriteOf);
+  return {
+    deeds: { [name]: changes },
+    polled: [...new Set(writes.filter(isRepeated).map(wrote))],
+    ...(spec.isSystem && { lastingWrites: { [name]: lasting } }),
+  };
+}
+
+/** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */
+function backgroundKindsIn(history: History): readonly string[] {
+  const lanes = lanesOf(withoutQueries(history.events, history), [], history.asides);
+  return [...new Set([...lanes].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];
+}

@@ -1,0 +1,87 @@
+/** The names in the entries of a journal that nothing defines: fields, steps and workflows. */
+import * as z from 'zod';
+import type { JsonObject } from '../../../model/json/canonical-json.ts';
+import { misspeltName } from '../../../model/nearest-name.ts';
+import { childOf, type ObservationOf } from '../../../model/observation.ts';
+import { SAGA_OBSERVATIONS } from '../../../model/saga/observations.ts';
+import { JOURNAL_DETAILS } from '../../sagas/model/journal-details.ts';
+import { unknownFields } from '../trace-checker/known-fields.ts';
+import { namedSteps, needsChild, unlistedStep, withoutChild } from '../trace-checker/line-names.ts';
+import type { Note } from '../trace-checker/unknown-names.ts';
+import type { Entry } from './entry.ts';
+import type { WorkflowRules } from './workflow-rules.ts';
+
+const WITH_DETAILS = new Map<unknown, z.ZodType>(
+  SAGA_OBSERVATIONS.map(({ shape }) => [shape.type.value, z.looseObject({ ...JOURNAL_DETAILS, ...shape })]),
+);
+const PLAIN_ENTRY = z.looseObject({
+  ...Object.fromEntries(['saga', 'entry', 'step', 'key', 'id'].map((name) => [name, z.string()])),
+  at: z.number(),
+  begun: z.looseObject({ workflow: z.unknown() }).nullable(),
+  ended: z.looseObject({ state: z.unknown() }).nullable(),
+});
+
+/** An orchestrator's own entries have many members for its own use, so only one that resembles ours is named. */
+export function checkPlainFields(line: JsonObject, note: Note): void {
+  unknownFields(PLAIN_ENTRY, line, (field) => field.mayChangeVerdict && note(field));
+}
+
+export function checkFields(line: JsonObject, note: Note): void {
+  const schema = WITH_DETAILS.get(line.type);
+  if (schema !== undefined) unknownFields(schema, line, note);
+}
+
+/** `earlier`: the entries of its saga that were read before it. Files may be given in any order. */
+export function checkEntry(
+  entry: Entry,
+  earlier: readonly Entry[],
+  workflows: readonly WorkflowRules[],
+  note: Note,
+): void {
+  const { observation } = entry;
+  if (observation.type === 'saga.started') {
+    const known = observation.steps.map(({ step }) => step);
+    for (const name of namedSteps(observation).filter((each) => !known.includes(each)))
+      note(unlistedStep(name, known, observation.type, false));
+    for (const each of earlier) checkStep(each, earlier, observation, note);
+    if (entry.document === undefined) checkWorkflow(entry, observation, workflows, note);
+    return;
+  }
+  const start = earlier.find((each) => each.observation.type === 'saga.started')?.observation;
+  if (stepOf(entry) === undefined && needsChild(observation.type)) note(withoutChild(observation.type, 'step'));
+  if (start?.type === 'saga.started') checkStep(entry, earlier, start, note);
+}
+
+const stepOf = ({ observation }: Entry): string | undefined =>
+  needsChild(observation.type) ? childOf(observation) : observation.child;
+
+function checkStep(entry: Entry, others: readonly Entry[], { steps }: ObservationOf<'saga.started'>, note: Note): void {
+  const name = stepOf(entry);
+  if (name === undefined || steps.some(({ step }) => step === name)) return;
+  const wasCalled = others.some((each) => each.observation.type === 'step.called' && stepOf(each) === name);
+  const known = steps.map(({ step }) => step);
+  note(unlistedStep(name, known, entry.observation.type, wasCalled));
+}
+
+/** A journal may have sagas of workflows that were not given, so only a slip of the pen is more than a warning. */
+function checkWorkflow(
+  { details }: Entry,
+  { steps }: ObservationOf<'saga.started'>,
+  workflows: readonly WorkflowRules[],
+  note: Note,
+): void {
+  if (workflows.length === 0) return;
+  const { workflow: name } = details;
+  const named = workflows.filter(({ workflow }) => workflow === name || name === undefined);
+  if (name !== undefined && named.length === 0) {
+    const known = workflows.flatMap(({ workflow }) => workflow ?? []);
+    const mayChangeVerdict = misspeltName(name, known) !== undefined;
+    note({ kind: 'workflow', name, known, mayChangeVerdict, why: 'is in no file of --workflow' });
+    return;
+  }
+  const known = named.flatMap((each) => [...each.steps.keys()]);
+  for (const { step } of steps.filter((each) => !known.includes(each.step))) {
+    const mayChangeVerdict = name !== undefined || misspeltName(step, known) !== undefined;
+    note({ kind: 'step', name: step, known, mayChangeVerdict, why: 'is not in the file of --workflow' });
+  }
+}

@@ -1,0 +1,165 @@
+/** Why a person is needed for a saga, the most important reason first. */
+import { NEEDS, type RecoveryDeadline, type RecoveryNeed } from '../../../properties/results/recovery.ts';
+import type { Call } from './calls.ts';
+import { isOpen, type Proof } from './proof.ts';
+import type { SagaRecord, StepRecord } from './saga-record.ts';
+import type { StepOutcome } from './step-effect.ts';
+
+export interface Situation {
+  readonly saga: SagaRecord;
+  readonly steps: readonly StepOutcome[];
+  readonly proof: Proof;
+  readonly deadlines: readonly RecoveryDeadline[];
+  readonly owner: string | undefined;
+  readonly isWhole: boolean;
+  /** The orchestrator has written something a short time ago, so what is open may still be under way. */
+  readonly isAtWork: boolean;
+}
+
+/** What the orchestrator itself settles as long as it is at work. */
+const ITS_OWN_WORK: readonly RecoveryNeed['kind'][] = [
+  'inverse unknown',
+  'outcome unknown',
+  'inverse unconfirmed',
+  'not closed by others',
+  'effects left',
+];
+
+/** Whether the saga has turned back: a step or an inverse says so, or it is closed as anything but a success. */
+export const isTurningBack = (saga: SagaRecord, steps: readonly StepOutcome[]): boolean =>
+  (saga.closed !== null && saga.closed.as !== 'success') ||
+  steps.some(
+    ({ record: { calls, inverses, isPart } }) => isPart || inverses.length > 0 || calls.at(-1)?.is === 'not done',
+  );
+
+export function needsOf(situation: Situation): readonly RecoveryNeed[] {
+  const { saga, isAtWork } = situation;
+  const isItsWork = isAtWork && saga.closed === null && saga.escalated === null;
+  const needs = [...situation.steps.flatMap(needsOfStep), ...needsOfSaga(situation)].filter(
+    ({ kind }) => !isItsWork || !ITS_OWN_WORK.includes(kind),
+  );
+  const rank = ({ kind }: RecoveryNeed) => NEEDS.indexOf(kind);
+  const sorted = [...needs].sort((a, b) => rank(a) - rank(b));
+  /** A saga without an owner is no trouble as long as nothing else is. */
+  return sorted.every(({ kind }) => kind === 'no owner') ? [] : sorted;
+}
+
+function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
+  const { record, effect } = outcome;
+  const { step } = record;
+  const inverse = record.inverses.at(-1);
+  const call = record.calls.at(-1);
+  if (effect === 'accepted') return [];
+  return [
+    ...when(outcome.mayBeDouble, { kind: 'double effect', step, says: twice(record) }),
+    ...when(outcome.mayBeUndoneTooOften, { kind: 'double effect', step, says: undoneTooOften(record) }),
+    ...when(outcome.isInverseUnknown, {
+      kind: 'inverse unknown',
+      step,
+      says: `Nobody knows whether ${step} is undone: ${unanswered(inverse)}.`,
+      ...since(inverse),
+    }),
+    ...when(outcome.isStuck, {
+      kind: 'inverse failed',
+      step,
+      says: `${step} could not be undone${inverse?.reason === undefined ? '' : `: ${inverse.reason}`}.`,
+      ...since(inverse),
+    }),
+    ...when(outcome.isUnknown, {
+      kind: 'outcome unknown',
+      step,
+      says: `Nobody knows whether ${step} took effect: ${unanswered(call)}.`,
+      ...since(call),
+    }),
+    ...when(effect === 'reversal unconfirmed', {
+      kind: 'inverse unconfirmed',
+      step,
+      says: `Nobody has checked that ${step} is undone. That its service answered with OK does not prove it.`,
+      ...since(inverse),
+    }),
+    ...outcome.open.map(
+      (closure): RecoveryNeed => ({
+        kind: 'not closed by others',
+        step,
+        says: isOpen(step, closure),
+        ...since(inverse),
+      }),
+    ),
+  ];
+}
+
+function needsOfSaga(situation: Situation): readonly RecoveryNeed[] {
+  const { saga, steps, proof, deadlines, owner, isWhole, isAtWork } = situation;
+  const { closed, escalated } = saga;
+  const isClosed = closed !== null && closed.as !== 'escalated';
+  const standing = steps.filter(
+    (each) => (each.effect === 'stands' && !each.isStuck) || each.effect === 'partly reversed',
+  );
+  return [
+    ...when(isClosed && proof.against.length > 0, {
+      kind: 'closed without proof',
+      says: `It was closed as ${closed?.as.replace('_', ' ')}, which the journal does not prove. ${proof.against.join(' ')}`,
+      since: closed?.at ?? saga.lastAt,
+    }),
+    ...deadlines
+      .filter(({ isPassed }) => isPassed)
+      .map(
+        ({ of, step, at }): RecoveryNeed => ({
+          kind: 'deadline passed',
+          ...(step && { step }),
+          says: {
+            saga: 'Its deadline has passed.',
+            step: `${step} is overdue.`,
+            inverse: `It is late to undo ${step}.`,
+          }[of],
+          since: at,
+        }),
+      ),
+    ...when(!isClosed && isTurningBack(saga, steps) && standing.length > 0, {
+      kind: 'effects left',
+      says: `Still to be undone: ${standing.map(({ record }) => record.step).join(', ')}.`,
+    }),
+    ...when(escalated !== null && !isClosed, {
+      kind: 'with a person',
+      says: `It was handed to ${escalated?.to ?? 'a person'}${escalated?.reason === undefined ? '' : `: ${escalated.reason}`}.`,
+      since: escalated?.at ?? saga.lastAt,
+    }),
+    ...when(!isAtWork && closed === null && escalated === null, {
+      kind: 'silent',
+      says: 'Its orchestrator has written nothing since. Is it running?',
+      since: saga.lastAt,
+    }),
+    ...when(!isWhole && !isClosed, {
+      kind: 'journal incomplete',
+      says: 'Entries are missing that may be about it.',
+    }),
+    ...when(owner === undefined, { kind: 'no owner', says: 'The journal names no owner. Somebody must take it.' }),
+  ];
+}
+
+const when = (isSo: boolean, need: RecoveryNeed): readonly RecoveryNeed[] => (isSo ? [need] : []);
+
+const since = (call: Call | undefined): Pick<RecoveryNeed, 'since'> =>
+  call === undefined ? {} : { since: call.lastAt };
+
+const INCONCLUSIVE = {
+  error: 'its service answered with an error, which may have come after the effect',
+  busy: 'its service answered that an earlier call is still running',
+  throttled: 'its service answered 429, which says nothing about the earlier call',
+} as const;
+
+function unanswered(call: Call | undefined): string {
+  if (call === undefined || call.times === 0) return 'it was about to be called when the journal stops';
+  if (call.lastAnswer !== undefined) return INCONCLUSIVE[call.lastAnswer];
+  return call.times === 1 ? 'the call has no answer' : `${call.times} calls have no answer`;
+}
+
+const twice = ({ step, effects, calls }: StepRecord): string =>
+  effects > 1
+    ? `${step} took effect ${effects} times.`
+    : `${step} was called ${calls.length > 1 ? 'under more than one key' : 'again after its key was forgotten'}, and may have taken effect twice.`;
+
+const undoneTooOften = ({ step, inverses }: StepRecord): string =>
+  inverses.length > 1
+    ? `${step} was undone under more than one key, and may be undone twice.`
+    : `${step} may have been undone more often than it took effect.`;

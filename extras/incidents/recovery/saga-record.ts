@@ -1,0 +1,328 @@
+/** Adds up the entries of one saga: what was called under which key, what was heard of it, and what a person has decided. */
+import { childOf, type ObservationOf } from '../../../model/observation.ts';
+import { type Closure, isBounce, outcomeOf, type SagaEnd } from '../../../model/saga/observations.ts';
+import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
+import type { SagaObservation } from '../../sagas/model/journal-details.ts';
+import { answered, type Call, called, heard, isOpen, timedOut } from './calls.ts';
+import type { Entry } from './entry.ts';
+
+export interface Check {
+  readonly at: number;
+  readonly status: 'committed' | 'absent' | 'unknown';
+}
+
+export interface Acceptance {
+  readonly at: number;
+  readonly by: string;
+  readonly authority?: string;
+  readonly evidence?: string;
+}
+
+export interface StepRecord {
+  readonly step: string;
+  readonly after: readonly string[];
+  /** The workflow may leave the step out. */
+  readonly isConditional?: boolean;
+  /** The keys of inverses that were confirmed and then taken back. */
+  readonly bouncedKeys?: readonly (string | null)[];
+  /** Calls of the inverse that have had no answer. */
+  readonly unansweredInverses: number;
+  /** For how long its provider remembers a key. */
+  readonly keyLifetimeMs?: number;
+  readonly amount?: string;
+  readonly owner?: string;
+  readonly calls: readonly Call[];
+  readonly inverses: readonly Call[];
+  readonly checks: readonly Check[];
+  /** When the effect was last known to be there. */
+  readonly committedAt: number | null;
+  readonly remoteId?: string;
+  readonly deadline?: number;
+  readonly reversibleUntil?: number;
+  readonly inverseDeadline?: number;
+  /** Effects and reversals (in percent of one effect) that were seen in the world. A journal alone does not have them. */
+  readonly effects: number;
+  readonly reversed: number;
+  /** Something better than the answer of its API shows that the inverse took effect. */
+  readonly isReversalShown: boolean;
+  /** Of a composite: only some sinks have posted, and the others never will. */
+  readonly isPart: boolean;
+  /** What others must show of its inverse, if the journal says so, and what they have shown (AMB-X02). */
+  readonly closures: readonly Closure[];
+  readonly proved: ReadonlyMap<Closure, number>;
+  readonly acceptance?: Acceptance;
+}
+
+export interface SagaRecord {
+  readonly saga: string;
+  readonly isStarted: boolean;
+  readonly startedAt: number;
+  readonly lastAt: number;
+  readonly details: Entry['details'];
+  readonly document?: WorkflowDocument;
+  readonly steps: ReadonlyMap<string, StepRecord>;
+  readonly reconciled: { readonly at: number; readonly holds: boolean } | null;
+  readonly acceptance?: Acceptance;
+  readonly escalated: { readonly at: number; readonly to?: string; readonly reason?: string } | null;
+  readonly closed: { readonly at: number; readonly as: SagaEnd } | null;
+  /** Entries after the end that change something. */
+  readonly afterEnd: number;
+  readonly entriesLost: number;
+  /** The recorder says that nothing was under way any more. */
+  readonly isQuiet: boolean;
+}
+
+/** Records are changed in place while the entries are added up, because a copy for each entry costs most of the time. */
+type Writable<T> = { -readonly [K in keyof T]: T[K] };
+type Step = Writable<StepRecord>;
+type Saga = Writable<Omit<SagaRecord, 'steps'>> & { readonly steps: Map<string, Step> };
+
+const NOT_PROVED: StepRecord['proved'] = new Map();
+
+/** Adds the step if the saga does not have it yet. */
+function stepIn({ steps }: Saga, name: string): Step {
+  const step = steps.get(name) ?? {
+    step: name,
+    after: [],
+    calls: [],
+    inverses: [],
+    unansweredInverses: 0,
+    checks: [],
+    committedAt: null,
+    effects: 0,
+    reversed: 0,
+    isReversalShown: false,
+    isPart: false,
+    closures: [],
+    proved: NOT_PROVED,
+  };
+  steps.set(name, step);
+  return step;
+}
+
+/** The entries in their order. `knownAt`: when the journal first names the saga, if no entry can be read. */
+export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0): SagaRecord {
+  const first = entries[0]?.observation.at ?? knownAt;
+  const record: Saga = {
+    saga,
+    isStarted: false,
+    startedAt: first,
+    lastAt: first,
+    details: {},
+    steps: new Map(),
+    reconciled: null,
+    escalated: null,
+    closed: null,
+    afterEnd: 0,
+    entriesLost: 0,
+    isQuiet: false,
+  };
+  for (const entry of entries) addToSaga(record, withBounce(record, entry));
+  return record;
+}
+
+/** A failure of a confirmed inverse is a bounce if every call has had its answer, as `properties/saga` reads it. */
+function withBounce({ steps, closed, reconciled }: SagaRecord, entry: Entry): Entry {
+  const { observation } = entry;
+  if (observation.type !== 'inverse.answered' || observation.bounced !== undefined) return entry;
+  const step = steps.get(observation.child ?? observation.party);
+  const last = step?.inverses.at(-1);
+  if (outcomeOf(observation) !== 'failed' || step?.unansweredInverses !== 0 || last?.is !== 'done') return entry;
+  const isConfirmed = step.reversed > 0 || closed !== null || reconciled?.holds === true;
+  return isConfirmed ? { ...entry, observation: { ...observation, bounced: true } } : entry;
+}
+
+function addToSaga(saga: Saga, entry: Entry): void {
+  const { observation, details } = entry;
+  const { at, type } = observation;
+  const isAfterEnd =
+    saga.closed !== null && type !== 'saga.ended' && type !== 'saga.closed' && type !== 'key.forgotten';
+  /** An inverse that bounces has to be made again, also after the end. */
+  if (isAfterEnd && !isBounce(observation) && ![...saga.steps.values()].some((step) => step.bouncedKeys))
+    saga.afterEnd += 1;
+  saga.lastAt = Math.max(saga.lastAt, at);
+  /** The invariants were evaluated on a world that has changed since. */
+  if (saga.reconciled !== null && (MOVES.includes(type) || isBounce(observation))) saga.reconciled = null;
+  switch (type) {
+    case 'saga.started':
+      start(saga, observation, entry);
+      return;
+    case 'saga.reconciled':
+      saga.reconciled = { at, holds: observation.holds };
+      return;
+    case 'saga.escalated': {
+      const { owner: to, reason } = details;
+      saga.escalated = { at, ...(to && { to }), ...(reason && { reason }) };
+      return;
+    }
+    case 'saga.closed':
+      saga.closed = { at, as: observation.state };
+      return;
+    case 'saga.ended':
+      saga.isQuiet = observation.quiet;
+      return;
+    default: {
+      const name = childOf(observation);
+      if (type === 'journal.lost') saga.entriesLost += 1;
+      if (name !== undefined) addToStep(stepIn(saga, name), entry);
+      else if (type === 'residual.accepted') saga.acceptance = acceptanceIn(entry);
+    }
+  }
+}
+
+function start(
+  saga: Saga,
+  { at, steps }: ObservationOf<'saga.started'>,
+  { details, document, stepDetails }: Entry,
+): void {
+  /** Of a step that is listed twice, the last item counts. */
+  for (const [name, item] of new Map(steps.map((each) => [each.step, each]))) {
+    const step = stepIn(saga, name);
+    step.after = item.after ?? [];
+    step.closures = item.closures ?? [];
+    if (item.conditional) step.isConditional = true;
+    if (item.forgetsKeysAfterMs) step.keyLifetimeMs = item.forgetsKeysAfterMs;
+    Object.assign(step, stepDetails[name]);
+  }
+  saga.isStarted = true;
+  saga.startedAt = at;
+  saga.details = details;
+  if (document) saga.document = document;
+}
+
+const MOVES: readonly SagaObservation['type'][] = [
+  'step.called',
+  'step.committed',
+  'inverse.called',
+  'inverse.committed',
+];
+
+function addToStep(step: Step, entry: Entry): void {
+  const { observation, details } = entry;
+  const { at } = observation;
+  if (details.amount) step.amount = details.amount;
+  if (details.reversibleUntil !== undefined) step.reversibleUntil = details.reversibleUntil;
+  switch (observation.type) {
+    case 'journal.appended':
+      addJournaled(step, observation.entry, entry);
+      return;
+    case 'step.called':
+      step.calls = called(step.calls, observation.key, at);
+      if (details.deadline !== undefined) step.deadline = details.deadline;
+      return;
+    case 'step.answered':
+      step.calls = heard(step.calls, observation, entry);
+      if (observation.outcome !== 'ok' && observation.outcome !== 'in part') return;
+      step.isPart = observation.outcome === 'in part';
+      noteCommitted(step, entry);
+      return;
+    case 'key.forgotten': {
+      const forget = (call: Call): Call => (call.key === observation.key ? { ...call, isForgotten: true } : call);
+      step.calls = step.calls.map(forget);
+      step.inverses = step.inverses.map(forget);
+      return;
+    }
+    case 'step.timed.out':
+      step.calls = timedOut(step.calls, at);
+      return;
+    case 'step.resolved':
+      addStatus(step, observation.status, entry);
+      return;
+    case 'step.committed':
+      step.effects += 1;
+      step.isPart ||= observation.isPart === true;
+      noteCommitted(step, entry);
+      return;
+    case 'inverse.called':
+      step.inverses = called(step.inverses, observation.key, at);
+      step.unansweredInverses += 1;
+      if (details.deadline !== undefined) step.inverseDeadline = details.deadline;
+      return;
+    case 'inverse.answered':
+      if (isBounce(observation)) addBounce(step, entry);
+      else {
+        step.inverses = heard(step.inverses, observation, entry);
+        step.unansweredInverses = Math.max(0, step.unansweredInverses - 1);
+      }
+      return;
+    case 'inverse.committed':
+      step.reversed += observation.percent ?? 100;
+      return;
+    case 'inverse.proved':
+      step.proved = new Map([...step.proved, [observation.closure, at]]);
+      return;
+    case 'residual.accepted':
+      step.acceptance = acceptanceIn(entry);
+      return;
+    default:
+  }
+}
+
+function noteCommitted(step: Step, { observation, details }: Entry): void {
+  step.committedAt = observation.at;
+  if (details.remoteId !== undefined) step.remoteId = details.remoteId;
+}
+
+function addBounce(step: Step, { details: { reason = 'it bounced' } }: Entry): void {
+  step.inverses = step.inverses.map((call) => ({ ...call, is: 'not done', reason }));
+  step.unansweredInverses = 0;
+  step.bouncedKeys = step.inverses.map(({ key }) => key);
+  step.reversed = 0;
+  step.isReversalShown = false;
+  step.proved = NOT_PROVED;
+}
+
+/** What the orchestrator has written down. A failure that it books after silence proves nothing (SAGA-52). */
+function addJournaled(step: Step, what: string, entry: Entry): void {
+  const { at } = entry.observation;
+  const isInverse = entry.details.inverse ?? (isKnownDone(step) || step.inverses.length > 0);
+  const of = isInverse ? 'inverses' : 'calls';
+  const calls = step[of];
+  switch (what) {
+    case 'intent': {
+      const { key } = entry.details;
+      /** It is that of a call that is open anyway, unless it has a key of its own. */
+      const isRepeated = calls.some((call) => isOpen(call) && (key === undefined || call.key === key));
+      if (!isRepeated) step[of] = called(calls, key ?? null, at, 0);
+      return;
+    }
+    case 'committed':
+      step.calls = answered(step.calls, 'done', entry);
+      noteCommitted(step, entry);
+      return;
+    case 'failed':
+      if (!calls.some((call) => isOpen(call) && call.times > 0)) step[of] = answered(calls, 'not done', entry);
+      return;
+    case 'compensated':
+      step.inverses = answered(step.inverses, 'done', entry);
+      step.isReversalShown = true;
+      return;
+    default:
+      if (calls.length === 0) step[of] = called(calls, null, at, 0);
+  }
+}
+
+/** The answer to a status query is about the step, whatever keys it was called under. */
+function addStatus(step: Step, status: Check['status'], entry: Entry): void {
+  step.checks = [...step.checks, { at: entry.observation.at, status }];
+  if (status === 'unknown') return;
+  const isInverted = step.inverses.length > 0;
+  if (status === 'committed') {
+    /** An effect that only an oracle saw has not answered the call. */
+    if (!isInverted && !step.calls.some(({ is }) => is === 'done')) step.calls = answered(step.calls, 'done', entry);
+    /** An inverse that holds a stored error is over, so the status shows that it has not acted. */
+    step.inverses = step.inverses.map((call): Call => (call.isSpent === true ? { ...call, is: 'not done' } : call));
+    step.isReversalShown = false;
+    noteCommitted(step, entry);
+  } else if (isInverted && isKnownDone(step)) {
+    step.inverses = step.inverses.map((call) => ({ ...call, is: 'done' }));
+    step.isReversalShown = true;
+  } else step.calls = step.calls.map((call) => ({ ...call, is: 'not done', refusals: call.times }));
+}
+
+export const isKnownDone = ({ calls, effects }: StepRecord): boolean =>
+  effects > 0 || calls.some(({ is }) => is === 'done');
+
+function acceptanceIn({ observation: { at, party: by }, details: { authority, evidence } }: Entry): Acceptance {
+  return { at, by, ...(authority && { authority }), ...(evidence && { evidence }) };
+}

@@ -1,0 +1,73 @@
+/** What a workflow document adds to a journal. Without one, everything here is unknown. */
+import type { Closure, SagaEnd } from '../../../model/saga/observations.ts';
+import { CLASSES } from '../../../model/saga/step-classes.ts';
+import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
+import { closuresOf } from '../../sagas/model/plan.ts';
+
+export interface StepRules {
+  readonly provider?: string;
+  /** Who is accountable for an inverse that fails. */
+  readonly owner?: string;
+  readonly hasInverse: boolean;
+  /** A repeated call under the same key has no second effect. */
+  readonly remembersKeys: boolean;
+  /** For how long, from the first call under it. */
+  readonly keyLifetimeMs?: number;
+  readonly canBeAsked: boolean;
+  readonly attempts?: number;
+  /** How long the call is valid, and how long after the effect its inverse is of use. */
+  readonly validMs?: number;
+  readonly reversibleMs?: number;
+  /** What stays even after the inverse. */
+  readonly remains: readonly string[];
+  /** What others must show of its inverse. */
+  readonly closures: readonly Closure[];
+}
+
+export interface WorkflowRules {
+  readonly workflow?: string;
+  readonly version?: string;
+  readonly owner?: string;
+  readonly deadlineMs?: number;
+  /** Other inverses go on after one has failed. */
+  readonly goesOn: boolean;
+  readonly parties: readonly { readonly party: string; readonly toldOf: readonly SagaEnd[] }[];
+  readonly steps: ReadonlyMap<string, StepRules>;
+}
+
+export const NO_WORKFLOW: WorkflowRules = { goesOn: false, parties: [], steps: new Map() };
+
+/** Members that a document leaves out stay unknown: only what it says counts. */
+type Known<T> = { readonly [K in keyof T]?: Exclude<T[K], undefined> };
+const known = <T extends object>(members: T): Known<T> =>
+  Object.fromEntries(Object.entries(members).filter(([, value]) => value !== undefined)) as Known<T>;
+
+export function workflowRulesOf(document: WorkflowDocument): WorkflowRules {
+  const { workflow, workflow_version: version, owner, deadline_ms: deadlineMs, parties, steps } = document;
+  return {
+    workflow,
+    ...known({ version, owner, deadlineMs }),
+    goesOn: document.after_failed_inverse === 'go on',
+    parties: parties.map(({ party, told_of: toldOf }) => ({ party, toldOf })),
+    steps: new Map(steps.map((step) => [step.step, stepRulesOf(step)])),
+  };
+}
+
+function stepRulesOf(step: WorkflowStep): StepRules {
+  const { class: kind, provider, forward, compensation, retries } = step;
+  return {
+    provider: provider.name,
+    ...known({
+      owner: compensation?.owner ?? forward.owner,
+      keyLifetimeMs: provider.forgets_keys_after_ms,
+      attempts: retries?.attempts,
+      validMs: forward.deadline_ms,
+      reversibleMs: compensation?.deadline_ms,
+    }),
+    hasInverse: compensation !== undefined && (kind === undefined || CLASSES[kind].hasInverse),
+    remembersKeys: provider.remembers_keys === true,
+    canBeAsked: provider.status !== 'none',
+    remains: compensation?.residual ?? [],
+    closures: closuresOf(step),
+  };
+}

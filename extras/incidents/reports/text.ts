@@ -1,0 +1,177 @@
+/** The recovery view on one screen: one saga in full, or a list of those that need a person. */
+import type { Recovery, RecoveryCommand, RecoverySaga } from '../../../properties/results/recovery.ts';
+import { counted, grouped, oneLine } from '../../../reports/characters.ts';
+import type { Paint } from '../../../reports/paint.ts';
+import { type Cell, table } from '../../../reports/table.ts';
+import { indented } from '../../../reports/text/layout.ts';
+import { type Clock, distanceText, lengthText, nowText, timeText } from '../../../reports/text/moment.ts';
+import { countRows } from './count-rows.ts';
+import {
+  callsWords,
+  checksWords,
+  choicesOf,
+  closuresWords,
+  commandWords,
+  deadlineWords,
+  effectWords,
+  identityWords,
+  stateWords,
+} from './words.ts';
+
+const WIDTH = 105;
+const MOST_LISTED = 12;
+const MOST_PROBLEMS = 5;
+
+export function recoveryText(recovery: Recovery, paint: Paint): string {
+  const { sagas, counts } = recovery;
+  const urgent = sagas.filter(({ state }) => state === 'needs a person');
+  const [only] = urgent.length === 0 ? sagas : urgent;
+  const isOne = only !== undefined && (sagas.length === 1 || urgent.length === 1);
+  return [
+    ...(isOne ? sagaLines(only, recovery, paint) : listLines(urgent, recovery, paint)),
+    ...(isOne && counts.sagas === 1
+      ? []
+      : ['', ...countRows(recovery).map(([label, text]) => `${label.padEnd(12)}  ${oneLine(text)}`)]),
+    ...problemLines(recovery, paint),
+    ...unknownNameLines(recovery, paint),
+  ].join('\n');
+}
+
+function sagaLines(saga: RecoverySaga, clock: Recovery, paint: Paint): readonly string[] {
+  const { needs, deadlines, commands, parties, owner } = saga;
+  const brush = { 'needs a person': paint.red, running: paint.yellow, settled: paint.green }[saga.state];
+  const refused = commands.filter(({ isPermitted }) => !isPermitted);
+  const identity = identityWords(saga);
+  const [next] = deadlines;
+  return [
+    `${paint.bold(oneLine(saga.saga))}  ${brush(`${stateWords(saga)}${next === undefined ? '' : `, deadline ${distanceText(next.at, clock)}`}`)}  ${paint.dim(`at ${nowText(clock)}`)}`,
+    ...(identity === '' ? [] : [`  ${oneLine(identity)}`]),
+    `  begun ${timeText(saga.startedAt, clock)}, last entry ${timeText(saga.lastAt, clock)}, ${distanceText(saga.lastAt, clock)}`,
+    ...(clock.workflows.length === 0 || saga.hasWorkflow
+      ? []
+      : [
+          paint.yellow(
+            '  No workflow document of its version was given, so deadlines and owners are those of the journal.',
+          ),
+        ]),
+    ...needs.map(({ says, since }, index) => {
+      const text = `  ${oneLine(says)}${since === undefined ? '' : ` (${distanceText(since, clock)})`}`;
+      return `${index === 0 ? '\n' : ''}${index === 0 ? paint.bold(text) : text}`;
+    }),
+    '',
+    ...indented(stepLines(saga, clock, paint)),
+    ...choicesOf(commands).flatMap(([title, each]) => section(title.toLowerCase(), each, paint)),
+    ...section('not yet', refused, paint),
+    ...(deadlines.length === 0 ? [] : ['', '  deadlines']),
+    ...deadlines.map((each) => {
+      const text = `    ${oneLine(deadlineWords(each, clock))}`;
+      return each.isPassed ? paint.red(text) : text;
+    }),
+    ...(saga.state === 'settled' ? [] : ['', `  owner     ${oneLine(owner ?? 'nobody is named')}`]),
+    ...(parties.length === 0 || saga.state === 'settled'
+      ? []
+      : [`  affected  ${oneLine(parties.map(({ party }) => party).join(', '))}`]),
+  ];
+}
+
+function stepLines({ steps }: RecoverySaga, clock: Clock, paint: Paint): readonly string[] {
+  const rows = steps.map((step): readonly Cell[] => [
+    step.step,
+    { text: effectWords(step), brush: step.isUnresolved ? paint.red : (same) => same },
+    step.amount ?? '',
+    `${callsWords(step.forward, clock)}${step.remoteId === undefined ? '' : `, ${step.remoteId}`}`,
+    callsWords(step.inverse, clock),
+    step.inverse.length === 0 ? '' : closuresWords(step, clock),
+    checksWords(step.checks, clock),
+  ]);
+  const columns = ['step', 'effect', 'amount', 'called', 'undone', 'by others', 'status query'].map((title, index) => ({
+    title,
+    index,
+  }));
+  const used = columns.filter(({ index }) => index === 0 || rows.some((row) => row[index] !== ''));
+  return table(
+    used,
+    rows.map((row) => used.map(({ index }) => row[index] ?? '')),
+    paint,
+  );
+}
+
+function section(title: string, commands: readonly RecoveryCommand[], paint: Paint): readonly string[] {
+  if (commands.length === 0) return [];
+  return [
+    '',
+    `  ${title}`,
+    ...commands.flatMap((each) => {
+      const [words, because] = [oneLine(commandWords(each)), oneLine(each.because)];
+      const isShort = words.length + because.length < WIDTH;
+      return isShort ? [`    ${paint.bold(words)}: ${because}`] : [`    ${paint.bold(words)}:`, `      ${because}`];
+    }),
+  ];
+}
+
+function listLines(urgent: readonly RecoverySaga[], clock: Clock, paint: Paint): readonly string[] {
+  if (urgent.length === 0) return [paint.green('No saga needs a person.')];
+  const rows = urgent.slice(0, MOST_LISTED).map((saga): readonly Cell[] => {
+    const next = saga.deadlines[0];
+    return [
+      saga.saga,
+      lengthText(clock.at - saga.startedAt, clock),
+      next === undefined
+        ? ''
+        : { text: distanceText(next.at, clock), brush: next.isPassed ? paint.red : (same) => same },
+      saga.owner ?? '',
+      saga.needs[0]?.says ?? '',
+    ];
+  });
+  const columns = [
+    { title: 'saga' },
+    { title: 'open for' },
+    { title: 'deadline' },
+    { title: 'owner' },
+    { title: 'why' },
+  ];
+  return [
+    `${paint.red(`${counted(urgent.length, 'saga')} ${urgent.length === 1 ? 'needs' : 'need'} a person`)}  ${paint.dim(`at ${nowText(clock)}`)}`,
+    '',
+    ...indented(table(columns, rows, paint)),
+    ...(urgent.length > MOST_LISTED
+      ? [`  and ${grouped(urgent.length - MOST_LISTED)} more: --json has all of them`]
+      : []),
+    '',
+    '  --saga NAME shows what one of them did, and what may be done next.',
+  ];
+}
+
+function unknownNameLines({ journal: { unknownNames = [] } }: Recovery, paint: Paint): readonly string[] {
+  if (unknownNames.length === 0) return [];
+  const graveFirst = unknownNames.toSorted((a, b) => Number(b.mayChangeVerdict) - Number(a.mayChangeVerdict));
+  const more = unknownNames.length - MOST_PROBLEMS;
+  return [
+    '',
+    paint.yellow(
+      graveFirst[0]?.mayChangeVerdict ? 'Unknown names may hide what a saga needs.' : 'Warning: unknown names.',
+    ),
+    ...graveFirst.slice(0, MOST_PROBLEMS).map(({ file, line, says }) => oneLine(`  ${file}, line ${line}: ${says}`)),
+    ...(more > 0 ? [`  and ${grouped(more)} more: --json has them`] : []),
+  ];
+}
+
+function problemLines({ journal }: Recovery, paint: Paint): readonly string[] {
+  const { problems, missing, unread } = journal;
+  if (problems.length === 0 && missing === 0) return [];
+  const more = problems.length - MOST_PROBLEMS;
+  return [
+    '',
+    paint.yellow(
+      journal.timeUnit !== undefined && unread + missing === 0
+        ? 'The unit of its times is a guess.'
+        : `The journal is not whole: ${counted(unread, 'line')} cannot be read, ${counted(missing, 'number')} missing.`,
+    ),
+    ...problems
+      .slice(0, MOST_PROBLEMS)
+      .map(({ file, line, saga, reason }) =>
+        oneLine(`  ${file}, line ${line}${saga === null ? '' : ` (${saga})`}: ${reason}`),
+      ),
+    ...(more > 0 ? [`  and ${grouped(more)} more: --json has them`] : []),
+  ];
+}

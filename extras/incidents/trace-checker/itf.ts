@@ -1,0 +1,83 @@
+/**
+ * A trace in the Informal Trace Format of Apalache and Quint: one state per registry step, integers as `{"#bigint":
+ * "…"}`. The variables contain the oracle's facts (effects and reservations), not the claims of a party.
+ */
+import { childOf, type Observation } from '../../../model/observation.ts';
+import { registrySteps } from '../../../properties/registry-steps.ts';
+import { childAfter, FRESH } from '../../../properties/states-in-words.ts';
+
+const TYPES = { step: 'Int', action: 'Str', log: 'Str', receipt: 'Str', children: 'Str -> Str' } as const;
+
+/**
+ * `inWords`: adds each step as a sentence. If there are several composites, the one that the trace ends with is used.
+ */
+export function itfOf(
+  trace: readonly Observation[],
+  description: string,
+  inWords: (observation: Observation) => string,
+): object {
+  const composite = trace.at(-1)?.composite;
+  const counted = new Set(registrySteps(trace));
+  const children = new Map<string, string>();
+  const known = { log: 'EMPTY', receipt: 'NONE' };
+  const states: object[] = [];
+  let action = 'nothing yet';
+  let written = 'EMPTY';
+  for (const [index, observation] of trace.entries()) {
+    if (counted.has(index)) {
+      action = inWords(observation);
+      known.log = written;
+    }
+    if (observation.composite === composite) {
+      notes(observation, known, children);
+      /** The log changes before the writer gets its answer, and both are one step. */
+      if (observation.type === 'log.effective' && observation.foreign !== true) written = observation.value;
+    }
+    /** Consequences of a step belong to it, until the next step. */
+    const at = states.length === 0 || counted.has(index) ? states.length : states.length - 1;
+    states[at] = stateOf(at, action, known, children);
+  }
+  return {
+    '#meta': {
+      format: 'ITF',
+      'format-description': 'https://apalache-mc.org/docs/adr/015adr-trace.html',
+      description,
+      varTypes: TYPES,
+    },
+    vars: Object.keys(TYPES),
+    states,
+  };
+}
+
+function stateOf(
+  index: number,
+  action: string,
+  { log, receipt }: { readonly log: string; readonly receipt: string },
+  children: ReadonlyMap<string, string>,
+) {
+  return {
+    '#meta': { index },
+    step: { '#bigint': String(index) },
+    action,
+    log,
+    receipt,
+    children: { '#map': [...children] },
+  };
+}
+
+function notes(observation: Observation, known: { log: string; receipt: string }, children: Map<string, string>): void {
+  const child = childOf(observation);
+  switch (observation.type) {
+    case 'composite.issued':
+      for (const each of observation.children) children.set(each.child, FRESH);
+      return;
+    case 'receipt':
+      known.receipt = observation.state;
+      return;
+    default: {
+      if (child === undefined) return;
+      const state = childAfter(observation, children.get(child));
+      if (state !== undefined) children.set(child, state);
+    }
+  }
+}

@@ -1,0 +1,210 @@
+/**
+ * Whether the names in the lines of one composite, saga or task are known. The properties look only at listed children
+ * and at the words that they know, so a line with any other name would count as if it were not there.
+ */
+import type { JsonObject } from '../../../model/json/canonical-json.ts';
+import { CHILD_STATES, REJECTION_CODES, TIMERS } from '../../../model/names.ts';
+import { misspeltName } from '../../../model/nearest-name.ts';
+import {
+  childOf,
+  type Observation,
+  type ObservationOf,
+  type ObservationType,
+  OPERATOR_ACTS,
+} from '../../../model/observation.ts';
+import { SAGA_OBSERVATIONS } from '../../../model/saga/observations.ts';
+import type { Property } from '../../../properties/property.ts';
+import { DELEGATION_PROPERTIES, PROPERTIES, TESTED_PROPERTIES } from '../../../properties/registry.ts';
+import type { Note, Stranger, UnknownNames } from './unknown-names.ts';
+
+type Family = 'composite' | 'saga' | 'task';
+
+export const OPENED_BY: Readonly<Partial<Record<ObservationType, Family>>> = {
+  'composite.issued': 'composite',
+  'saga.started': 'saga',
+  'task.delegated': 'task',
+};
+
+const observedBy = (properties: readonly Property[]) => properties.flatMap(({ observes }) => observes);
+const TYPES: Readonly<Record<Family, ReadonlySet<string>>> = {
+  composite: new Set(observedBy(PROPERTIES)),
+  saga: new Set(SAGA_OBSERVATIONS.map(({ shape }) => shape.type.value)),
+  task: new Set(observedBy([DELEGATION_PROPERTIES, ...Object.values(TESTED_PROPERTIES)].flat())),
+};
+/** Lines that any system may have. */
+const COMMON = /^(crashed|restarted|alert|fault|timer\.\w+)$/;
+const JUDGED = new Set(Object.values(TYPES).flatMap((types) => [...types].filter((type) => !COMMON.test(type))));
+
+/** Lines that say nothing without a child or step. */
+const OF_A_CHILD =
+  /^(prepared|rejected|reserved|tombstone|posted|dropped|released|cannot\.post|vote\.received|child\.receipt|compensation\.(issued|posted)|step\..*|inverse\..*|journal\.appended|key\.forgotten|target\.changed)$/;
+const NEEDS_CHILD = new Set([...JUDGED].filter((type) => OF_A_CHILD.test(type)));
+export const needsChild = (type: ObservationType): boolean => NEEDS_CHILD.has(type);
+
+export function withoutChild(type: ObservationType, member: string): Stranger {
+  const why = `names no ${member}, so it is about nothing`;
+  return { kind: 'line of the type', name: type, known: [], mayChangeVerdict: true, why };
+}
+
+/** The steps that the start of a saga refers to. */
+export const namedSteps = ({ steps, invariants = [] }: ObservationOf<'saga.started'>): readonly string[] => [
+  ...steps.flatMap(({ after = [] }) => after),
+  ...invariants.flatMap(({ stands, without }) => [...stands, ...without]),
+];
+
+/**
+ * A step that only reads need not be listed. It shows itself by a call with its answer, and by having no effect.
+ * `wasCalled`: an earlier line of its saga calls a step of this name.
+ */
+export function unlistedStep(
+  name: string,
+  known: readonly string[],
+  type: ObservationType,
+  wasCalled: boolean,
+): Stranger {
+  const mayRead =
+    /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) && !known.some((each) => isSlip(name, each));
+  const isRead = mayRead && wasCalled && type === 'step.answered';
+  const why = 'is not listed at the start of its saga';
+  return { kind: 'step', name, known, why, mayChangeVerdict: !isRead, isInDoubt: mayRead && !isRead };
+}
+
+const CODES = [...REJECTION_CODES, 'DEADLINE', 'EF-047', 'EF-048'];
+const ACTS = [...OPERATOR_ACTS, 'alert'];
+/** Further parties of one composite are not compared with each other. */
+const MOST_PARTIES = 32;
+
+/** The first line decides what the others are about, as it decides by which properties they are judged. */
+export class LineNames {
+  private readonly unknown: UnknownNames;
+  private readonly note: Note;
+  private family: Family | undefined;
+  private listed: readonly string[] | undefined;
+  /** One bit for each listed child that has neither posted nor dropped its promise. */
+  private unended = 0n;
+  private unlistedCalls: readonly string[] = [];
+  /** The parties that no list names, with the line of each. */
+  private parties: (Pick<Observation, 'party' | 'role'> & { readonly line: number })[] = [];
+
+  constructor(unknown: UnknownNames) {
+    this.unknown = unknown;
+    this.note = unknown.note;
+  }
+
+  observe(observation: Observation): void {
+    const { type, party, role } = observation;
+    this.family ??= OPENED_BY[type] ?? 'composite';
+    const { family, note } = this;
+    if (JUDGED.has(type) && !TYPES[family].has(type)) {
+      note({
+        kind: 'type',
+        name: type,
+        known: TYPES[family],
+        mayChangeVerdict: true,
+        why: `is no line of a ${family}`,
+      });
+      return;
+    }
+    if (observation.type === 'composite.issued') this.list(observation.children.map(({ child }) => child));
+    if (observation.type === 'saga.started') {
+      this.list(observation.steps.map(({ step }) => step));
+      for (const name of namedSteps(observation)) this.checkStep(name, type);
+    }
+    checkWords(observation, note);
+    /** In a saga, a provider has the role `child` too, and it may crash. */
+    const child = family === 'composite' || needsChild(type) ? childOf(observation) : observation.child;
+    if (child === undefined) {
+      if (needsChild(type)) note(withoutChild(type, family === 'saga' ? 'step' : 'child'));
+    } else if (this.listed === undefined) this.checkParty(child, 'child');
+    else if (family === 'saga') this.checkStep(child, type);
+    else this.checkListed(child, this.unknown.line, type !== 'rejected' || this.unended > 0);
+    if (type === 'posted' || type === 'dropped') this.noteEnd(child);
+    if (role !== 'child') this.checkParty(party, role);
+    else if (family === 'composite' && party !== child) this.checkSpelling(party, this.listed ?? []);
+  }
+
+  /** Once all listed children have ended, the refusal of a latecomer cannot be a broken promise of one of them. */
+  private noteEnd(child: string | undefined): void {
+    const index = this.listed?.indexOf(child ?? '') ?? -1;
+    if (index >= 0) this.unended &= ~(1n << BigInt(index));
+  }
+
+  /** Without a child, some lines are about all of them. `line` still has its unknown fields, of which one may name the child. */
+  checkAboutAll(observation: Observation, line: JsonObject): void {
+    if (!/^(residual\.accepted|revoked)$/.test(observation.type) || childOf(observation) !== undefined) return;
+    for (const [name, value] of Object.entries(line))
+      if (!Object.hasOwn(observation, name) && this.listed?.includes(String(value)) === true)
+        this.note({ kind: 'field', name, known: ['child'], mayChangeVerdict: true });
+  }
+
+  /** A later list adds to the first. Children that were named before any list must be in it. */
+  private list(names: readonly string[]): void {
+    this.listed = this.listed === undefined ? names : [...new Set([...this.listed, ...names])].slice(0, 1_024);
+    this.unended = (1n << BigInt(this.listed.length)) - 1n;
+    for (const { party, role, line } of this.parties) if (role === 'child') this.checkListed(party, line);
+    this.parties = this.parties.filter(({ role }) => role !== 'child');
+  }
+
+  private checkListed(name: string, line = this.unknown.line, mayChangeVerdict = true): void {
+    const { listed: known = [] } = this;
+    if (known.includes(name)) return;
+    const why = 'is not listed in composite.issued';
+    this.note({ kind: 'child', name, known, mayChangeVerdict, why, line });
+  }
+
+  private checkStep(name: string, type: ObservationType): void {
+    const { listed = [], unlistedCalls } = this;
+    if (listed.includes(name)) return;
+    this.note(unlistedStep(name, listed, type, unlistedCalls.includes(name)));
+    if (type === 'step.called' && !unlistedCalls.includes(name)) this.unlistedCalls = [...unlistedCalls, name];
+  }
+
+  /** Such a party is defined by its first line, so a new name is a new party unless it is a slip of the pen. */
+  private checkParty(party: string, role: Observation['role']): void {
+    const { parties } = this;
+    if (parties.length >= MOST_PARTIES || parties.some((each) => each.party === party && each.role === role)) return;
+    this.checkSpelling(
+      party,
+      parties.flatMap((each) => (each.role === role ? [each.party] : [])),
+    );
+    parties.push({ party, role, line: this.unknown.line });
+  }
+
+  private checkSpelling(name: string, others: readonly string[]): void {
+    const known = others.filter((other) => isSlip(name, other));
+    const why = 'is taken for a party of its own; give it a clearly different name if it is one';
+    if (known.length > 0) this.note({ kind: 'party', name, known, mayChangeVerdict: true, why });
+  }
+}
+
+/** Members that take any text, of which the properties know some words. */
+function checkWords(observation: Observation, note: Note): void {
+  const check = (kind: string, name: string, known: readonly string[]): void => {
+    if (!known.includes(name)) note({ kind, name, known, mayChangeVerdict: true });
+  };
+  if (observation.type === 'child.receipt') check('state', observation.state, [...CHILD_STATES, 'READ_ONLY']);
+  if (observation.type === 'operator.act') check('act', observation.value, ACTS);
+  if (observation.type === 'timer.fired' && !TIMERS.some((each) => each === observation.timer)) {
+    const { timer: name } = observation;
+    const mayChangeVerdict = TIMERS.some((each) => isSlip(name, each));
+    note({ kind: 'timer', name, known: TIMERS, mayChangeVerdict, why: 'is unknown, and is taken for a timeout' });
+  }
+  const { code: name, type } = observation;
+  if (typeof name !== 'string' || CODES.includes(name) || /^EF-\d{3}$/.test(name)) return;
+  const mayChangeVerdict = misspeltName(name, CODES) !== undefined || CODES.some((each) => bare(each) === bare(name));
+  /** An alert may say anything. */
+  if (mayChangeVerdict || type !== 'alert')
+    note({ kind: 'code', name, known: CODES, mayChangeVerdict, why: 'is unknown, and is taken for a code of its own' });
+}
+
+const bare = (name: string): string => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
+/** Without what tells the members of a series apart: `node-a`, `tm2`, `managerB`. */
+const stem = (name: string): string => bare(name.replace(/\d+|[-_. ][A-Za-z]$|(?<=[a-z])[A-Z]$|'+$/g, ''));
+
+/** `Pay` and `manger` are slips for `pay` and `manager`; `manager-2` is not. */
+function isSlip(name: string, other: string): boolean {
+  if (name === other) return false;
+  if (bare(name) === bare(other)) return !name.includes("'") && !other.includes("'");
+  const [a, b] = [stem(name), stem(other)];
+  return a.length + b.length >= 5 && misspeltName(a, [b]) !== undefined;
+}

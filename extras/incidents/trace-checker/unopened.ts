@@ -1,0 +1,36 @@
+/** Lines about a composite that no line opens. Its name may be misspelt, and then they are missing in another one. */
+import type { Observation } from '../../../model/observation.ts';
+import { OPENED_BY } from './line-names.ts';
+import type { UnknownNames } from './unknown-names.ts';
+
+const MOST_KEPT = 100;
+
+export class Unopened {
+  private readonly unknown: UnknownNames;
+  /** The names that were opened last. */
+  private readonly opened: string[] = [];
+  /** By name: its first line, and the names that had been opened shortly before. */
+  private readonly waiting = new Map<string, { readonly line: number; readonly before: readonly string[] }>();
+
+  constructor(unknown: UnknownNames) {
+    this.unknown = unknown;
+  }
+
+  /** `isFirst`: no earlier line is about its composite. */
+  observe({ composite, type }: Observation, isFirst: boolean): void {
+    const { opened, waiting } = this;
+    if (OPENED_BY[type] !== undefined) {
+      if (opened.push(composite) > 2 * MOST_KEPT) opened.splice(0, MOST_KEPT);
+      if (!isFirst) waiting.delete(composite);
+    } else if (isFirst && waiting.size < MOST_KEPT)
+      waiting.set(composite, { line: this.unknown.line, before: [...opened] });
+  }
+
+  /** A trace may leave out all such lines. Then every child counts as required, which is worth a warning. */
+  end(): void {
+    const why = 'is opened by no composite.issued, saga.started or task.delegated';
+    const mayChangeVerdict = this.opened.length > 0;
+    for (const [name, { line, before }] of this.waiting)
+      this.unknown.note({ kind: 'composite', name, known: [...before, ...this.opened], mayChangeVerdict, why, line });
+  }
+}

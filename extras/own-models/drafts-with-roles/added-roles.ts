@@ -1,0 +1,114 @@
+/** The roles that a draft file adds, as parties beside the composite's own. */
+import { CALLER, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import {
+  type Behaviour,
+  type Fault,
+  type Party,
+  type PartyEvent,
+  type PartyOutput,
+  type Reaction,
+  SystemRefused,
+} from '../../../model/system/model.ts';
+import { type Cast, castOf, idsOf } from '../system/roles.ts';
+import { ABANDONED, ANSWER, call } from './party-wiring.ts';
+
+export class AddedRoles {
+  private readonly open: OpenPart | undefined;
+  /** The ids of the parties of each role, built-in ones included. */
+  private readonly ids: Readonly<Record<string, readonly string[]>>;
+  private readonly builtIn: Readonly<Record<string, readonly string[]>>;
+  /** The parties that access the log; each has a client of its own. */
+  private readonly callers: readonly string[];
+  private readonly roles: OpenPart['roles'];
+
+  constructor(open: OpenPart | undefined, builtIn: AddedRoles['ids'], callers: readonly string[]) {
+    const { [LOG_CLIENT]: client, ...others } = open?.roles ?? {};
+    this.open = open;
+    this.builtIn = builtIn;
+    this.callers = callers;
+    this.roles = { ...others, ...(client !== undefined && { [LOG_CLIENT]: { ...client, count: callers.length } }) };
+    this.ids = {
+      ...builtIn,
+      ...Object.fromEntries(Object.entries(this.roles).map(([role, each]) => [role, idsOf(role, each)])),
+    };
+  }
+
+  clientOf(caller: string): string | undefined {
+    return this.ids[LOG_CLIENT]?.[this.callers.indexOf(caller)];
+  }
+
+  /** A role means all its parties but the sender. */
+  addressed(address: string, event: PartyEvent): readonly PartyOutput[] {
+    const all = Object.values(this.ids).flat();
+    const ids = this.ids[address]?.filter((id) => id !== event.from) ?? all.filter((id) => id === address);
+    if (ids.length === 0 && !(address in this.ids))
+      throw new SystemRefused(
+        `${event.from} sends ${event.type} to "${address}": ${nearestText(address, [...Object.keys(this.ids), ...all])}`,
+      );
+    return ids.map((to) => this.routed({ type: 'send', to, event }));
+  }
+
+  /** `faults`: those that are numbered already. */
+  cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean): Cast {
+    const roles = { ...this.roles };
+    for (const [role, own] of Object.entries(this.roles)) {
+      if (role !== LOG_CLIENT && !this.open?.network?.calls?.length) continue;
+      const { atomic = true, unhandled } = own;
+      roles[role] = { ...own, atomic };
+      if (atomic === false || unhandled === 'wait')
+        throw new SystemRefused(
+          `${role}: a call is part of its caller's step, so it can neither wait nor be cut by a crash: leave out \`${atomic === false ? 'atomic' : 'unhandled'}\`${role === LOG_CLIENT ? '' : ' or `network.calls`'}`,
+        );
+    }
+    const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
+    const cast = castOf(roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder });
+    const parties = cast.parties.map((party): Party => {
+      const caller =
+        party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;
+      return { ...party, behaviour: this.wired(party, caller), ...(caller !== undefined && { host: caller }) };
+    });
+    return { ...cast, parties };
+  }
+
+  /** A message to or from a role that is called arrives within the same step. */
+  private routed(output: PartyOutput): PartyOutput {
+    if (output.type !== 'send') return output;
+    const called = (this.open?.network?.calls ?? []).flatMap((role) => this.ids[role] ?? []);
+    return called.includes(output.to) || called.includes(String(output.event.from))
+      ? { ...output, isCall: true }
+      : output;
+  }
+
+  private wired({ id, behaviour: inner }: Party, caller: string | undefined): Behaviour {
+    const outputOf = (output: PartyOutput): PartyOutput => {
+      if (output.type !== 'send' || output.to !== CALLER) return this.routed(output);
+      if (caller === undefined || output.event.type !== 'ANSWER')
+        throw new SystemRefused(
+          `${id} sends ${output.event.type} to "${CALLER}": only a ${LOG_CLIENT} has one, and sends it ANSWER`,
+        );
+      return call(caller, { type: ANSWER, value: String(output.event.value) });
+    };
+    const wired = (reaction: Reaction<unknown> | undefined) =>
+      reaction && { ...reaction, outputs: reaction.outputs.map(outputOf) };
+    const restart = (state: unknown): Reaction<unknown> => wired(inner.restart?.(state)) ?? { state, outputs: [] };
+    const react = (state: unknown, event: PartyEvent): Reaction<unknown> | undefined => {
+      if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
+      if (event.type === ABANDONED) return restart(inner.crash?.(state).state ?? state);
+      const isAccess = event.type === 'READ' || event.type === 'CAS';
+      const unheard = { state, outputs: [call(caller, { type: ANSWER, value: 'unknown' })] };
+      return wired(inner.react(state, event)) ?? (isAccess ? unheard : undefined);
+    };
+    return {
+      start: () => wired(inner.start()) as Reaction<unknown>,
+      react,
+      restart,
+      crash: (state) => inner.crash?.(state) ?? { state, outputs: [] },
+      defers: (state, event) => inner.defers?.(state, event) === true,
+      key: (state) => inner.key(state),
+      view: (state) => inner.view(state),
+      renamed: (state, names) => inner.renamed?.(state, names) ?? state,
+      ...(inner.coverage !== undefined && { coverage: inner.coverage.bind(inner) }),
+    };
+  }
+}

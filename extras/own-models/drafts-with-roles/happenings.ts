@@ -1,0 +1,147 @@
+/** What happens by itself to the parties of a composite: deliveries, the stages of an access to the log, and faults. */
+import { eventKey } from '../../../model/machine/setup.ts';
+import type { Group, LogAccess, Message } from '../../../model/outputs.ts';
+import type { Condition, Fault, Happening, PartyEvent } from '../../../model/system/model.ts';
+import type { Asked, Assembly, Caller, Outcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { Inbox } from './inbox.ts';
+import type { Stray } from './log-party.ts';
+import { LOG, type PartyWiring } from './party-wiring.ts';
+
+/** The names that `--allow` has for them. */
+const FAULT_OF: Readonly<Record<Exclude<Outcome, 'answered'>, string>> = {
+  unreachable: 'unreachable',
+  'reply lost': 'reply-loss',
+  'reply to a change lost': 'reply-loss',
+  'refused without value': 'reply-loss',
+};
+
+const faultOfHearing = ({ act, verification }: PartyEvent): string =>
+  act === 'refused'
+    ? 'refusal'
+    : act === 'at_once'
+      ? 'at-once'
+      : verification === 'EF-081'
+        ? 'store-down'
+        : 'wrong presentation';
+
+const sayAccess = (access: LogAccess): string => (access.operation === 'read' ? 'read' : `CAS ${access.value}`);
+
+type Rules = Pick<Assembly, 'budgets' | 'loss' | 'asked' | 'outcomes'>;
+
+export interface Times {
+  /** The latency of a step that has none of its own, and how long a party or the log stays away, in ms. */
+  readonly soon: number;
+  readonly outage: number;
+}
+
+export class Happenings {
+  readonly all: Happening[] = [];
+  readonly faults: Fault[] = [];
+  private readonly assembly: Rules;
+  private readonly times: Times;
+  private readonly conditions: readonly [unless: Condition, when: Condition];
+
+  /** `isEnough`: whether enough children have promised, the one fact that an access or an event may depend on. */
+  constructor(assembly: Rules, times: Times, isEnough: Condition) {
+    this.assembly = assembly;
+    this.times = times;
+    this.conditions = [(world) => !isEnough(world), isEnough];
+  }
+
+  /** `fault`: its name; it has the budget of that name, if the assembly has one. */
+  add(
+    party: string,
+    name: string,
+    what: object,
+    more: { fault?: string | undefined; when?: Condition | undefined; after?: number } = {},
+  ): void {
+    const { fault, when, after = this.times.soon } = more;
+    const times = fault === undefined ? undefined : this.assembly.budgets[fault];
+    if (fault !== undefined && !this.faults.some((each) => each.name === fault))
+      this.faults.push({ name: fault, ...(times !== undefined && { times }) });
+    const place = this.faults.findIndex((each) => each.name === fault);
+    this.all.push({
+      party,
+      name,
+      what: what as PartyEvent,
+      after,
+      ...(place >= 0 && { fault: place }),
+      ...(when && { when }),
+    });
+  }
+
+  deliveries(party: string, inbox: Inbox, mode: PartyWiring['mode']): void {
+    for (const [message, sent] of inbox.messages.entries()) {
+      const hearings = inbox.hearings(sent as Message, false);
+      if (mode === 'run' && hearings.length === 1) continue;
+      for (const [hearing, event] of hearings.entries()) {
+        const fault = hearing === 0 ? undefined : faultOfHearing(event as PartyEvent);
+        this.add(party, `deliver ${eventKey(event)}`, { type: '$deliver', message, hearing }, { fault });
+      }
+      const { loss } = this.assembly;
+      if (loss !== undefined && mode !== 'run')
+        this.add(party, `lose ${eventKey(sent)}`, { type: '$lose', message }, { fault: loss });
+    }
+  }
+
+  accesses(party: string, caller: Caller, accesses: readonly LogAccess[]): void {
+    const { asked, outcomes } = this.assembly;
+    for (const access of accesses) {
+      const [usual] = outcomes(caller, access);
+      for (const outcome of outcomes(caller, access))
+        for (const [way, each] of asked(access, caller, false).entries()) {
+          if (
+            (outcome === 'unreachable' && way > 0) ||
+            (outcome === 'refused without value' && access.operation === 'read')
+          )
+            continue;
+          const isReplica = each.event.type.endsWith('.replica');
+          const fault =
+            outcome !== usual && outcome !== 'answered' ? FAULT_OF[outcome] : isReplica ? 'replica' : undefined;
+          const name = `${sayAccess(access)}${'guarded' in access ? ' with EH_C' : ''} as ${each.event.type}: ${outcome}`;
+          const when = outcome === 'unreachable' ? undefined : this.conditionOf(each);
+          this.add(party, name, { type: '$access', access, outcome, way }, { fault, when });
+        }
+    }
+    if (accesses.length > 0) this.add(party, 'its access to the log goes on', { type: '$go on' });
+  }
+
+  strays(kind: Caller, accesses: readonly LogAccess[]): void {
+    for (const access of accesses.filter(({ operation }) => operation === 'cas'))
+      for (const stage of ['request', 'write'] as const)
+        for (const [way, each] of this.assembly.asked(access, kind, false).entries()) {
+          if (stage === 'write' && way > 0) continue;
+          const stray: Stray = { access, stage, kind };
+          const name = `the ${stage} ${each.event.type} of a ${kind} that has stopped waiting takes effect`;
+          this.add(
+            LOG,
+            name,
+            { type: '$alone', stray, way },
+            { when: stage === 'write' ? undefined : this.conditionOf(each) },
+          );
+        }
+  }
+
+  /** `parties`: those at which it can happen; for the operator, the children that it can be about. */
+  spontaneous(
+    each: Spontaneous,
+    parties: readonly { readonly id: string; readonly group?: Group }[],
+    timing: { readonly when?: Condition; readonly after?: number } = {},
+  ): void {
+    const { name, at, event, eventOnceRevoked, effect, budget: fault, of } = each;
+    const what = { ...(event && { event }), ...(eventOnceRevoked && { eventOnceRevoked }), ...(effect && { effect }) };
+    const isBack = effect === 'restart' || effect === 'log up';
+    const more = { fault, when: this.conditionOf(each), ...(isBack && { after: this.times.outage }), ...timing };
+    if (at === 'log' || effect === 'revoke composite') this.add(LOG, name, { type: '$happen', what }, more);
+    else
+      for (const { id, group } of parties) {
+        if (of !== undefined && group !== undefined && !of.includes(group)) continue;
+        if (at === 'operator') this.add('operator', `${name}, about ${id}`, { type: '$happen', what, about: id }, more);
+        else this.add(id, name, { type: '$happen', what }, more);
+      }
+  }
+
+  private conditionOf({ when, unless }: Pick<Asked, 'when' | 'unless'>): Condition | undefined {
+    return (when ?? unless) === undefined ? undefined : this.conditions[when === undefined ? 0 : 1];
+  }
+}

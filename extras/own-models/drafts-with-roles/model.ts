@@ -1,0 +1,383 @@
+/** A composite act under a draft as a model of the open engine, with the same faults and monitors as in the tuned engines. */
+
+import { foldsIn } from '../../../model/composite/coordinator.ts';
+import { type Draft, timersOf } from '../../../model/composite/draft.ts';
+import { leastOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
+import { type ChartName, kindOfChart, startOfChild } from '../../../model/composite/machines.ts';
+import { chartOf, isAddressed, outputsIn } from '../../../model/composite/open-part.ts';
+import { PROMISED } from '../../../model/composite/promise-status.ts';
+import type { EventObject } from '../../../model/machine/setup.ts';
+import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../model/outputs.ts';
+import type { Claim, Condition, Model, Party, PartyView, Said, World } from '../../../model/system/model.ts';
+import { repeatsOf, usualCapacity } from '../../../model/system/model.ts';
+import { judgementFor, type Property } from '../../../properties/property.ts';
+import { type Act, groupOf } from '../../../sims/composite/act.ts';
+import { SECOND } from '../../../sims/composite/engine-letters.ts';
+import { MAIN_SCENARIOS, type Scenario } from '../../../sims/composite/scenario.ts';
+import { type Caller, isEdited, type Kind } from '../../../sims/model-checker/assembly.ts';
+import {
+  compositeRules,
+  hasOperator,
+  SWEEP,
+  tellsRetriesApart,
+} from '../../../sims/systems/composite/model-checked/assembly.ts';
+import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
+import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
+import type { Judging } from '../engine/judging.ts';
+import { caveatsOf } from '../system/sightings.ts';
+import { claimsOf } from '../system/system-model.ts';
+import { AddedRoles } from './added-roles.ts';
+import { Happenings } from './happenings.ts';
+import { type Futures, Inbox } from './inbox.ts';
+import { type LogFacts, LogParty } from './log-party.ts';
+import { CompositeParty, type PartyFacts } from './party.ts';
+import { LOG, legText, type PartyWiring } from './party-wiring.ts';
+import { Steps } from './steps.ts';
+
+export interface Setting {
+  readonly act: Act;
+  readonly bounds: CompositeBounds;
+  /** `search` judges steps, `ends` judges what stays open, `run` has a clock. In the last two a coordinator may stay away. */
+  readonly mode: PartyWiring['mode'];
+  /** False: the roles of the draft's file neither crash nor stop. */
+  readonly ownFaults?: boolean;
+}
+
+export const NO_CLOCK = 'the generic engine keeps no time bounds';
+
+const factsOfParty = (party: PartyView): PartyFacts => party as PartyView & PartyFacts;
+const hasMark = (party: PartyView, mark: string): boolean => factsOfParty(party).marks.includes(mark);
+
+/** Whether a child counts towards a proven COMMIT. One whose reservation was voided may still believe in it. */
+function hasVoted(child: PartyView): boolean {
+  const { promise, tags } = factsOfParty(child);
+  return promise === 'ended' ? tags.has(PROMISED) : promise !== 'none';
+}
+
+const isDecided: Condition = ({ log = [] }) => log.some((each) => (each as PartyView & LogFacts).wasDecided);
+
+/** Whether a child has promised or the log holds a decision. Before that, a coordinator must come back (A7). */
+const isStarted: Condition = (world) =>
+  (world.child ?? []).some((each) => ['kept', 'ended'].includes(factsOfParty(each).promise)) || isDecided(world);
+
+/** As Theorem 2 and CLOSE do, a `leadsTo` of the draft assumes that no child is stopped, and that a coordinator comes back. */
+function excused(claim: Claim): Claim {
+  const isExcused: Condition = ({ child = [], head = [] }) =>
+    child.some((each) => hasMark(each, 'stopped')) || head.some((each) => hasMark(each, 'gone'));
+  return claim.kind === 'leadsTo' ? { ...claim, holds: (world) => claim.holds(world) || isExcused(world) } : claim;
+}
+
+class Composition {
+  private readonly draft: Draft;
+  private readonly setting: Setting;
+  private readonly assembly: ReturnType<typeof compositeRules>;
+  private readonly heads: readonly string[];
+  private readonly children: readonly {
+    readonly id: string;
+    readonly chart: ChartName;
+    readonly kind: Kind;
+    readonly group: Group;
+  }[];
+  private readonly added: AddedRoles;
+  private readonly happenings: Happenings;
+  private readonly durations: readonly number[];
+  private readonly sweepsAfter: number;
+  private readonly steps = new Map<ChartName, Steps>();
+  private readonly inboxes = new Map<string, Inbox>();
+  private readonly futures = new Map<string, Futures>();
+
+  constructor(draft: Draft, setting: Setting) {
+    const { act, bounds } = setting;
+    this.draft = draft;
+    this.setting = setting;
+    this.assembly = compositeRules(draft, act, bounds);
+    this.heads = bounds.secondCoordinator ? ['head 1', 'head 2'] : ['head'];
+    const preparing = act.children.filter((child) => groupOf(child) === 'preparing').length;
+    const { firstChild, lastChild } = draft.open?.charts ?? {};
+    const starts = { ...(firstChild && { firstChild: 1 }), ...(lastChild && { lastChild: 2 }) };
+    this.children = act.children.map((child, place) => ({
+      id: `child ${place + 1}`,
+      chart:
+        (['child', 'firstChild', 'lastChild'] as const)[startOfChild({ written: { starts } }, place, preparing)] ??
+        'child',
+      kind: { group: groupOf(child), verification: child.verification },
+      group: groupOf(child),
+    }));
+    const children = this.children.map(({ id }) => id);
+    const operators = hasOperator(draft, bounds) ? ['operator'] : [];
+    const callers = [...this.heads, ...children, ...operators];
+    this.added = new AddedRoles(draft.open, { head: this.heads, child: children }, callers);
+    const timing = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
+    this.durations = timing.durations.flat();
+    this.sweepsAfter = timing.heal + timing.longest;
+    const least = leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
+    const isEnough: Condition = ({ child = [] }) => child.slice(0, preparing).filter(hasVoted).length >= least;
+    this.happenings = new Happenings(this.assembly, { soon: timing.base, outage: 3 * timing.retry }, isEnough);
+  }
+
+  model(keepsOrder = this.draft.open?.ordered === true): Model {
+    const { draft, assembly, happenings, heads, children, setting } = this;
+    const { open } = draft;
+    const parties: readonly Party[] = [
+      ...heads.map((id, head) => this.party('head', id, { head })),
+      ...heads.flatMap((_, head) =>
+        children.map((_child, place) => this.party('leg', this.legOf(head, place), { head, place })),
+      ),
+      ...children.map(({ id, chart }, place) => this.party(chart, id, { place })),
+      ...(hasOperator(draft, setting.bounds) || open !== undefined ? [this.party('operator', 'operator', {})] : []),
+      { id: LOG, role: 'log', behaviour: new LogParty(this.stepsOf('log'), assembly.asked, heads), speaks: true },
+    ];
+    for (const kind of ['head', 'child'] as const) happenings.strays(kind, this.accessesOf(kind));
+    for (const each of assembly.spontaneous) {
+      const chosen = [...heads.keys()].filter((head) => each.head === undefined || each.head === head);
+      const legs = chosen.flatMap((head) =>
+        children.map(({ group }, place) => ({ id: this.legOf(head, place), group })),
+      );
+      happenings.spontaneous(
+        each,
+        each.at === 'head'
+          ? chosen.map((head) => ({ id: heads[head] as string }))
+          : each.at === 'leg'
+            ? legs
+            : children,
+        /** A run ends only if the sweeper comes to rest. */
+        each.name === SWEEP.name ? { when: (world) => !isDecided(world), after: this.sweepsAfter } : {},
+      );
+    }
+    if (this.mayStayAway)
+      for (const head of heads)
+        happenings.add(
+          head,
+          'the coordinator stays away',
+          { type: '$mark', mark: 'gone' },
+          { fault: 'coordinator gone', when: draft.switches.A7 === 'on' ? isStarted : undefined },
+        );
+    const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder);
+    const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
+    const links = { order, loses, ...repeatsOf(order, repeats, open?.network?.redelivers) };
+    const { warnings, blindSpot } = caveatsOf(cast.sightings, open?.properties ?? {}, links);
+    return {
+      name: setting.act.compositeId,
+      parties: [...parties, ...cast.parties],
+      happenings: [...happenings.all, ...cast.happenings],
+      faults: cast.faults,
+      network: { ...links, timely: false, capacity, partitions: 0 },
+      ...(open?.within !== undefined && { within: open.within as unknown as Condition }),
+      claims: claimsOf(open?.properties ?? {}).map(excused),
+      symmetric: [...(open === undefined ? this.alikeChildren() : []), ...cast.symmetric],
+      warnings,
+      /** A search has only some of the faults. */
+      blindSpot: () => blindSpot(true),
+      /** Without faults, the few states that are probed reach further. */
+      ...(cast.parties.length > 0 &&
+        !keepsOrder && {
+          remade: (isKept) =>
+            new Composition(draft, isKept ? setting : { ...setting, bounds: CALM, ownFaults: false }).model(isKept),
+        }),
+    };
+  }
+
+  /** CEF-TIM-13, 14: with a log, the children close a composite without the coordinator. */
+  private get mayStayAway(): boolean {
+    const { mode, bounds } = this.setting;
+    return mode !== 'search' && bounds.coordinatorCrashes > 0 && this.draft.rules.profile !== 'mitigation_nocdl';
+  }
+
+  /** A draft's own properties and roles may tell children apart. */
+  private alikeChildren(): Model['symmetric'] {
+    const members = this.children.map(({ id, kind }, child) => ({
+      key: JSON.stringify(kind),
+      member: { parties: [id, ...this.heads.map((_, head) => this.legOf(head, child))], child },
+    }));
+    const keys = [...new Set(members.map(({ key }) => key))];
+    return keys
+      .map((key) => members.flatMap((each) => (each.key === key ? [each.member] : [])))
+      .filter(({ length }) => length > 1);
+  }
+
+  private legOf(head: number, place: number): string {
+    return `leg ${head * this.children.length + place + 1}`;
+  }
+
+  private stepsOf(name: ChartName): Steps {
+    const steps = this.steps.get(name) ?? new Steps(kindOfChart(name), chartOf(this.draft, name));
+    this.steps.set(name, steps);
+    return steps;
+  }
+
+  private outputsOf(kind: ChartName): ReturnType<typeof outputsIn> {
+    const names = kind === 'child' ? [...new Set(this.children.map(({ chart }) => chart))] : [kind];
+    return names.flatMap((name) => outputsIn(chartOf(this.draft, name).machine));
+  }
+
+  private messagesOf(kind: ChartName): readonly Message[] {
+    return this.outputsOf(kind).flatMap((output) =>
+      output.type === 'send' && output.to === undefined ? [output.message] : [],
+    );
+  }
+
+  /** Every access that there is, because an action may compute one. */
+  private accessesOf(kind: Caller): readonly LogAccess[] {
+    const writes = [{ value: 'ABORT' }, { value: 'COMMIT' }, { value: 'COMMIT', guarded: true }] as const;
+    const all: readonly LogAccess[] = [
+      { operation: 'read' },
+      ...writes.map((write) => ({ operation: 'cas', ...write }) as const),
+    ];
+    const named = this.outputsOf(kind).flatMap((output) =>
+      output.type === 'call' ? [JSON.stringify(output.access)] : [],
+    );
+    return this.draft.open === undefined ? all.filter((access) => named.includes(JSON.stringify(access))) : all;
+  }
+
+  /** That of every leg if no place is given. */
+  private inboxOf(place?: number): Inbox {
+    const { kindOf, heardByChild, heardByLeg } = this.assembly;
+    const kind = place === undefined ? undefined : this.children[place]?.kind;
+    const key = JSON.stringify(kind ?? 'leg');
+    const inbox =
+      this.inboxes.get(key) ??
+      (kind === undefined
+        ? new Inbox(this.messagesOf('child'), (message) => kindOf(message, 'leg'), heardByLeg)
+        : new Inbox(
+            this.messagesOf('leg'),
+            (message) => kindOf(message, 'child'),
+            (message, isRevoked) => heardByChild(message, kind, isRevoked),
+          ));
+    this.inboxes.set(key, inbox);
+    return inbox;
+  }
+
+  /** Undefined if the chart can get events that are not known beforehand. */
+  private futuresOf(name: ChartName, inbox: Inbox, mayCrash: boolean): Futures | undefined {
+    const key = `${name} ${[...this.inboxes.values()].indexOf(inbox)} ${mayCrash}`;
+    if (this.futures.has(key) || isAddressed(this.draft, name)) return this.futures.get(key);
+    const kind = kindOfChart(name);
+    const orders = this.outputsOf('head').flatMap((output) => (output.type === 'tell' ? [output.order] : []));
+    const timers = timersOf(this.draft).map((timer) => `TIMER.${timer}`);
+    const types =
+      kind === 'leg' ? orders.filter((order) => mayCrash || order !== 'CRASH') : [...timers, ...LOG_REPLIES];
+    const possible: readonly EventObject[] = [
+      ...inbox.events,
+      ...types.map((type) => ({ type })),
+      ...this.assembly.spontaneous.flatMap(({ at, event }) => (at === kind && event !== undefined ? [event] : [])),
+      ...(kind === 'child' && hasOperator(this.draft, this.setting.bounds) ? this.messagesOf('operator') : []),
+    ];
+    this.futures.set(key, this.stepsOf(name).futures(possible));
+    return this.futures.get(key);
+  }
+
+  private party(name: ChartName, id: string, { head = 0, place }: { head?: number; place?: number }): Party {
+    const { draft, assembly, children, heads, added } = this;
+    const { act, bounds, mode } = this.setting;
+    const kind = kindOfChart(name) as PartyWiring['kind'];
+    const inbox = kind === 'leg' ? this.inboxOf() : kind === 'child' ? this.inboxOf(place) : undefined;
+    const timers = timersOf(draft);
+    const first = (kind === 'child' ? (place ?? 0) + 1 : 0) * timers.length;
+    /** Only the given head is known to tell its legs CRASH exactly when it crashes. */
+    const countsCrashes = kind === 'leg' && mode !== 'run' && draft.open?.charts.head === undefined;
+    const places = children.flatMap((child, at) =>
+      [child.id, ...heads.map((_, each) => this.legOf(each, at))].map((each) => [each, at] as const),
+    );
+    const wiring: PartyWiring = {
+      kind,
+      id,
+      mode,
+      inbox,
+      countsCrashes: countsCrashes ? bounds.coordinatorCrashes : 0,
+      steps: this.stepsOf(name),
+      siblings: kind === 'child' ? children.map(({ chart }) => this.stepsOf(chart)) : [],
+      party: head === 1 ? SECOND : undefined,
+      group: children[place ?? 0]?.group ?? 'preparing',
+      placeOf: (of) => places.find(([each]) => each === of)?.[1],
+      link:
+        place === undefined
+          ? undefined
+          : kind === 'leg'
+            ? { to: [children[place]?.id as string], inbox: this.inboxOf(place) }
+            : { to: heads.map((_, each) => this.legOf(each, place)), inbox: this.inboxOf() },
+      futures: (crashes) => inbox && this.futuresOf(name, inbox, !countsCrashes || crashes < bounds.coordinatorCrashes),
+      head: heads[head] as string,
+      legs:
+        kind === 'head'
+          ? children.map(({ group }, at) => ({
+              id: this.legOf(head, at),
+              group,
+              text: legText(group, this.stepsOf('leg').initial),
+            }))
+          : [],
+      folds: foldsIn(draft, parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }),
+      toldTo: assembly.toldTo,
+      timers: new Map(
+        timers.map((timer, index) => [timer, mode === 'run' ? (this.durations[first + index] as number) : 1]),
+      ),
+      addressed: (to, event) => added.addressed(to, event),
+      isAtOnce: (access) =>
+        bounds.logAccess === 'atomic' &&
+        assembly.outcomes(kind as Caller, access).join() === 'answered' &&
+        assembly.asked(access, kind as Caller, false).length === 1,
+      client: added.clientOf(id),
+      edited: assembly.edited ?? [],
+      checksRetries: kind === 'child' && isEdited(assembly, 'child') && !tellsRetriesApart(draft),
+      isSplit: bounds.logAccess === 'split' && kind !== 'operator' && added.clientOf(id) === undefined,
+    };
+    if (inbox !== undefined) this.happenings.deliveries(id, inbox, mode);
+    if (kind !== 'leg') this.happenings.accesses(id, kind, this.accessesOf(kind));
+    return {
+      id,
+      role: kind,
+      behaviour: new CompositeParty(wiring),
+      speaks: true,
+      ...(kind === 'leg' && { host: heads[head] as string }),
+    };
+  }
+}
+
+/** Throws `MachineRefused`. */
+export const compositeModel = (draft: Draft, setting: Setting): Model => new Composition(draft, setting).model();
+
+export function compositeJudging(draft: Draft, { act, mode }: Setting, properties: readonly Property[]): Judging {
+  const children = act.children.map((child) => ({
+    child: child.child,
+    required: child.required,
+    ...(groupOf(child) === 'unprepared' && { unprepared: true }),
+  }));
+  const ended = (A4: boolean, A7: boolean, coordinator: 'up' | 'gone'): Said => ({
+    role: 'engine',
+    body: { type: 'run.ended', quiet: true, assumptions: { A4, A5: true, A6: true, A7 }, coordinator },
+  });
+  /** In a run, as in the tuned simulator, a coordinator that may wait for ever has not failed to decide. */
+  const mayWait = mode === 'run' && draft.rules.restartPolicy === 'wait';
+  const factsOf = (world: World): string =>
+    [
+      !world.child?.some((each) => hasMark(each, 'stopped')),
+      !mayWait || isStarted(world),
+      world.head?.every((each) => hasMark(each, 'gone')) === true ? 'gone' : 'up',
+    ].join();
+  const endings = [true, false].flatMap((A4) =>
+    [true, false].flatMap((A7) =>
+      (['up', 'gone'] as const).map((coordinator) => ({
+        when: (world: World) => factsOf(world) === [A4, A7, coordinator].join(),
+        said: ended(A4, A7, coordinator),
+      })),
+    ),
+  );
+  return {
+    properties,
+    judgement: judgementFor(draft.switches),
+    children: act.children.map(
+      (child) =>
+        ({
+          name: child.child,
+          about: groupOf(child) === 'preparing' ? 'required' : groupOf(child),
+        }) as Judging['children'][number],
+    ),
+    prologue: [{ role: 'engine', body: { type: 'composite.issued', children, joinRule: act.joinRule } }],
+    ending: undefined,
+    endings,
+    endsInRetries: true,
+    excuse: (property) => (isRequired(property, draft) ? undefined : whyNotClaimed(property, draft)),
+    unjudged: (property) =>
+      isLeftOut(property, draft) ? whyNotClaimed(property, draft) : property.id === 'TB' ? NO_CLOCK : undefined,
+  };
+}

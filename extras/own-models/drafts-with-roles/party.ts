@@ -1,0 +1,388 @@
+/**
+ * A head, a leg, a child or the operator as a party of the open engine. Beside the state of its chart it keeps what the tuned
+ * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs.
+ */
+import { foldHolds } from '../../../model/composite/coordinator.ts';
+import { effectiveOutputs } from '../../../model/composite/crash.ts';
+import { ROLE_OF } from '../../../model/composite/own-outputs.ts';
+import { promiseStatusAfter } from '../../../model/composite/promise-status.ts';
+import { areAlike, retryOf } from '../../../model/composite/retries.ts';
+import type { ChartState } from '../../../model/machine/chart-states.ts';
+import type { EventObject } from '../../../model/machine/setup.ts';
+import type { ObservationBody } from '../../../model/observation.ts';
+import { GROUPS, type LogReply, type Message, type Output, SENDER } from '../../../model/outputs.ts';
+import {
+  type Behaviour,
+  type PartyEvent,
+  type PartyOutput,
+  type Reaction,
+  type StateView,
+  SystemRefused,
+} from '../../../model/system/model.ts';
+import { accessIndex, answerBody, invokedBody, receivedBody } from '../../../sims/composite/compiled-draft.ts';
+import { crashesAnywhere, type Outcome } from '../../../sims/model-checker/assembly.ts';
+
+import {
+  ABANDONED,
+  ANSWER,
+  call,
+  LOG,
+  legText,
+  type PartyWiring,
+  type Pending,
+  type State,
+  type Stimulus,
+  unknownOf,
+} from './party-wiring.ts';
+
+const MOST_FOLDS = 64;
+
+type Result = Reaction<State> | undefined;
+
+/** What the engine's own conditions read of a party. */
+export type PartyFacts = Pick<State, 'marks' | 'promise'> & Pick<ChartState, 'tags'>;
+
+export class CompositeParty implements Behaviour<State> {
+  private readonly wiring: PartyWiring;
+
+  constructor(wiring: PartyWiring) {
+    this.wiring = wiring;
+  }
+
+  start(): Reaction<State> {
+    const { steps, legs } = this.wiring;
+    const tags = legs.map(({ text }) => text).sort();
+    const idle = { waiting: [], pending: null, isDown: false, marks: [], crashes: 0, about: null };
+    return { state: { chart: steps.initial, legs: tags, promise: 'none', ...idle }, outputs: [] };
+  }
+
+  key({ chart, waiting, pending, isDown, promise, marks, legs, crashes, about }: State): string {
+    return JSON.stringify([chart.key, waiting, pending, isDown, promise, marks, legs, crashes, about]);
+  }
+
+  view({ chart, isDown, marks, promise }: State): PartyFacts & StateView {
+    return { ...this.wiring.steps.view(chart, isDown, this.wiring.siblings), marks, promise, tags: chart.tags };
+  }
+
+  renamed(state: State, names: ReadonlyMap<string, string>): State {
+    return state.about === null ? state : { ...state, about: names.get(state.about) ?? state.about };
+  }
+
+  react(state: State, event: PartyEvent): Result {
+    if (event.type.startsWith('$') || event.type === ANSWER) return this.stimulated(state, event as Stimulus);
+    if (event.from === undefined) return this.arrives(state, event as Message);
+    return state.isDown ? undefined : this.isTold(state, event);
+  }
+
+  /** A message that names its receiver has no observation of its own, so the engine says that it was taken. */
+  private isTold(state: State, event: PartyEvent): Result {
+    const taken = this.takes(state, event);
+    if (taken === undefined) return undefined;
+    const { name } = this.view(taken.state);
+    const said = this.says({ type: 'moved', event: `${event.type} from ${event.from}`, state: name, tags: [] });
+    return { state: taken.state, outputs: [said, ...taken.outputs] };
+  }
+
+  private stimulated(state: State, stimulus: Stimulus): Result {
+    const { pending, waiting } = state;
+    switch (stimulus.type) {
+      case '$take':
+        return state.isDown ? undefined : this.takes(state, stimulus.event, [], stimulus);
+      case '$happen':
+        return this.happens({ ...state, about: stimulus.about ?? null }, stimulus.what);
+      case '$mark':
+        return this.marked(state, stimulus.mark);
+      case '$host':
+        return { state: { ...state, isDown: stimulus.isDown }, outputs: [] };
+      case '$arrive':
+        return this.arrives(state, stimulus.message);
+      case '$timer': {
+        const said = this.says({ type: 'timer.fired', timer: stimulus.timer });
+        return this.takes(state, { type: `TIMER.${stimulus.timer}` }, [said]) ?? { state, outputs: [said] };
+      }
+      case '$deliver':
+        return state.isDown || !waiting.includes(stimulus.message) ? undefined : this.delivers(state, stimulus);
+      case '$lose': {
+        if (!waiting.includes(stimulus.message)) return undefined;
+        const said = this.says({ type: 'fault', fault: 'message lost' }, 'engine');
+        return { state: { ...state, waiting: waiting.filter((each) => each !== stimulus.message) }, outputs: [said] };
+      }
+      case '$access':
+        return pending?.stage === 'request' && accessIndex(pending.access) === accessIndex(stimulus.access)
+          ? this.asks(state, stimulus.outcome, stimulus.way)
+          : undefined;
+      case '$go on':
+        if (pending?.stage === 'reply') return this.hears(state, pending.reply as LogReply);
+        return pending?.stage === 'write' ? this.toLog(state, { type: '$write' }, 'answered') : undefined;
+      case ANSWER:
+        return pending?.stage === 'sent'
+          ? this.toLog(state, { ...stimulus }, pending.outcome ?? 'answered')
+          : undefined;
+      case '$answer':
+        return pending === null ? undefined : this.isAnswered(state, pending, stimulus);
+      case '$tags': {
+        const place = state.legs.indexOf(stimulus.before);
+        if (place < 0) return undefined;
+        const after = { ...state, legs: state.legs.with(place, stimulus.after).sort() };
+        return (stimulus.isOrder ? undefined : this.settles(after, 0)) ?? { state: after, outputs: [] };
+      }
+      case '$settle':
+        return this.settles(state, stimulus.depth);
+    }
+  }
+
+  // ---- the chart -------------------------------------------------------------------------------------------------------
+
+  /** `first`: what comes out before the chart's outputs. The access to the log comes last, since its answer may come at once. */
+  private takes(
+    state: State,
+    event: EventObject,
+    first: readonly PartyOutput[] = [],
+    { isOrder = false, depth = 0 }: { readonly isOrder?: boolean; readonly depth?: number } = {},
+  ): Result {
+    const { kind, id, steps, head, group, countsCrashes } = this.wiring;
+    const reaction = steps.take(state.chart, event);
+    if (this.wiring.checksRetries) this.checkRetryOf(event, state.chart);
+    if (reaction === null) return undefined;
+    const crashes = Math.min(countsCrashes, state.crashes + Number(event.type === 'CRASH'));
+    const effective = effectiveOutputs(event.type, steps.attested(reaction.outputs, event, isOrder));
+    const promise = kind === 'child' ? promiseStatusAfter(state.promise, effective) : state.promise;
+    let after = this.tidied({ ...state, chart: reaction.target, crashes, promise });
+    const outputs = [...first, ...effective.flatMap((output) => this.outputsOf(output, state, event))];
+    const [access, another] = effective.flatMap((output) => (output.type === 'call' ? [output.access] : []));
+    if (another !== undefined)
+      throw new SystemRefused(`${id}: two accesses to the log in one reaction to ${event.type}`);
+    if (access !== undefined) {
+      outputs.push(...this.abandons(after));
+      after = { ...after, pending: { access, stage: 'request' } };
+      const isAtOnce = this.wiring.isAtOnce(access) && !/^(READ|CAS)\./.test(event.type);
+      const asked = isAtOnce ? this.asks(after, 'answered', 0) : undefined;
+      after = asked?.state ?? after;
+      outputs.push(...(asked?.outputs ?? []));
+    }
+    const [was, is] = [legText(group, state.chart), legText(group, after.chart)];
+    if (kind === 'leg' && was !== is) outputs.push(call(head, { type: '$tags', before: was, after: is, isOrder }));
+    if (kind === 'head' && this.listensIn(after.chart)) outputs.push(call(id, { type: '$settle', depth: depth + 1 }));
+    return { state: after.pending === null ? { ...after, about: null } : after, outputs };
+  }
+
+  private checkRetryOf(event: EventObject, chart: ChartState): void {
+    const { id, steps } = this.wiring;
+    const retry = retryOf(event);
+    if (retry === undefined || areAlike(steps.take(chart, event), steps.take(chart, retry))) return;
+    throw new SystemRefused(
+      `${id} tells a retry of ${event.type} from the first one, but only in a state that the data of a message leads to: let the leg send its retry under a type of your own`,
+    );
+  }
+
+  private outputsOf(output: Output, { about }: State, event: EventObject): readonly PartyOutput[] {
+    const { id, legs, toldTo, link, mode, timers, addressed } = this.wiring;
+    switch (output.type) {
+      case 'observe':
+        return [this.says(output.observation, undefined, about ?? id)];
+      case 'call':
+        return [this.says(invokedBody(accessIndex(output.access)))];
+      case 'tell': {
+        const told = legs.filter(({ group }) => toldTo(output.order).includes(group));
+        return told.map((leg) => call(leg.id, { type: '$take', event: { type: output.order }, isOrder: true }));
+      }
+      case 'send': {
+        const { message, to } = output;
+        const address = to === SENDER ? (event as PartyEvent).from : to;
+        if (to !== undefined && typeof address !== 'string')
+          throw new SystemRefused(`${id} replies to ${event.type}, which has no sender: use send() or sendTo()`);
+        if (typeof address === 'string') return addressed(address, { ...message, from: id });
+        if (link === undefined) return about === null ? [] : [call(about, { type: '$take', event: message })];
+        const isCall = mode !== 'run' && link.inbox.numberOf(message) >= 0;
+        const sent = 'from' in message ? { type: '$arrive', message } : message;
+        return link.to.map((each) => (isCall ? call(each, sent) : { type: 'send', to: each, event: sent }));
+      }
+      case 'arm': {
+        const { timer, mode: how } = output;
+        const ms = timers.get(timer);
+        if (ms === undefined)
+          throw new SystemRefused(`${id} starts the timer "${timer}" in a computed action: name it under timers`);
+        const resumes = how === 'resume' && mode === 'run' && { resumes: true as const };
+        return Number.isFinite(ms) ? [{ type: 'arm', timer, ms, event: { type: '$timer', timer }, ...resumes }] : [];
+      }
+      case 'disarm':
+        return [output];
+      default:
+        return [];
+    }
+  }
+
+  private says(body: ObservationBody, role?: 'engine', about = this.wiring.id): PartyOutput {
+    const { kind, party, placeOf } = this.wiring;
+    const child = placeOf(about);
+    const named = role === undefined && party !== undefined && { party };
+    return { type: 'observe', role: role ?? ROLE_OF[kind], ...named, ...(child !== undefined && { child }), body };
+  }
+
+  private listensIn(chart: ChartState): boolean {
+    return this.wiring.folds.some(({ event }) => this.wiring.steps.take(chart, event) !== null);
+  }
+
+  /** Takes the first fold that holds and that the head handles. */
+  private settles(state: State, depth: number): Result {
+    const { folds, steps, id } = this.wiring;
+    if (state.isDown) return undefined;
+    if (depth > MOST_FOLDS)
+      throw new SystemRefused(`${id}: it never comes to rest; a fold must lead to a state that ignores it`);
+    const legs = state.legs.map((each) => each.split('|'));
+    const [preparing = [], unprepared = [], optional = []] = GROUPS.map((group) =>
+      legs.flatMap(([of, ...tags]) => (of === group ? [new Set(tags)] : [])),
+    );
+    const fold = folds.find(
+      (each) => steps.take(state.chart, each.event) !== null && foldHolds(each, { preparing, unprepared, optional }),
+    );
+    return fold && this.takes(state, fold.event, [], { depth });
+  }
+
+  // ---- messages --------------------------------------------------------------------------------------------------------
+
+  private tidied(state: State): State {
+    const { inbox, futures, mode } = this.wiring;
+    const future = mode === 'run' ? undefined : futures(state.crashes);
+    return inbox === undefined || future === undefined
+      ? state
+      : { ...state, waiting: inbox.alive(state.waiting, state.chart, future) };
+  }
+
+  /** In a run a message waits only if the sink has a choice of answers. */
+  private arrives(state: State, message: Message): Result {
+    const { inbox, mode } = this.wiring;
+    const number = inbox?.numberOf(message) ?? -1;
+    const [usual, ...others] = inbox?.hearings(message, state.marks.includes('revoked')) ?? [];
+    if (usual === undefined || (state.isDown && (mode === 'run' || number < 0))) return undefined;
+    if (number < 0 || (mode === 'run' && others.length === 0)) return this.receives(state, usual);
+    if (state.waiting.includes(number)) return undefined;
+    const after = this.tidied({ ...state, waiting: [...state.waiting, number].sort((a, b) => a - b) });
+    const isNeverTaken =
+      mode === 'ends' && !state.isDown && this.tidied({ ...state, waiting: [number] }).waiting.length === 0;
+    return { state: after, outputs: isNeverTaken ? this.received(usual) : [] };
+  }
+
+  private delivers(state: State, { message, hearing }: Extract<Stimulus, { type: '$deliver' }>): Result {
+    const { inbox, mode } = this.wiring;
+    const event = inbox?.hearings(inbox.messages[message] as Message, state.marks.includes('revoked'))[hearing];
+    if (event === undefined) return undefined;
+    if (mode !== 'run') return this.takes(state, event, this.received(event));
+    return this.receives({ ...state, waiting: state.waiting.filter((each) => each !== message) }, event);
+  }
+
+  /** The arrival is observed, also if the chart ignores it. */
+  private receives(state: State, event: EventObject): Reaction<State> {
+    return this.takes(state, event, this.received(event)) ?? { state, outputs: this.received(event) };
+  }
+
+  private received(event: EventObject): readonly PartyOutput[] {
+    const body = this.wiring.kind === 'child' ? receivedBody(event) : undefined;
+    return body === undefined ? [] : [this.says(body)];
+  }
+
+  // ---- the log ---------------------------------------------------------------------------------------------------------
+
+  private asks(state: State, outcome: Outcome, way: number): Result {
+    const { access } = state.pending as Pending;
+    return outcome === 'unreachable'
+      ? this.hears(state, unknownOf(access))
+      : this.toLog(state, { type: '$access', way }, outcome);
+  }
+
+  private toLog(state: State, event: object, outcome: Outcome): Reaction<State> {
+    const { access } = state.pending as Pending;
+    const { id, kind, client } = this.wiring;
+    const asked = { ...event, access, outcome, caller: id, kind, ...(client !== undefined && { client }) };
+    return { state: { ...state, pending: { access, stage: 'sent', outcome } }, outputs: [call(LOG, asked)] };
+  }
+
+  private isAnswered(
+    state: State,
+    { access }: Pending,
+    { reply, isAtOnce }: Extract<Stimulus, { type: '$answer' }>,
+  ): Result {
+    if (reply === 'later') return { state: { ...state, pending: { access, stage: 'write' } }, outputs: [] };
+    if (isAtOnce === true || !this.wiring.isSplit) return this.hears(state, reply);
+    return { state: { ...state, pending: { access, stage: 'reply', reply } }, outputs: [] };
+  }
+
+  private hears(state: State, reply: LogReply): Reaction<State> {
+    const said = this.says(answerBody(reply, accessIndex((state.pending as Pending).access)));
+    const idle = { ...state, pending: null };
+    return this.takes(idle, { type: reply }, [said]) ?? { state: { ...idle, about: null }, outputs: [said] };
+  }
+
+  /** A write may still take effect when its caller has stopped waiting. */
+  private abandons({ pending }: State): readonly PartyOutput[] {
+    const { client, isSplit, kind } = this.wiring;
+    if (pending === null) return [];
+    const { access, stage } = pending;
+    if (client !== undefined) return stage === 'sent' ? [call(client, { type: ABANDONED })] : [];
+    const strays = access.operation === 'cas' && (stage === 'write' || (stage === 'request' && isSplit));
+    return strays ? [call(LOG, { type: '$stray', stray: { access, stage, kind } })] : [];
+  }
+
+  // ---- faults ----------------------------------------------------------------------------------------------------------
+
+  private marked(state: State, mark: string): Result {
+    if (state.marks.includes(mark) || (mark === 'gone' && !state.isDown)) return undefined;
+    const after = { ...state, marks: [...state.marks, mark].sort() };
+    return (
+      (mark === 'revoked' && !state.isDown && this.takes(after, { type: 'HANDLE.revoked' })) || {
+        state: after,
+        outputs: [],
+      }
+    );
+  }
+
+  /** The built-in legs ignore every message while their coordinator is down. Edited ones have to be told. */
+  private toLegs(isDown: boolean): readonly PartyOutput[] {
+    return crashesAnywhere(this.wiring) ? this.wiring.legs.map(({ id }) => call(id, { type: '$host', isDown })) : [];
+  }
+
+  private happens(
+    state: State,
+    { event, eventOnceRevoked, effect }: Extract<Stimulus, { type: '$happen' }>['what'],
+  ): Result {
+    const { kind, steps, timers, mode } = this.wiring;
+    const isRevoked = state.marks.includes('revoked');
+    const taken = ((isRevoked ? eventOnceRevoked : undefined) ?? event) as EventObject;
+    const marked = (mark: string): State => ({ ...state, marks: [...new Set([...state.marks, mark])].sort() });
+    const needsNoHandler = kind === 'child' || effect === 'restart' || crashesAnywhere(this.wiring);
+    const felt = (after: State, first: readonly PartyOutput[]): Result =>
+      this.takes(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
+    if (effect === 'revoke handle') {
+      const said = [this.says({ type: 'revoked' }, 'engine')];
+      return isRevoked
+        ? undefined
+        : state.isDown
+          ? { state: marked('revoked'), outputs: said }
+          : felt(marked('revoked'), said);
+    }
+    if (state.isDown !== (effect === 'restart') || state.marks.includes('gone')) return undefined;
+    switch (effect) {
+      case 'crash': {
+        const disarmed = [...timers.keys()].flatMap((timer) =>
+          steps.handles(`TIMER.${timer}`) ? [{ type: 'disarm', timer } as const] : [],
+        );
+        const waiting = mode === 'run' ? [] : state.waiting;
+        const first = [this.says({ type: 'crashed' }), ...disarmed, ...this.abandons(state)];
+        const crashed = felt({ ...state, isDown: true, pending: null, waiting }, first);
+        return crashed && { state: crashed.state, outputs: [...crashed.outputs, ...this.toLegs(true)] };
+      }
+      case 'restart': {
+        const up = { ...state, isDown: false };
+        const first = [this.says({ type: 'restarted' }), ...this.toLegs(false)];
+        const informed = kind === 'head' && isRevoked ? this.takes(up, { type: 'HANDLE.revoked' }, first) : undefined;
+        return felt(informed?.state ?? up, informed?.outputs ?? first);
+      }
+      case 'start':
+        return state.marks.includes('started') ? undefined : this.takes(marked('started'), taken);
+      case 'stop':
+        return this.takes(marked('stopped'), taken, [this.says({ type: 'stopped' }, 'engine')]);
+      default:
+        return kind === 'operator' && state.pending !== null ? undefined : this.takes(state, taken);
+    }
+  }
+}

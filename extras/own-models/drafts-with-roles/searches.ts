@@ -1,0 +1,102 @@
+/** One search of a composite on the open engine, and how a failure file names it. */
+
+import * as z from 'zod';
+import type { Draft } from '../../../model/composite/draft.ts';
+import { type Parsed, parsed } from '../../../model/input.ts';
+import { problemsOf } from '../../../model/json/schema-problems.ts';
+import type { Property } from '../../../properties/property.ts';
+import { PROPERTIES } from '../../../properties/registry.ts';
+import { type Act, misfitOf } from '../../../sims/composite/act.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { Verified } from '../../../sims/model-checker/verified.ts';
+import { allowedText } from '../../../sims/systems/composite/model-checked/allowances.ts';
+import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { compositeBounds, compositeSettingSchema } from '../../../sims/systems/composite/model-checked/explorable.ts';
+import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { countKindsOfChildren, smaller } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import { isLeftOut } from '../../../sims/systems/composite/required.ts';
+import type { OpenSystem } from '../engine/system.ts';
+import { type OpenVerificationOptions, verifyingOpen } from '../engine/verification.ts';
+import type { Setting } from './model.ts';
+import { openComposite } from './system.ts';
+
+export interface OpenSearch extends Setting {
+  readonly mode: 'search' | 'ends';
+  /** Only the draft's own properties are judged; without the monitors' memory there are fewer states. */
+  readonly onlyOwn: boolean;
+}
+
+export const hasOwnFaults = ({ open }: Draft): boolean =>
+  Object.values({ ...open?.faults?.crash, ...open?.faults?.stop }).some((times) => times !== undefined && times > 0);
+
+/** Small composites in which what must end is judged, each with one kind of fault, since its graph keeps every step. */
+export function endScenes(
+  act: Act,
+  drafts: readonly Draft[],
+): readonly (Omit<Setting, 'mode'> & { readonly name: string })[] {
+  const scene = (name: string, children: number, bounds: Partial<CompositeBounds>, isOwn = false) => ({
+    name,
+    act: smaller(act, children),
+    bounds: { ...CALM, ...bounds },
+    ownFaults: isOwn,
+  });
+  const kinds = countKindsOfChildren(drafts);
+  const ofLoneChild = scene('of one child, with an outage and losses', 1, {
+    logOutages: 1,
+    lostReplies: 'of writes',
+    losses: 1,
+  });
+  /** A lone child runs only one of several machines, and cannot be both a `firstChild` and a `lastChild`. */
+  const ofEachKind = [
+    scene('with an outage', kinds, { logOutages: 1 }),
+    scene('with a lost message', kinds, { losses: 1 }),
+  ];
+  return [
+    scene('with refusals', 2, { refusals: true }),
+    scene('with a crash of the coordinator', 2, { coordinatorCrashes: 1 }),
+    scene('with a crash of a child', 2, { childCrashes: 1 }),
+    ...(kinds <= 2 ? [ofLoneChild] : []),
+    ...(kinds > 1 ? ofEachKind : []),
+    ...(drafts.some(hasOwnFaults) ? [scene("with the faults of the draft's roles", 2, {}, true)] : []),
+  ];
+}
+
+const isJudgedAtEnds = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
+
+export function systemOfSearch(draft: Draft, search: OpenSearch): OpenSystem {
+  const judged = search.onlyOwn ? [] : PROPERTIES.filter(search.mode === 'search' ? isJudgedByStep : isJudgedAtEnds);
+  return openComposite(
+    draft,
+    search,
+    judged.filter((each) => !isLeftOut(each, draft)),
+  );
+}
+
+/** The result has the properties that this search judges, and no others. */
+export function* searching(
+  draft: Draft,
+  search: OpenSearch,
+  options: Omit<OpenVerificationOptions, 'liveness'>,
+): Slices<Verified> {
+  const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
+  const verified = yield* verifyingOpen(systemOfSearch(draft, search), { ...options, liveness: mode === 'ends' });
+  const composite = { act, allow: allowedText(bounds), logAccess: bounds.logAccess, mode, onlyOwn, ownFaults };
+  const walks = (verified.walks ?? []).map((walk) => ({ ...walk, setting: { ...walk.setting, composite } }));
+  return { ...verified, walks };
+}
+
+const savedSchema = compositeSettingSchema.extend({
+  mode: z.enum(['search', 'ends']),
+  onlyOwn: z.boolean(),
+  ownFaults: z.boolean(),
+});
+
+/** `saved`: what `searching` has put into the setting of a failure file. */
+export function systemOfSaved(draft: Draft, saved: unknown): Parsed<OpenSystem> {
+  const read = savedSchema.safeParse(saved);
+  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, saved) };
+  const misfit = misfitOf(read.data.act, draft.switches.profile);
+  if (misfit !== undefined) return { ok: false, problems: [misfit] };
+  const bounds = compositeBounds(read.data);
+  return bounds.ok ? parsed(systemOfSearch(draft, { ...read.data, bounds: bounds.value })) : bounds;
+}

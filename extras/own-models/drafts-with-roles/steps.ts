@@ -1,0 +1,133 @@
+/** The chart of a built-in role on the open engine: events may carry any data, so they are numbered as they come. */
+
+import { REFERENCE } from '../../../model/composite/draft.ts';
+import { messageText } from '../../../model/composite/heard-events.ts';
+import { BUILT, type MachineKind } from '../../../model/composite/machines.ts';
+import { OBSERVABLE } from '../../../model/composite/observable.ts';
+import { checkOutput } from '../../../model/composite/own-outputs.ts';
+import { causeOf, counts } from '../../../model/machine/attested.ts';
+import { type ChartState, type ChartStates, type Reaction, statesOf } from '../../../model/machine/chart-states.ts';
+import { handles } from '../../../model/machine/dead-handlers.ts';
+import { type NewState, statesIn } from '../../../model/machine/redraw.ts';
+import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
+import { placeOfKey } from '../../../model/machine/statechart.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import type { Output } from '../../../model/outputs.ts';
+import type { StateView } from '../../../model/system/model.ts';
+import { anyOf } from '../system/state-view.ts';
+
+/** The events that a chart has been asked about, which only grow. */
+const grown = new WeakMap<RoleMachine, RoleMachine & { readonly alphabet: EventObject[] }>();
+
+export class Steps {
+  readonly initial: ChartState;
+  private readonly kind: MachineKind;
+  private readonly role: RoleMachine & { readonly alphabet: EventObject[] };
+  private readonly builtInEvents: readonly EventObject[];
+  private readonly chart: ChartStates;
+  private readonly numbers: Map<string, number>;
+  private readonly checked = new WeakSet<Reaction>();
+  private readonly paths: readonly string[];
+  private readonly tags: readonly string[];
+
+  constructor(kind: MachineKind, role: RoleMachine) {
+    this.kind = kind;
+    this.builtInEvents = BUILT[kind](REFERENCE.rules).alphabet;
+    this.role = grown.get(role) ?? { ...role, alphabet: [...role.alphabet] };
+    grown.set(role, this.role);
+    this.chart = statesOf(this.role);
+    this.initial = this.chart.initial;
+    this.numbers = new Map(this.role.alphabet.map((event, number) => [messageText(event), number]));
+    const states = [...statesIn(role.machine.config as NewState)];
+    this.paths = states.slice(1).map(([, path]) => path.join('.'));
+    this.tags = states.flatMap(([{ tags = [] }]) => tags);
+  }
+
+  handles(type: string): boolean {
+    return handles(this.role.machine, type);
+  }
+
+  numberOf(event: EventObject): number {
+    const key = messageText(event);
+    const number = this.numbers.get(key) ?? this.role.alphabet.push(event) - 1;
+    this.numbers.set(key, number);
+    return number;
+  }
+
+  /** Null if the state ignores the event. */
+  take(state: ChartState, event: EventObject): Reaction | null {
+    const reaction = this.chart.reaction(state, this.numberOf(event));
+    if (reaction === null || this.checked.has(reaction)) return reaction;
+    this.checked.add(reaction);
+    for (const output of reaction.outputs) checkOutput(this.kind, event.type, output);
+    return reaction;
+  }
+
+  /** The outputs of a reaction, without the observations that its event does not attest. */
+  attested(outputs: readonly Output[], event: EventObject, isOrder = false): readonly Output[] {
+    const cause = causeOf(event, this.builtInEvents, isOrder);
+    return outputs.filter((output) => counts(output, cause, OBSERVABLE[this.kind]));
+  }
+
+  /**
+   * What events can still cause from a state on, if only `possible` ones come: nothing if the text is empty, and the same
+   * if the texts are equal.
+   */
+  futures(possible: readonly EventObject[]): (state: ChartState, event: EventObject) => string {
+    const numbers = [...new Set(possible.map((event) => this.numberOf(event)))];
+    const closures = new Map<ChartState, readonly ChartState[]>();
+    const effects = new Map<Reaction, number>();
+    const texts = new Map<string, number>();
+    const effectOf = (reaction: Reaction | null): number => {
+      if (reaction === null) return 0;
+      if (!effects.has(reaction)) {
+        const text = JSON.stringify([reaction.target.key, reaction.outputs]);
+        texts.set(text, texts.get(text) ?? texts.size + 1);
+        effects.set(reaction, texts.get(text) as number);
+      }
+      return effects.get(reaction) as number;
+    };
+    const closure = (state: ChartState): readonly ChartState[] => {
+      const found = new Set([state]);
+      for (const each of found)
+        for (const event of numbers) found.add(this.chart.reaction(each, event)?.target ?? each);
+      return [...found];
+    };
+    return (state, event) => {
+      if (!closures.has(state)) closures.set(state, closure(state));
+      const number = this.numberOf(event);
+      const column = (closures.get(state) ?? []).map((each) => effectOf(this.chart.reaction(each, number)));
+      return column.some((effect) => effect !== 0) ? column.join() : '';
+    };
+  }
+
+  /** A tag, state or field that the chart lacks would make a property false or true for ever, so it is refused. */
+  view({ key, snapshot, tags }: ChartState, isDown: boolean, others: readonly Steps[] = []): StateView {
+    const all = [this, ...others];
+    const refuse = (what: string, name: string, known: readonly string[]): never => {
+      throw new TypeError(`a ${this.kind} has no ${what} "${name}": ${nearestText(name, known)}`);
+    };
+    const [allTags, paths] = [all.flatMap((each) => each.tags), all.flatMap((each) => each.paths)];
+    const fields = all.flatMap((each) => Object.keys(each.initial.snapshot.context));
+    return {
+      name: placeOfKey(key),
+      value: snapshot.value,
+      isDown,
+      context: new Proxy(snapshot.context, {
+        get: (context, field) =>
+          typeof field === 'symbol' || field in context || field === 'toJSON' || fields.includes(field)
+            ? context[field]
+            : refuse('field of its context', field, fields),
+      }),
+      hasTag: anyOf('hasTag', (tag: string) => (allTags.includes(tag) ? tags.has(tag) : refuse('tag', tag, allTags))),
+      matches: anyOf('matches', (value: unknown) => {
+        const unknown = placeOfKey(JSON.stringify([value]))
+          .split(' and ')
+          .find(
+            (path) => !paths.some((each) => each === path || (typeof value !== 'string' && each.endsWith(`.${path}`))),
+          );
+        return unknown === undefined ? snapshot.matches(value as never) : refuse('state', unknown, paths);
+      }),
+    };
+  }
+}

@@ -1,0 +1,168 @@
+/** A composite act under a draft, as a system of the open engine. */
+
+import type { Draft } from '../../../model/composite/draft.ts';
+import { type Parsed, refused } from '../../../model/input.ts';
+import type { Observation } from '../../../model/observation.ts';
+import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
+import { PROPERTIES } from '../../../properties/registry.ts';
+import { type Act, actSchema, misfitOf, withChildren } from '../../../sims/composite/act.ts';
+import { MAIN_SCENARIOS, type Scenario } from '../../../sims/composite/scenario.ts';
+import { keepInThread } from '../../../sims/run/in-thread.ts';
+import type { SystemKind } from '../../../sims/run/kind.ts';
+import { PlainSystem } from '../../../sims/run/plain-system.ts';
+import type { Recorder } from '../../../sims/run/recorder.ts';
+import type { CampaignFault, System } from '../../../sims/system.ts';
+import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { canComeUp, isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
+import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
+import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
+import { claimProperty } from '../engine/compiled.ts';
+import { type OpenScenario, openScenarioSchema } from '../engine/scenario.ts';
+import type { OpenSimulator } from '../engine/simulator.ts';
+import { OpenSystem } from '../engine/system.ts';
+import { claimsOf } from '../system/system-model.ts';
+import { compositeJudging, compositeModel, type Setting } from './model.ts';
+
+const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
+
+/** `monitors`: the composite's own properties that are judged; the draft's own always are. */
+export function openComposite(draft: Draft, setting: Setting, monitors: readonly Property[]): OpenSystem {
+  const system = new OpenSystem({
+    name: draft.name,
+    digest: draft.written?.digest ?? '',
+    model: compositeModel(draft, setting),
+    judging: compositeJudging(draft, setting, monitors),
+  });
+  /** The header of a trace names the draft that the file starts from. */
+  return Object.assign(system, { written: draft.written });
+}
+
+/** What may go wrong in a seeded run. Each run draws a few of them. */
+const IN_RUNS: CompositeBounds = {
+  ...CALM,
+  logAccess: 'split',
+  coordinatorCrashes: 2,
+  childCrashes: 2,
+  logOutages: 2,
+  lostReplies: 'all',
+  refusedWithoutValue: true,
+  unreachable: true,
+  refusals: true,
+  storeDown: true,
+  atOnce: true,
+  replica: true,
+  attacks: 1,
+  revocations: 1,
+  stops: 1,
+  operatorActs: 1,
+  impatience: 1,
+  rogueActs: 2,
+  logRestarts: 1,
+  logCollections: 1,
+};
+
+/** The open engine's scenarios on the time scale of an act, and long enough for its slowest timer. */
+export function scenariosFor(draft: Draft, act: Act, scenarios: readonly OpenScenario[]): readonly OpenScenario[] {
+  const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
+  const rounds = Math.ceil(quietWindow / retry);
+  return scenarios.map((each) => ({
+    ...each,
+    delays: [...delays].map((delay) => Math.min(delay, 100_000)),
+    maximumEvents: Math.min(1_000_000, 60 * rounds * (act.children.length + 1)),
+  }));
+}
+
+export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implements System<Act, OpenScenario> {
+  readonly draft: Draft;
+  readonly name: string;
+  readonly sent: Pick<Draft, 'name' | 'written'>;
+  readonly replayedUnder: string;
+  readonly failureFile = FAILURE_FILE;
+  readonly ownsStimuli = true;
+  readonly properties: readonly Property[];
+  override readonly judgement: Judgement;
+  private readonly bounds: CompositeBounds;
+  private readonly byAct = new Map<string, OpenSystem>();
+
+  /** `ruledOut`: faults that the runs must not have. */
+  constructor(draft: Draft, ruledOut: Partial<CompositeBounds> = {}) {
+    super();
+    const { name, written } = draft;
+    this.draft = draft;
+    this.name = name;
+    this.sent = { name, ...(written && { written }) };
+    this.replayedUnder = name;
+    this.bounds = { ...IN_RUNS, ...ruledOut };
+    this.properties = [...PROPERTIES, ...claimsOf(draft.open?.properties ?? {}).map(claimProperty)];
+    this.judgement = judgementFor(draft.switches);
+    keepInThread(this);
+  }
+
+  override isRequired(property: Property): boolean {
+    return !this.isLeftOut(property) && isRequired(property, this.draft);
+  }
+
+  override isLeftOut(property: Property): boolean {
+    return property.id === 'TB' || isLeftOut(property, this.draft);
+  }
+
+  cannotPass({ id }: Property): boolean {
+    return whyNotJudged('generic', this.draft, id) !== undefined;
+  }
+
+  override canComeUp(property: Property, act: Act): boolean {
+    return canComeUp(property, act);
+  }
+
+  simulation(act: Act, scenario: OpenScenario): OpenSimulator {
+    return this.of(act).simulation(act, scenario);
+  }
+
+  trace(recorder: Recorder, act: Act, end?: number): readonly Observation[] {
+    return this.of(act).trace(recorder, act, end);
+  }
+
+  /** A tape names its sites by party, so only the last child can go. Own properties may name any. */
+  override simpler(act: Act, scenario: OpenScenario): readonly (readonly [Act, OpenScenario])[] {
+    const { length } = act.children;
+    return length > 2 && this.properties.length === PROPERTIES.length
+      ? [[withChildren(act, (index) => index < length - 1), scenario]]
+      : [];
+  }
+
+  size(act: Act): readonly [number] {
+    return [act.children.length];
+  }
+
+  nameOf({ compositeId }: Act): string {
+    return compositeId;
+  }
+
+  /** Whether a fault of the composite can strike depends on the draft, so only those of the file's roles must. */
+  faults(act: Act, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+    const roles = Object.keys(this.draft.open?.roles ?? {});
+    const isOwn = ({ name }: CampaignFault) => roles.some((role) => name.endsWith(` ${role}`));
+    return this.of(act)
+      .faults(act, scenarios)
+      .map((fault) => (fault.use === 'required' && !isOwn(fault) ? { ...fault, use: 'optional' } : fault));
+  }
+
+  private of(act: Act): OpenSystem {
+    const key = JSON.stringify(act);
+    const system =
+      this.byAct.get(key) ?? openComposite(this.draft, { act, bounds: this.bounds, mode: 'run' }, PROPERTIES);
+    this.byAct.set(key, system);
+    return system;
+  }
+}
+
+export const OPEN_COMPOSITE: SystemKind<Act, OpenScenario> = {
+  name: 'open composite',
+  failureFile: FAILURE_FILE,
+  act: actSchema,
+  scenario: openScenarioSchema,
+  propertyIds: null,
+  named: (name: string): Parsed<System<Act, OpenScenario>> =>
+    refused('/draft', `${name} has functions, which only its file says`, `name it: --draft ${name}`),
+  misfit: (system, act) => misfitOf(act, (system as OpenCompositeSystem).draft.switches.profile),
+};

@@ -1,0 +1,244 @@
+/**
+ * `verify` for a draft with functions. What the tuned engine can hold it judges, and the open one adds the draft's own
+ * properties. A draft with roles runs on the open engine alone: searches for safety, small ones for what must end, and
+ * seeded runs for the faults that the searches leave out.
+ */
+
+import type { Draft } from '../../../model/composite/draft.ts';
+import { draftWord } from '../../../model/shell-word.ts';
+import type { Property } from '../../../properties/property.ts';
+import { PROPERTIES } from '../../../properties/registry.ts';
+import type { ExploredProperty } from '../../../properties/results/result.ts';
+import type { Act } from '../../../sims/composite/act.ts';
+import { sampledFailure } from '../../../sims/model-checker/sampled-failure.ts';
+import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
+import { NO_CLOSURE } from '../../../sims/model-checker/verification.ts';
+import type { Verified } from '../../../sims/model-checker/verified.ts';
+import { sampling } from '../../../sims/run/sample.ts';
+import { CALM, type CompositeBounds, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { missingBound } from '../../../sims/systems/composite/model-checked/occasions.ts';
+import type { SeenInRuns } from '../../../sims/systems/composite/model-checked/seeded-runs.ts';
+import { SMALL_SCENES } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import { type VerificationOptions, verifying } from '../../../sims/systems/composite/model-checked/verification.ts';
+import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
+import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
+import { beyondWithinWarning } from '../engine/beyond-within.ts';
+import { OPEN_SCENARIOS } from '../engine/scenario.ts';
+import type { Tries } from '../engine/vacuity.ts';
+import { NO_CLOCK } from './model.ts';
+import { endScenes, hasOwnFaults, type OpenSearch, searching } from './searches.ts';
+import { OpenCompositeSystem, scenariosFor } from './system.ts';
+
+export interface OpenOptions extends VerificationOptions {
+  /** One search for each kind of fault, since the open engine has more states for the same schedules. */
+  readonly oneKindAtATime: boolean;
+  readonly madeUpTries?: Tries;
+}
+
+/** A run of the open engine costs as much as several of the tuned one. */
+const SHARE_OF_RUNS = 4;
+const AMPLE_STATES = 100_000;
+
+function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<OpenSearch, 'bounds' | 'ownFaults'>[] {
+  const { coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue } = CALM;
+  const others = { ...bounds, coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue };
+  const kinds = [
+    { coordinatorCrashes: bounds.coordinatorCrashes },
+    { childCrashes: bounds.childCrashes },
+    { logOutages: bounds.logOutages },
+    { lostReplies: bounds.lostReplies, refusedWithoutValue: bounds.refusedWithoutValue },
+  ];
+  return [
+    ...(hasOwnFaults(draft) ? [{ bounds: others, ownFaults: true }] : []),
+    ...kinds.map((kind) => ({ bounds: { ...others, ...kind }, ownFaults: false })),
+  ];
+}
+
+/** What several searches say of a property. `isSought`: it is a `sometimes`, for which one search is enough. */
+export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
+  found: readonly Found[],
+  isSought: boolean,
+): Found | undefined {
+  const order = isSought ? ['held', 'not judged', 'violated'] : ['violated', 'not judged', 'held', 'not exercised'];
+  return found.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))[0];
+}
+
+export const isSought = ({ open }: Draft, { id }: Pick<Property, 'id'>): boolean =>
+  open?.properties[id]?.kind === 'sometimes';
+
+/** Yields progress. A caller that sends `true` interrupts the search and gets the results so far. */
+export function* verifyingOpenDraft(
+  draft: Draft,
+  act: Act,
+  bounds: CompositeBounds,
+  options: OpenOptions,
+): Slices<Verified> {
+  const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
+  const tuned = onlyOwn ? yield* verifying(draft, act, bounds, options) : undefined;
+  const system = new OpenCompositeSystem(draft, ruledOut(bounds));
+  const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
+  const { closure } = options;
+  const scenes =
+    closure.kind === 'small' ? endScenes(act, [draft]) : closure.kind === 'left out' ? [] : [{ act, bounds }];
+  const asks = (kind: Property['kind']) => judged.some((each) => each.kind === kind && system.isRequired(each));
+  const searches: readonly OpenSearch[] = [
+    ...(options.oneKindAtATime ? kindsOfFault(draft, bounds) : [{ bounds }]).map(
+      (each) => ({ act, ...each, mode: 'search', onlyOwn }) as const,
+    ),
+    ...(asks('liveness') ? scenes : []).map((scene) => ({ ...scene, mode: 'ends', onlyOwn }) as const),
+  ];
+  const done = new Map<OpenSearch, Verified>();
+  let interrupted = tuned?.interrupted === true;
+  for (const search of searches) {
+    const isRed = [...done].some(
+      ([{ mode }, { result }]) =>
+        mode === search.mode && result.failures.some(({ property }) => counts(system, property)),
+    );
+    if (isRed || (interrupted && done.size > 0)) continue;
+    const verified = yield* searching(draft, search, {
+      ...options,
+      ample: AMPLE_STATES,
+      madeUpTries: search.mode === 'search' ? options.madeUpTries : undefined,
+      ...(interrupted && { mostStates: 0 }),
+    });
+    done.set(search, verified);
+    interrupted ||= verified.interrupted;
+  }
+  const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
+  const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);
+  const inRuns = yield* counting('seeded runs', sampling(system, [{ plan, runs }]));
+  const properties = judged.map((property): ExploredProperty => {
+    const mode = property.kind === 'safety' ? 'search' : 'ends';
+    const all = searches.filter((search) => search.mode === mode);
+    const found = all.flatMap((search) => {
+      const excuse = interrupted ? null : 'some searches were left out, as something is violated already';
+      const unfinished = { property: property.id, required: true, excuse, verdict: 'not judged' } as const;
+      return done.get(search)?.result.properties.filter((each) => each.property === property.id) ?? [unfinished];
+    });
+    return verdictOf(property, verdictIn(found, isSought(draft, property)), inRuns, { draft, act, bounds });
+  });
+  const all = [...done.values()];
+  const isShown = (id: string) => properties.some(({ property, verdict }) => property === id && verdict === 'violated');
+  const bySearch = all
+    .flatMap(({ result, traces, walks = [] }) =>
+      result.failures.map((summary, index) => ({ summary, trace: traces[index], walk: walks[index] })),
+    )
+    .toSorted((a, b) => a.summary.steps - b.summary.steps);
+  const judgedDraft = { ...draft, properties: system.properties, judgement: system.judgement };
+  const byRuns = [...inRuns.violated.values()].map((run) => {
+    const { summary, trace } = sampledFailure(judgedDraft, system, act, run);
+    return {
+      summary: { ...summary, replay: `${summary.replay} --draft ${draftWord(draft.name)}` },
+      trace,
+      walk: undefined,
+    };
+  });
+  const found = [...bySearch, ...byRuns].filter(
+    ({ summary: { property } }, index, each) =>
+      isShown(property) && each.findIndex(({ summary }) => summary.property === property) === index,
+  );
+  const safety = [...done].flatMap(([{ mode }, { result }]) => (mode === 'search' ? [result] : []));
+  const parts = [...(tuned === undefined ? [] : [tuned.result]), ...safety];
+  const [{ warnings: _, ...first }] = parts as [Verified['result']];
+  const sum = (what: 'states' | 'edges' | 'changingEdges') => parts.reduce((total, each) => total + each[what], 0);
+  const isOfFile = ({ name }: { readonly name: string }) =>
+    Object.keys(draft.open?.roles ?? {}).some((role) => name.endsWith(` ${role}`)) ||
+    name === 'within' ||
+    name === 'capacity';
+  return {
+    result: {
+      ...first,
+      ...caveatsOf(
+        tuned,
+        [...done].flatMap(([{ mode }, verified]) => (mode === 'search' ? verified : [])),
+      ),
+      children: act.children.length,
+      bounds: [
+        ...namedBounds(bounds),
+        ...(options.oneKindAtATime ? [{ name: 'kinds of these faults in one schedule', value: '1' }] : []),
+        ...(safety[0]?.bounds.filter(isOfFile) ?? []),
+      ],
+      bounded: parts.find(({ bounded }) => bounded !== null)?.bounded ?? null,
+      states: sum('states'),
+      edges: sum('edges'),
+      changingEdges: sum('changingEdges'),
+      depth: Math.max(...parts.map(({ depth }) => depth)),
+      bytes: Math.max(...parts.map(({ bytes }) => bytes)),
+      properties: [...(tuned?.result.properties ?? []), ...properties],
+      closure:
+        tuned?.result.closure ??
+        (scenes.length === 0 ? null : closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds'),
+      failures: [...(tuned?.result.failures ?? []), ...found.map(({ summary }) => summary)],
+    },
+    traces: [...(tuned?.traces ?? []), ...found.flatMap(({ trace }) => trace ?? [])],
+    walks: found.flatMap(({ walk }) => walk ?? []),
+    interrupted: interrupted || inRuns.interrupted,
+    withoutEffect: tuned?.withoutEffect,
+  };
+}
+
+/** What one search finds beyond `within` counts. That a property could not fail counts only if all searches say so. */
+function caveatsOf(
+  tuned: Verified | undefined,
+  searches: readonly Verified[],
+): Pick<Verified['result'], 'warnings' | 'beyondWithin'> {
+  const [first] = searches;
+  const doubts = [...(first?.vacuous ?? [])];
+  const shared = doubts.filter(([id]) => searches.every(({ vacuous }) => vacuous?.has(id))).map(([, text]) => text);
+  const others = ((tuned ?? first)?.result.warnings ?? []).filter((each) => !doubts.some(([, text]) => text === each));
+  const runs = searches.flatMap(({ result }) => result.beyondWithin ?? []);
+  const beyondWithin = [...new Map(runs.map((run) => [run.property, run])).values()];
+  const warnings = [...new Set([...others, ...shared, ...beyondWithin.map(beyondWithinWarning)])];
+  return { ...(warnings.length > 0 && { warnings }), ...(beyondWithin.length > 0 && { beyondWithin }) };
+}
+
+const counts = (system: OpenCompositeSystem, id: string): boolean =>
+  system.properties.some((each) => each.id === id && system.isRequired(each));
+
+/** Faults that a search allows by default, but that the user has excluded, are excluded from the runs too. */
+function ruledOut({
+  coordinatorCrashes,
+  childCrashes,
+  logOutages,
+  unreachable,
+  lostReplies,
+}: CompositeBounds): Partial<CompositeBounds> {
+  return {
+    ...(coordinatorCrashes === 0 && { coordinatorCrashes }),
+    ...(childCrashes === 0 && { childCrashes }),
+    ...(logOutages === 0 && !unreachable && { logOutages, unreachable }),
+    ...(lostReplies === 'none' && { lostReplies, refusedWithoutValue: false }),
+  };
+}
+
+function verdictOf(
+  property: Property,
+  searched: ExploredProperty | undefined,
+  { runs, exercised, violated }: SeenInRuns,
+  { draft, act, bounds }: { readonly draft: Draft; readonly act: Act; readonly bounds: CompositeBounds },
+): ExploredProperty {
+  const { id } = property;
+  const said = (verdict: ExploredProperty['verdict'], required: boolean, excuse: string | null) => ({
+    property: id,
+    required,
+    excuse,
+    verdict,
+  });
+  if (isLeftOut(property, draft) || !isRequired(property, draft))
+    return said(searched?.verdict ?? 'not judged', false, whyNotClaimed(property, draft));
+  if (id === 'TB') return said('not judged', false, NO_CLOCK);
+  const isSeen = exercised.includes(id);
+  if (isSought(draft, property) && isSeen && searched?.verdict !== 'held')
+    return said('held', true, `in ${runs} seeded runs`);
+  if (searched?.verdict === 'violated') return searched;
+  if (violated.has(id)) return said('violated', true, `falls in ${runs} seeded runs`);
+  if (searched === undefined) return said('not judged', false, NO_CLOSURE);
+  const beyond = whyNotJudged('generic', draft, id);
+  if (beyond !== undefined) return said('not judged', true, beyond);
+  if (searched.verdict !== 'not exercised') return searched;
+  if (isSeen) return said('held', true, `in ${runs} seeded runs`);
+  const excuse = canComeUp(property, act)
+    ? missingBound(id, bounds, act, draft)
+    : 'cannot come up in so small a composite';
+  return excuse === null ? searched : said('not exercised', false, excuse);
+}

@@ -1,0 +1,38 @@
+/** A state that `within` cuts has been reached all the same. Since `within` may be an assumption, a violation there only warns. */
+import { SystemRefused } from '../../../model/system/model.ts';
+import type { VerificationResult } from '../../../properties/results/result.ts';
+import { scheduleOf } from '../../../properties/sentences.ts';
+import type { CachedClaim } from './conditions.ts';
+import type { Search } from './search.ts';
+import type { Step } from './steps.ts';
+import { Walk } from './walk.ts';
+
+type Beyond = NonNullable<VerificationResult['beyondWithin']>[number];
+
+function runTo(search: Search, claim: CachedClaim, state: number): readonly Beyond[] {
+  const { space } = search;
+  const walk = new Walk(space);
+  walk.follow(search, search.chain(state));
+  space.count = 0;
+  space.expand(walk.state);
+  const violates = (_: Step, successor: number): boolean => space.violatedOutside(successor).includes(claim);
+  const step = space.steps.slice(0, space.count).find(violates);
+  /** Symmetry is not tested outside the bounds, so the real state may differ from the sorted one in this. */
+  if (step === undefined) return [];
+  try {
+    walk.take(step);
+  } catch (error) {
+    /** Another property need not work outside the bounds. The step is in the trace by then. */
+    if (!(error instanceof SystemRefused)) throw error;
+  }
+  return [{ property: claim.id, schedule: scheduleOf(walk.traceTo(walk.trace.length - 1)).map(({ text }) => text) }];
+}
+
+/** For each property that is violated only there, a shortest run. */
+export const runsBeyondWithin = (search: Search): readonly Beyond[] =>
+  [...search.foundOutside].flatMap(([claim, state]) =>
+    search.found.has(claim.place) ? [] : runTo(search, claim, state),
+  );
+
+export const beyondWithinWarning = ({ property }: Beyond): string =>
+  `${property} is violated in a state that \`within\` cuts: unless that bound is an assumption, widen it`;

@@ -1,0 +1,102 @@
+/** A deadlock as a schedule, and as the warning or the verdict that `verify` makes of it. */
+import { eventText } from '../../../model/system/data.ts';
+import type { Deadlock } from '../../../properties/results/result.ts';
+import { scheduleOf } from '../../../properties/sentences.ts';
+import { unlessDropped } from '../../../sims/model-checker/pace.ts';
+import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
+import { boundedBecause } from '../../../sims/model-checker/verified.ts';
+import { claimProperty } from './compiled.ts';
+import { counterexampleOf } from './counterexamples.ts';
+import { deadlocksIn, EndStates } from './deadlocks.ts';
+import type { Judged } from './liveness-verdicts.ts';
+import { type Limits, Search } from './search.ts';
+import { Space } from './space.ts';
+import type { OpenSystem } from './system.ts';
+import { Walk } from './walk.ts';
+
+export const NO_DEADLOCK = claimProperty({
+  id: 'NO-DEADLOCK',
+  rule: 'no party still waits when nothing more happens',
+  kind: 'always',
+  holds: () => true,
+});
+
+export interface DeadlockCheck {
+  readonly found?: Deadlock & { readonly walk: Walk };
+  /** Why some end states may not have been seen. */
+  readonly incomplete: string | null;
+  readonly isInterrupted: boolean;
+}
+
+/** Follows the search to one of its deadlocks, and says in the last line who waits. */
+export function walkToDeadlock(walk: Walk, search: Search, state: number): Walk {
+  walk.follow(search, search.chain(state));
+  walk.loseAllBut([]);
+  const { space } = walk;
+  const { tables } = space.compiled;
+  const ends = new EndStates(space);
+  const textOf = (party: number): string => {
+    const { id, name } = tables.view(party, space.standingsOf(walk.state)[party] as number);
+    const unread = ends.unreadBy(party, walk.state).map((message) => {
+      const { from, event } = tables.messages.at(message);
+      return `${eventText(tables.events.at(event))} from ${tables.idOf(from)}`;
+    });
+    return `${id} waits in ${name}${unread.length === 0 ? '' : `, and never takes ${unread.join(' and ')}`}`;
+  };
+  walk.endWith(NO_DEADLOCK.id, `Nothing more happens: ${ends.waitersIn(walk.state).map(textOf).join('; ')}`);
+  return walk;
+}
+
+function* checking(search: Search, limits: Limits): Slices<DeadlockCheck> {
+  const states = search.visited.size;
+  const progress = { phase: 'deadlocks', states, waiting: 0, depth: 0, bytes: 0 };
+  const { result, isInterrupted } = yield* unlessDropped(deadlocksIn(search), progress, search.ended === 'interrupted');
+  const incomplete = boundedBecause({ ended: isInterrupted ? 'interrupted' : search.ended, states }, limits);
+  if (result === undefined) return { incomplete, isInterrupted };
+  const walk = walkToDeadlock(new Walk(search.space), search, result.nearest);
+  const trace = walk.traceTo(walk.trace.length - 1);
+  const last = trace.at(-1);
+  const steps = scheduleOf(trace).map(({ text }) => text);
+  const schedule = last?.type === 'stepped' ? [...steps, last.text] : steps;
+  return { found: { waiting: result.waiting, schedule, walk }, incomplete, isInterrupted };
+}
+
+/**
+ * On a network that repeats and never loses, the search for safety keeps each message for ever. It then misses a deadlock from
+ * which only a duplicate leads out. So a verdict needs a second search there, and a warning does without.
+ */
+export function* checkingDeadlocks(search: Search, isRequired: boolean, limits: Limits): Slices<DeadlockCheck> {
+  const { compiled, isExact, capacity, symmetry } = search.space;
+  const { order, repeats, loses } = compiled.model.network;
+  const first = yield* checking(search, limits);
+  const keepsMessages = order === 'none' && repeats && !loses && !isExact;
+  if (!isRequired || !keepsMessages || first.found !== undefined || first.incomplete !== null) return first;
+  const exact = new Space(compiled, { isExact: true, symmetry: symmetry !== undefined, capacity });
+  const second = yield* reporting(new Search(exact, limits).run(), (progress) => ({ ...progress, phase: 'deadlocks' }));
+  return yield* checking(second, limits);
+}
+
+const rolesWithoutEnds = ({ compiled }: OpenSystem): readonly string[] => [
+  ...new Set(compiled.tables.actors.flatMap(({ role, ends }) => (ends?.isKnown === true ? [] : role))),
+];
+
+export function deadlockVerdict(system: OpenSystem, { found, incomplete }: DeadlockCheck): Judged {
+  if (found !== undefined)
+    return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, found.walk, NO_DEADLOCK) };
+  if (incomplete !== null) return { verdict: 'not judged', excuse: `not violated so far, and ${incomplete}` };
+  if (system.compiled.model.parties.some(({ ends }) => ends?.isKnown === true))
+    return { verdict: 'held', excuse: null };
+  return { verdict: 'not exercised', excuse: 'no machine has a state in which it waits: give the roles their `ends`' };
+}
+
+export function deadlockWarnings(system: OpenSystem, { found }: DeadlockCheck, isRequired: boolean): readonly string[] {
+  if (isRequired)
+    return rolesWithoutEnds(system).map(
+      (role) =>
+        `${role} never changes its state, so only a message that it lets wait shows a deadlock: give it \`ends\``,
+    );
+  if (found === undefined) return [];
+  return [
+    `there is a deadlock, in which these wait for ever: ${found.waiting.join(', ')}. If a state is a proper end, list it in \`ends\` of its role. --deadlock makes this a failure`,
+  ];
+}

@@ -1,0 +1,183 @@
+/**
+ * Which cycles of a graph are weakly fair: a step that stays possible all along the cycle is taken in it. A timer that runs all
+ * along fires in it, or is started anew. A promise is not overtaken by timers for ever. Under `time`, time goes on in the cycle:
+ * every clock ends in it, so it can as soon as one state has nothing that is due at once.
+ *
+ * Where a lost message is one that just never arrives, only the messages that a cycle sends arrive in it, and are owed.
+ */
+import type { Pausing } from '../../../sims/model-checker/pace.ts';
+import { type EdgeTest, Graph } from './graph.ts';
+import type { Step } from './steps.ts';
+
+/** A region that is strongly connected by the edges that `stays` takes, and the steps that must not be neglected there. */
+export interface FairPart {
+  readonly region: number;
+  readonly stays: EdgeTest;
+  readonly isOwed: (step: Step) => boolean;
+}
+
+/** Timers and promises have rules of their own, and no deadline has to be missed. */
+const isPlain = ({ isFault, kind, ends }: Step): boolean =>
+  !isFault && kind !== 'timer' && kind !== 'late' && ends === undefined;
+
+const isAlike = (a: Step, b: Step): boolean =>
+  a === b || (a.ends !== undefined && a.ends === b.ends && a.party === b.party);
+
+export class FairGraph extends Graph {
+  /** A bit for each edge, which is set once the edge is known to lie on no fair cycle. */
+  private readonly ruledOut = new Uint8Array((this.search.edges >>> 3) + 1);
+
+  /**
+   * A step that is possible in every state of a component, and taken in none, rules out all its cycles. If it is the
+   * delivery of a message that may be lost, it rules out only those that send the message.
+   */
+  *fairParts(component: Int32Array): Pausing<readonly FairPart[]> {
+    const { pace } = this;
+    const { space } = this.search;
+    const region = this.enclose(component);
+    const stays: EdgeTest = (edge) => this.regionOf(this.target(edge)) === region && this.mayTake(edge);
+    const neglected = yield* this.neglectedIn(component, stays);
+    if (!neglected.every(this.isLossy)) return [];
+    if (yield* pace.every(component, (state) => this.isInstant(state))) return [];
+    for (const duty of yield* this.dutiesIn(component)) {
+      if (yield* pace.some(component, (state) => this.discharging(state, duty, stays) !== undefined)) continue;
+      if (duty.kind === 'timer' && space.clocks !== undefined) return [];
+      const rest = yield* pace.filter(component, (state) => !this.isPossible(state, duty));
+      if (rest.length < component.length) return yield* this.fairPartsAmong(rest);
+    }
+    if (!space.impliesLoss) return [{ region, stays, isOwed: (step) => !step.isFault }];
+    const { isOwed, hasRuledOut } = yield* this.ruleOutByMessages(component, stays, neglected);
+    return hasRuledOut ? yield* this.fairPartsAmong(component) : [{ region, stays, isOwed }];
+  }
+
+  /** Each owed step that is possible at the entry is taken, or becomes impossible, before the cycle comes back. */
+  *fairCycle(entry: number, { stays, isOwed }: FairPart): Pausing<readonly Step[]> {
+    const cycle: number[] = [];
+    const stateAfter = (steps: number): number => (steps === 0 ? entry : this.target(cycle[steps - 1] as number));
+    const here = (): number => stateAfter(cycle.length);
+    const goTo = (isGoal: (state: number) => boolean): Pausing<void> => this.extend(cycle, here(), stays, isGoal);
+    const pending = new Set([...this.edges(entry).map((edge) => this.step(edge)), ...this.timers(entry)]);
+    for (const step of pending) {
+      if (!isOwed(step) || step.kind === 'late') continue;
+      const isOff = (state: number): boolean =>
+        step.kind === 'timer' ? !this.timers(state).includes(step) : isPlain(step) && !this.isPossible(state, step);
+      const settles = (edge: number, index: number): boolean =>
+        isOff(this.target(edge)) || this.discharging(stateAfter(index), step, (each) => each === edge) !== undefined;
+      if (cycle.some(settles)) continue;
+      yield* goTo((state) => isOff(state) || this.discharging(state, step, stays) !== undefined);
+      const edge = isOff(here()) ? undefined : this.discharging(here(), step, stays);
+      if (edge !== undefined) cycle.push(edge);
+    }
+    yield* goTo((state) => !this.isInstant(state));
+    yield* goTo((state) => state === entry);
+    return cycle.map((edge) => this.step(edge));
+  }
+
+  private readonly mayTake: EdgeTest = (edge) =>
+    this.isCalm(edge) && (((this.ruledOut[edge >>> 3] as number) >> (edge & 7)) & 1) === 0;
+
+  private readonly isLossy = (step: Step): boolean => this.search.space.impliesLoss && step.kind === 'deliver';
+
+  /** Adds the edges of a shortest way to a goal, if there is one. */
+  private *extend(way: number[], from: number, mayTake: EdgeTest, isGoal: (state: number) => boolean): Pausing<void> {
+    const reached = yield* this.reached(Int32Array.of(from), mayTake);
+    const goal = yield* this.pace.find(reached.states, isGoal);
+    for (const edge of reached.wayTo(goal ?? from).edges) way.push(edge);
+  }
+
+  private *fairPartsAmong(states: Int32Array): Pausing<readonly FairPart[]> {
+    const parts: FairPart[] = [];
+    for (const component of yield* this.components(states, this.mayTake)) {
+      for (const part of yield* this.fairParts(component)) parts.push(part);
+      if (this.pace.isPauseDue()) yield;
+    }
+    return parts;
+  }
+
+  private isPossible(state: number, step: Step): boolean {
+    return this.hasEdge(state, (edge) => this.step(edge) === step);
+  }
+
+  /** The plain steps that are possible in all these states, and always lead out of them. */
+  private *neglectedIn(states: Int32Array, stays: EdgeTest): Pausing<readonly Step[]> {
+    const leavingFrom = (state: number): Step[] =>
+      this.edges(state)
+        .filter((edge) => !stays(edge))
+        .map((edge) => this.step(edge));
+    let neglected = leavingFrom(states[0] as number).filter(isPlain);
+    for (let index = 1; index < states.length && neglected.length > 0; index++) {
+      const leaving = leavingFrom(states[index] as number);
+      neglected = neglected.filter((step) => leaving.includes(step));
+      if (this.pace.isPauseDue()) yield;
+    }
+    return neglected;
+  }
+
+  /** Rules out the edges that send a neglected message, and those that deliver a message which no edge here sends. */
+  private *ruleOutByMessages(
+    states: Int32Array,
+    stays: EdgeTest,
+    neglected: readonly Step[],
+  ): Pausing<Pick<FairPart, 'isOwed'> & { readonly hasRuledOut: boolean }> {
+    const { space, visited } = this.search;
+    const sentHere = new Set<number>();
+    let hasRuledOut = false;
+    const ruleOut = (edge: number): void => {
+      (this.ruledOut[edge >>> 3] as number) |= 1 << (edge & 7);
+      hasRuledOut = true;
+    };
+    yield* this.pace.each(states, (state) => {
+      for (const edge of this.edges(state).filter(stays)) {
+        const { sent } = space.effectsOf(visited.state(state), this.step(edge));
+        for (const message of sent) sentHere.add(message);
+        if (neglected.some(({ what }) => sent.includes(what))) ruleOut(edge);
+      }
+    });
+    const isOwed = (step: Step): boolean => !step.isFault && (!this.isLossy(step) || sentHere.has(step.what));
+    yield* this.pace.each(states, (state) => {
+      for (const edge of this.edges(state).filter(stays)) if (!isOwed(this.step(edge))) ruleOut(edge);
+    });
+    return { isOwed, hasRuledOut };
+  }
+
+  private isInstant(state: number): boolean {
+    const { space, visited } = this.search;
+    return space.clocks?.isInstant(visited.state(state)[space.zone] as number) === true;
+  }
+
+  /** The timers that run in all these states, and the promises that can end in some. */
+  private *dutiesIn(states: Int32Array): Pausing<ReadonlySet<Step>> {
+    let timers = this.timers(states[0] as number);
+    for (let index = 1; index < states.length && timers.length > 0; index++) {
+      const running = this.timers(states[index] as number);
+      timers = timers.filter((timer) => running.includes(timer));
+      if (this.pace.isPauseDue()) yield;
+    }
+    const duties = new Set(timers);
+    yield* this.pace.each(states, (state) => {
+      for (const edge of this.edges(state)) {
+        const step = this.step(edge);
+        if (step.ends !== undefined && !step.isFault) duties.add(step);
+      }
+    });
+    return duties;
+  }
+
+  /** An edge from this state after which the step is not owed from before. */
+  private discharging(state: number, owed: Step, mayTake: EdgeTest): number | undefined {
+    const { space, visited } = this.search;
+    const edges = this.edges(state).filter(mayTake);
+    const renews = (step: Step): boolean =>
+      space
+        .effectsOf(visited.state(state), step)
+        .rows.some(({ party, restarts, abandons }) =>
+          owed.ends === undefined
+            ? restarts.includes(owed.what)
+            : step.kind !== 'timer' && party === owed.party && abandons.includes(owed.ends),
+        );
+    return (
+      edges.find((edge) => isAlike(this.step(edge), owed)) ??
+      edges.find((edge) => !isPlain(owed) && renews(this.step(edge)))
+    );
+  }
+}

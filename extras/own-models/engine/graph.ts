@@ -1,0 +1,159 @@
+/** The states and steps that a search has kept. Whatever is as large as the graph is a typed array. */
+import { type Components, componentsIn, type Digraph, NO_NODE } from '../../../sims/model-checker/components.ts';
+import { Pace, type Pausing } from '../../../sims/model-checker/pace.ts';
+import type { Search } from './search.ts';
+import type { Step } from './steps.ts';
+
+export type EdgeTest = (edge: number) => boolean;
+
+/** What a breadth-first search of the graph has reached. */
+export interface Reached {
+  /** The states in the order in which they were reached. */
+  readonly states: Int32Array;
+  /** The edges of a shortest way to one of them, and the state at which that way begins. */
+  wayTo(state: number): { readonly from: number; readonly edges: readonly number[] };
+}
+
+/** How a state was reached: not at all, as a first one, or by the edge whose number is counted from `BY_EDGE`. */
+const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
+
+export class Graph {
+  readonly search: Search;
+  readonly pace = new Pace();
+  /** Per state: the last region that it was put into, or 0. */
+  private readonly regions: Int32Array;
+  private regionCount = 0;
+  /** While components are sought: per state, its place among the given ones, counted from 1. */
+  private readonly places: Int32Array;
+
+  constructor(search: Search) {
+    this.search = search;
+    this.regions = new Int32Array(search.visited.size);
+    this.places = new Int32Array(search.visited.size);
+  }
+
+  /** It is -1 if a bound has cut the step. */
+  target(edge: number): number {
+    return this.search.targets[edge] as number;
+  }
+
+  step(edge: number): Step {
+    return this.search.space.moves.steps.at(this.search.labels[edge] as number);
+  }
+
+  edges(state: number): number[] {
+    const { firstEdge } = this.search;
+    const edges: number[] = [];
+    for (let edge = firstEdge[state] as number; edge < (firstEdge[state + 1] as number); edge++) edges.push(edge);
+    return edges;
+  }
+
+  hasEdge(state: number, test: EdgeTest): boolean {
+    const { firstEdge } = this.search;
+    for (let edge = firstEdge[state] as number; edge < (firstEdge[state + 1] as number); edge++)
+      if (test(edge)) return true;
+    return false;
+  }
+
+  readonly isCalm: EdgeTest = (edge) => !this.step(edge).isFault;
+
+  /** Puts these states into a new region, and returns its number. A state is in one region at most. */
+  enclose(states: Int32Array): number {
+    this.regionCount++;
+    for (const state of states) this.regions[state] = this.regionCount;
+    return this.regionCount;
+  }
+
+  /** It is 0 for a state in no region, and for the target of a step that is cut. */
+  regionOf(state: number): number {
+    return state < 0 ? 0 : (this.regions[state] as number);
+  }
+
+  *components(states: Int32Array, mayTake: EdgeTest): Pausing<Components> {
+    const { places } = this;
+    const { firstEdge, targets } = this.search;
+    for (let place = 0; place < states.length; place++) places[states[place] as number] = place + 1;
+    const among: Digraph = {
+      size: states.length,
+      degree: (place) => {
+        const state = states[place] as number;
+        return (firstEdge[state + 1] as number) - (firstEdge[state] as number);
+      },
+      successor: (place, offset) => {
+        const edge = (firstEdge[states[place] as number] as number) + offset;
+        const target = targets[edge] as number;
+        const isAmongStates = target >= 0 && places[target] !== 0;
+        return isAmongStates && mayTake(edge) ? (places[target] as number) - 1 : NO_NODE;
+      },
+    };
+    const components = yield* componentsIn(among, this.pace);
+    const { members } = components;
+    for (let index = 0; index < members.length; index++) {
+      const state = states[members[index] as number] as number;
+      members[index] = state;
+      places[state] = 0;
+    }
+    return components;
+  }
+
+  /** Breadth first. `mayTake` must refuse the steps that are cut. */
+  *reached(from: Int32Array, mayTake: EdgeTest): Pausing<Reached> {
+    const { firstEdge, targets, visited } = this.search;
+    const arrivals = new Uint32Array(visited.size);
+    const queue = new Int32Array(visited.size);
+    queue.set(from);
+    for (const state of from) arrivals[state] = AS_FIRST;
+    let count = from.length;
+    for (let index = 0; index < count; index++) {
+      const state = queue[index] as number;
+      for (let edge = firstEdge[state] as number; edge < (firstEdge[state + 1] as number); edge++) {
+        const target = targets[edge] as number;
+        if (!mayTake(edge) || arrivals[target] !== NOT_REACHED) continue;
+        arrivals[target] = BY_EDGE + edge;
+        queue[count++] = target;
+      }
+      if (this.pace.isPauseDue()) yield;
+    }
+    const wayTo: Reached['wayTo'] = (goal) => {
+      const edges: number[] = [];
+      let state = goal;
+      while ((arrivals[state] as number) >= BY_EDGE) {
+        const edge = (arrivals[state] as number) - BY_EDGE;
+        edges.push(edge);
+        state = this.source(edge);
+      }
+      return { from: state, edges: edges.reverse() };
+    };
+    return { states: queue.subarray(0, count), wayTo };
+  }
+
+  /** The firings of the timers that run in a state, whether or not they are possible. */
+  timers(state: number): readonly Step[] {
+    const { nodes, moves } = this.search.space;
+    const vector = this.search.visited.state(state);
+    return nodes.all.flatMap((_, party) =>
+      nodes.at(party, vector[party] as number).timers.map((timer) => moves.steps.of('timer', timer, party)),
+    );
+  }
+
+  /** Whether only a fault or a cut step leaves this component. */
+  *isDeadEnd(component: Int32Array): Pausing<boolean> {
+    const region = this.enclose(component);
+    const leaves: EdgeTest = (edge) =>
+      this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isCalm(edge);
+    if (this.pace.isPauseDue()) yield;
+    return yield* this.pace.every(component, (state) => !this.hasEdge(state, leaves));
+  }
+
+  /** By bisection, since the edges are kept in the order of their sources. */
+  private source(edge: number): number {
+    const { firstEdge, expanded } = this.search;
+    let [low, high] = [0, expanded];
+    while (high - low > 1) {
+      const middle = (low + high) >>> 1;
+      if ((firstEdge[middle] as number) <= edge) low = middle;
+      else high = middle;
+    }
+    return low;
+  }
+}

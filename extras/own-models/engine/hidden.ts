@@ -1,0 +1,167 @@
+/** What the bounds of a search hide, going by its graph: timers that can never fire, and goals that lie only beyond the bounds. */
+import { SystemRefused } from '../../../model/system/model.ts';
+import type { Pausing } from '../../../sims/model-checker/pace.ts';
+import { Graph } from './graph.ts';
+import type { Obligation } from './liveness.ts';
+import type { Search } from './search.ts';
+import type { Space } from './space.ts';
+import type { Step } from './steps.ts';
+import type { Clocks } from './time/clocks.ts';
+import { possibleAt } from './walk.ts';
+
+/** States beyond the bounds in which a goal is looked for: from one dead end, and from all. */
+const BEYOND = { each: 5_000, all: 100_000 };
+
+/** Why time cannot go on somewhere. It would stand still in a component that only a fault leaves. */
+export function* standstillIn(search: Search): Pausing<string | undefined> {
+  const graph = new Graph(search);
+  const { space, labels, edges, expanded } = search;
+  const everPossible = new Set<number>();
+  yield* graph.pace.each(labels.subarray(0, edges), (label) => everPossible.add(label));
+  const allStates = new Int32Array(expanded).map((_, state) => state);
+  for (const states of yield* graph.components(allStates, graph.isCalm)) {
+    if (!(yield* graph.isDeadEnd(states))) continue;
+    const deadEnd = yield* deadEndOf(graph, states);
+    const reason =
+      space.clocks === undefined
+        ? yield* starvedTimerIn(graph, deadEnd, everPossible)
+        : yield* stoppedClockIn(graph, deadEnd, space.clocks);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}
+
+/** States that only a fault leaves, with the other steps that are possible in them. */
+interface DeadEnd {
+  readonly states: Int32Array;
+  readonly firstStep: Step | undefined;
+  readonly taken: ReadonlySet<Step>;
+  readonly cut: ReadonlySet<Step>;
+}
+
+function* deadEndOf(graph: Graph, states: Int32Array): Pausing<DeadEnd> {
+  const [taken, cut] = [new Set<Step>(), new Set<Step>()];
+  let firstStep: Step | undefined;
+  yield* graph.pace.each(states, (state) => {
+    for (const edge of graph.edges(state).filter(graph.isCalm)) {
+      firstStep ??= graph.step(edge);
+      (graph.target(edge) < 0 ? cut : taken).add(graph.step(edge));
+    }
+  });
+  return { states, firstStep, taken, cut };
+}
+
+/** `everPossible`: the numbers of the steps that are possible anywhere in the graph. */
+function* starvedTimerIn(
+  graph: Graph,
+  deadEnd: DeadEnd,
+  everPossible: ReadonlySet<number>,
+): Pausing<string | undefined> {
+  const { states, firstStep, taken, cut } = deadEnd;
+  const mayTimerFire = [...taken, ...cut].some(({ kind }) => kind === 'timer');
+  if (mayTimerFire || (yield* graph.pace.some(states, (state) => graph.timers(state).length === 0))) return undefined;
+  const starved = graph.timers(states[0] as number).find(({ number }) => cut.size === 0 || !everPossible.has(number));
+  if (starved === undefined) return undefined;
+  return `\`timely\` holds back for ever that ${starved.name}, since "${firstStep?.name}" can always come first: make that a fault, or use \`time\``;
+}
+
+function* stoppedClockIn(
+  graph: Graph,
+  { states, firstStep, taken, cut }: DeadEnd,
+  clocks: Clocks,
+): Pausing<string | undefined> {
+  const { space, visited } = graph.search;
+  const isDue = (step: Step): boolean => isOfTime(step) && cut.has(step) && !taken.has(step);
+  for (const state of states) {
+    const due = graph
+      .edges(state)
+      .map((edge) => graph.step(edge))
+      .filter(isDue);
+    const blocked = due.find((step) => space.effectsOf(visited.state(state), step).isBlocked);
+    if (blocked !== undefined) return lacksRoom(blocked);
+    if (graph.pace.isPauseDue()) yield;
+  }
+  const isInstant = (state: number): boolean => clocks.isInstant(visited.state(state)[space.zone] as number);
+  if (cut.size > 0 || !(yield* graph.pace.every(states, isInstant))) return undefined;
+  return `time cannot go on, since "${firstStep?.name}" repeats for ever in no time: give it a delay`;
+}
+
+export const lacksRoom = ({ name }: Step): string =>
+  `time cannot go on, since "${name}" is due and waits for room: raise \`network.capacity\`, or send less`;
+
+/** Whether the bounds cut every way to the goal: from all states that owe it, or from one that does not get there beyond them either. */
+export function* isCutOff(search: Search, owing: Int32Array, { isMet }: Obligation): Pausing<boolean> {
+  const graph = new Graph(search);
+  const region = graph.enclose(owing);
+  const leaves = (edge: number): boolean => graph.target(edge) >= 0 && graph.regionOf(graph.target(edge)) !== region;
+  if (owing.length > 0 && (yield* graph.pace.every(owing, (state) => !graph.hasEdge(state, leaves)))) return true;
+  let budget = BEYOND.all;
+  for (const states of yield* graph.components(owing, graph.isCalm)) {
+    if (!(yield* graph.isDeadEnd(states))) continue;
+    const cost = statesToGoal(search.space, search.visited.state(states[0] as number), isMet);
+    if (cost === undefined) return true;
+    budget -= cost;
+    if (budget < 0) break;
+  }
+  return false;
+}
+
+/** Breadth first, without faults and bounds. */
+function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']): number | undefined {
+  const seen = new Map([[from.join(), from]]);
+  space.ignoresBounds = true;
+  try {
+    for (const state of seen.values())
+      for (const { step, next } of seen.size > BEYOND.each ? [] : possibleAt(space, state)) {
+        if (step.isFault) continue;
+        if (isMet(next)) return seen.size;
+        seen.set(next.join(), next);
+      }
+    return undefined;
+  } catch (error) {
+    /** A machine need not work beyond its bounds. */
+    if (error instanceof SystemRefused) return seen.size;
+    throw error;
+  } finally {
+    space.ignoresBounds = false;
+  }
+}
+
+/** The steps by which time goes on. A bound may leave out any other, since no other has to happen at a certain time. */
+const isOfTime = ({ kind }: Step): boolean => kind === 'timer' || kind === 'deliver';
+
+/**
+ * Whether a bound stops time while the deadline of this claim is open, and the deadline may be missed if time goes on. That
+ * is assumed if the search beyond the bounds does not end.
+ */
+export function* hidesDeadline(search: Search, claim: number): Pausing<boolean> {
+  const graph = new Graph(search);
+  const { space, visited, expanded } = search;
+  const isOpen = (state: Int32Array): boolean => space.clocks?.isOpen(state[space.zone] as number, claim) === true;
+  const beyond = new Map<string, Int32Array>();
+  const follow = (from: Int32Array, mayTake: (step: Step) => boolean): boolean => {
+    const possible = possibleAt(space, from);
+    for (const { step, next } of possible) if (mayTake(step) && isOpen(next)) beyond.set(next.join(), next);
+    return possible.some(({ step }) => step.kind === 'late' && step.what === claim);
+  };
+  space.ignoresBounds = true;
+  try {
+    for (let state = 0; state < expanded; state++) {
+      const cut = graph.edges(state).flatMap((edge) => (graph.target(edge) < 0 ? graph.step(edge) : []));
+      if (cut.some(isOfTime) && isOpen(visited.state(state)))
+        follow(visited.state(state), (step) => isOfTime(step) && cut.includes(step));
+      if (graph.pace.isPauseDue()) yield;
+    }
+    const budget = beyond.size + BEYOND.all;
+    for (const state of beyond.values()) {
+      if (beyond.size > budget || follow(state, isOfTime)) return true;
+      if (graph.pace.isPauseDue()) yield;
+    }
+    return false;
+  } catch (error) {
+    if (error instanceof SystemRefused) return true;
+    throw error;
+  } finally {
+    space.ignoresBounds = false;
+  }
+}

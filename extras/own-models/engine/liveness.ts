@@ -1,0 +1,93 @@
+/**
+ * Looks in the graph of a search for a way on which something stays owed for ever. Faults are finitely many, so the way
+ * ends in a cycle without any, and that cycle must be fair.
+ */
+import type { Components } from '../../../sims/model-checker/components.ts';
+import type { Pausing } from '../../../sims/model-checker/pace.ts';
+import { FairGraph, type FairPart } from './fairness.ts';
+import type { Reached } from './graph.ts';
+import type { Search } from './search.ts';
+import type { Step } from './steps.ts';
+
+/** Per state. */
+export interface Obligation {
+  readonly arises: (state: Int32Array) => boolean;
+  readonly isMet: (state: Int32Array) => boolean;
+}
+
+export interface Lasso {
+  /** From the first state to the one at which the cycle begins. */
+  readonly stem: readonly number[];
+  /** Empty if nothing more happens. */
+  readonly cycle: readonly Step[];
+}
+
+export interface Owed {
+  readonly hasArisen: boolean;
+  /** The states in which it is owed. */
+  readonly owers: Int32Array;
+  readonly lasso: Lasso | undefined;
+  /** Under symmetry a cycle may come back with the parties exchanged, so its fairness cannot be judged. */
+  readonly hasCycles: boolean;
+}
+
+export function* owedIn(search: Search, obligation: Obligation): Pausing<Owed> {
+  const graph = new FairGraph(search);
+  const { hasArisen, owing } = yield* whereOwed(graph, obligation);
+  const owers = owing.states;
+  const components = yield* graph.components(owers, graph.isCalm);
+  const hasLoop = (state: number): boolean =>
+    graph.hasEdge(state, (edge) => graph.target(edge) === state && graph.isCalm(edge));
+  const hasCycles = components.count < owers.length || (yield* graph.pace.some(owers, hasLoop));
+  const nearest = yield* nearestFairPart(graph, owers, components);
+  if (nearest === undefined) return { hasArisen, hasCycles, owers, lasso: undefined };
+  const { from: arisen, edges } = owing.wayTo(nearest.entry);
+  const stem = [...search.chain(arisen), ...edges.map((edge) => graph.target(edge))];
+  const cycle = yield* graph.fairCycle(nearest.entry, nearest.part);
+  return { hasArisen, hasCycles, owers, lasso: { stem, cycle } };
+}
+
+/** It is owed in a state that is reached from one in which it arose, without being met in between. */
+function* whereOwed(graph: FairGraph, { arises, isMet }: Obligation): Pausing<{ hasArisen: boolean; owing: Reached }> {
+  const { expanded, visited, space } = graph.search;
+  const isOpen = new Uint8Array(visited.size);
+  const due = new Int32Array(expanded);
+  const vector = new Int32Array(space.width);
+  let dueCount = 0;
+  let hasArisen = false;
+  for (let state = 0; state < expanded; state++) {
+    if (graph.pace.isPauseDue()) yield;
+    visited.state(state, vector);
+    isOpen[state] = Number(!isMet(vector));
+    if (!arises(vector)) continue;
+    hasArisen = true;
+    if (isOpen[state] === 1) due[dueCount++] = state;
+  }
+  const staysOpen = (edge: number): boolean => graph.target(edge) >= 0 && isOpen[graph.target(edge)] === 1;
+  return { hasArisen, owing: yield* graph.reached(due.subarray(0, dueCount), staysOpen) };
+}
+
+/** The first of the states that lies on a fair cycle. Only the components of the states before it are examined. */
+function* nearestFairPart(
+  graph: FairGraph,
+  states: Int32Array,
+  components: Components,
+): Pausing<{ entry: number; part: FairPart } | undefined> {
+  const componentOf = new Int32Array(graph.search.visited.size);
+  for (let component = 0; component < components.count; component++) {
+    for (const state of components.at(component)) componentOf[state] = component;
+    if (graph.pace.isPauseDue()) yield;
+  }
+  const isExamined = new Uint8Array(components.count);
+  const partsByRegion = new Map<number, FairPart>();
+  for (const entry of states) {
+    const component = componentOf[entry] as number;
+    if (isExamined[component] === 0)
+      for (const part of yield* graph.fairParts(components.at(component))) partsByRegion.set(part.region, part);
+    isExamined[component] = 1;
+    const part = partsByRegion.get(graph.regionOf(entry));
+    if (part !== undefined) return { entry, part };
+    if (graph.pace.isPauseDue()) yield;
+  }
+  return undefined;
+}

@@ -1,0 +1,352 @@
+/** What may happen to one party: by itself, computed once for a node, and by a message, computed once for a node and that message. */
+import type { Happening } from '../../../model/system/model.ts';
+import { Memo } from '../../../properties/int-tables.ts';
+import type { CachedCondition, Conditions } from './conditions.ts';
+import { type Inboxes, KEEPS, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD } from './narration.ts';
+import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
+import { type Step, Steps } from './steps.ts';
+import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type Row, type Tables } from './tables.ts';
+
+/** A party's reaction in a node: the node after its change of state, and the outputs that are still to be carried out. */
+export interface Outcome {
+  readonly row: Row | undefined;
+  readonly node: number;
+  readonly ops: readonly Op[];
+  /** If it starts a timer beside equal ones: how many of those run. Else 0. */
+  readonly crowd: number;
+  /** If the party can crash inside it: the node without what the step has used up. */
+  readonly before: NodeParts | undefined;
+}
+
+export interface Move {
+  readonly step: Step;
+  /** The message that it delivers, repeats or loses, or -1. */
+  readonly message: number;
+  /** What it does with that message in the inbox, such as `RECEIVES`. */
+  readonly change: number;
+  /** The sender, if a partition can keep the step from happening; else -1. */
+  readonly from: number;
+  readonly when: CachedCondition | undefined;
+  /** The fault whose budget it uses, or -1. */
+  readonly fault: number;
+  /** As in `Narration.step`. */
+  readonly by: number;
+  /** Computed when the move is first possible; null if the party does not take the event. */
+  outcome: Outcome | null | undefined;
+  readonly compute: () => Outcome | null;
+  /** Of `tornOf`. */
+  torn: readonly Move[] | undefined;
+}
+
+/** The moves of a party that has this node and inbox: the first `count` of `moves`. */
+export interface Listing {
+  readonly party: number;
+  node: number;
+  inbox: number;
+  count: number;
+  readonly moves: Move[];
+  /** Of `alwaysMovesOn`, once that is known. */
+  movesOn: boolean | undefined;
+}
+
+/** What is known so far of the moves in one node. */
+interface NodeMoves {
+  readonly status: number;
+  own: readonly Move[] | undefined;
+  /** By the place of a message among those to this party, for the first `MAX_LISTED` of them. */
+  readonly arrivals: (readonly Move[] | undefined)[];
+}
+
+interface Own extends Pick<Happening, 'what'> {
+  readonly index: number;
+  readonly fault: number;
+  event: number | undefined;
+}
+
+/** A list is faster than a hash table, but with many different messages it would be mostly empty. */
+const MAX_LISTED = 128;
+/** Each party keeps 2 to the power of this many listings. */
+const LISTING_BITS = 10;
+const [AS_HEAD, AS_ECHO] = [0, 1];
+const NO_MOVES: readonly Move[] = [];
+
+const downed = (parts: NodeParts, isForGood: boolean): NodeParts => ({
+  ...parts,
+  timers: [],
+  order: [],
+  status: isForGood ? STOPPED : DOWN,
+});
+
+const withoutReaction = (node: number): Outcome => ({ row: undefined, node, ops: [], crowd: 0, before: undefined });
+
+const moveOf = (step: Step, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
+  step,
+  message: more.message ?? -1,
+  change: more.change ?? KEEPS,
+  from: more.from ?? -1,
+  when: more.when,
+  fault: more.fault ?? -1,
+  by,
+  outcome: more.outcome,
+  compute,
+  torn: undefined,
+});
+
+/** Writes the moves behind the first `count` of a list, and returns the new count. */
+function added(listed: Move[], count: number, moves: readonly Move[]): number {
+  for (let index = 0; index < moves.length; index++) listed[count + index] = moves[index] as Move;
+  return count + moves.length;
+}
+
+export class Moves {
+  readonly steps: Steps;
+  /** Whether some reaction so far calls another party, which then takes part in the same step. */
+  hasCalls = false;
+  /** How many moves are kept, for the estimate of memory. */
+  size = 0;
+  private readonly tables: Tables;
+  private readonly nodes: Nodes;
+  private readonly inboxes: Inboxes;
+  private readonly conditions: Conditions;
+  private readonly isExact: boolean;
+  private readonly known: readonly NodeMoves[][];
+  /** By party and by a hash of node and inbox: the last one with that hash. */
+  private readonly listings: (Listing | undefined)[];
+  /** By party, each with the number of its event. */
+  private readonly happenings: readonly (readonly Own[])[];
+  private readonly calls = new Memo<Outcome>();
+  private readonly ofMessages = new Memo<readonly Move[]>();
+
+  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, conditions: Conditions, isExact: boolean) {
+    this.tables = tables;
+    this.nodes = nodes;
+    this.inboxes = inboxes;
+    this.conditions = conditions;
+    this.isExact = isExact;
+    this.steps = new Steps(tables);
+    this.happenings = tables.parties.map(({ id }) =>
+      tables.model.happenings.flatMap(({ party, what, fault = -1 }, index) =>
+        party === id ? { index, what, fault, event: undefined } : [],
+      ),
+    );
+    this.known = tables.parties.map(() => []);
+    this.listings = new Array(tables.parties.length << LISTING_BITS).fill(undefined);
+  }
+
+  /** Valid until the next call for the same party. */
+  list(party: number, node: number, inbox: number): Listing {
+    const hash = (Math.imul(node, 0x9e3779b1) ^ Math.imul(inbox, 0x85ebca6b)) >>> (32 - LISTING_BITS);
+    const place = (party << LISTING_BITS) + hash;
+    this.listings[place] ??= { party, node: -1, inbox: -1, count: 0, moves: [], movesOn: undefined };
+    const listing = this.listings[place];
+    if (listing.node === node && listing.inbox === inbox) return listing;
+    /** A reaction may be refused half way. */
+    listing.node = -1;
+    listing.count = this.fill(listing.moves, party, node, inbox);
+    listing.node = node;
+    listing.inbox = inbox;
+    listing.movesOn = undefined;
+    return listing;
+  }
+
+  /** Whether each move is known to be possible whatever the others do, to have one outcome, and to lead to another node. */
+  alwaysMovesOn(listing: Listing): boolean {
+    listing.movesOn ??= this.movesOn(listing);
+    return listing.movesOn === true;
+  }
+
+  /** Undefined if an outcome has not been computed yet. */
+  private movesOn({ moves, count, node }: Listing): boolean | undefined {
+    for (let index = 0; index < count; index++) {
+      const { outcome, when, fault } = moves[index] as Move;
+      if (when !== undefined || outcome === null) return false;
+      if (outcome === undefined) return undefined;
+      if (outcome.node === node || outcome.crowd > 0 || outcome.before !== undefined) return false;
+      if (fault >= 0 && this.tables.model.faults[fault]?.times !== undefined) return false;
+    }
+    return true;
+  }
+
+  /** Puts the moves of a party at the start of `listed`, and returns their number. A restart comes first, then the messages. */
+  private fill(listed: Move[], party: number, node: number, inbox: number): number {
+    const { messages } = this.tables;
+    const known = (this.known[party] as NodeMoves[])[node] ?? this.begin(party, node);
+    const { heads, echoes } = this.inboxes.at(party, inbox);
+    const repeats = echoes.length === 0 ? NO_MOVES : this.ofEchoes(party, node, inbox);
+    let count = known.status === DOWN ? added(listed, 0, this.ownOf(party, node, known)) : 0;
+    for (let head = 0; head < heads.length; head++) {
+      const message = heads[head] as number;
+      const moves = known.arrivals[messages.at(message).place] ?? this.arrivalOf(party, node, message, known);
+      for (let index = 0; index < moves.length; index++) {
+        const move = moves[index] as Move;
+        const isRepeatedByEcho = echoes.length > 0 && move.step.kind === 'repeat' && echoes.includes(message);
+        if (!isRepeatedByEcho) listed[count++] = move;
+      }
+    }
+    count = added(listed, count, repeats);
+    return known.status === UP ? added(listed, count, known.own ?? this.ownOf(party, node, known)) : count;
+  }
+
+  /** The reaction to an event that uses up nothing of the node. */
+  call(party: number, node: number, event: number): Outcome {
+    return this.calls.of(party, node, event, () => this.outcome(party, this.nodes.at(party, node), event));
+  }
+
+  /** The ways in which the party may crash or stop inside a move. */
+  tornOf(move: Move, { row, before }: Outcome): readonly Move[] {
+    const { step: base, by, message, change } = move;
+    move.torn ??= (this.happenings[base.party] ?? []).flatMap(({ what, fault }) => {
+      if (typeof what !== 'string') return [];
+      return (row?.torn ?? []).map((torn, index): Move => {
+        const left = { ...downed(before as NodeParts, what === 'stop'), state: torn.next };
+        const outcome = { ...withoutReaction(this.nodes.number(base.party, left)), row: torn, ops: torn.ops };
+        return moveOf(this.steps.torn(base, what, index), by, () => outcome, { message, change, fault, outcome });
+      });
+    });
+    return move.torn;
+  }
+
+  private begin(party: number, node: number): NodeMoves {
+    const known = this.known[party] as NodeMoves[];
+    while (known.length <= node)
+      known.push({ status: this.nodes.at(party, known.length).status, own: undefined, arrivals: [] });
+    return known[node] as NodeMoves;
+  }
+
+  private ownOf(party: number, node: number, known: NodeMoves): readonly Move[] {
+    const parts = this.nodes.at(party, node);
+    const restart = (): Outcome => this.outcome(party, { ...parts, status: UP }, RESTART);
+    if (known.own !== undefined) return known.own;
+    known.own =
+      parts.status === DOWN
+        ? [moveOf(this.steps.of('restart', party, party), BY_ITSELF, restart)]
+        : [...this.ofHappenings(party, parts), ...this.ofTimers(party, parts)];
+    this.size += known.own.length;
+    return known.own;
+  }
+
+  private ofHappenings(party: number, parts: NodeParts): readonly Move[] {
+    return (this.happenings[party] ?? []).flatMap((own) => {
+      const { index, fault, what } = own;
+      const when = this.conditions.when[index];
+      const compute = (): Outcome | null => this.happened(party, parts, own);
+      /** Most events are ignored in most states, and need not be asked for again. */
+      const outcome = when === undefined && typeof what !== 'string' ? compute() : undefined;
+      if (outcome === null) return [];
+      const by = what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT;
+      return moveOf(this.steps.of('happening', index, party), by, compute, { when, fault, outcome });
+    });
+  }
+
+  private happened(party: number, parts: NodeParts, own: Own): Outcome | null {
+    if (typeof own.what === 'string') return this.outcome(party, downed(parts, own.what === 'stop'), CRASH);
+    own.event ??= this.tables.event(own.what);
+    const { event } = own;
+    return this.tables.row(party, parts.state, event).isIgnored ? null : this.outcome(party, parts, event);
+  }
+
+  private ofTimers(party: number, parts: NodeParts): readonly Move[] {
+    return parts.timers.flatMap((timer, index) => {
+      if (parts.timers[index - 1] === timer || parts.order.some(([, second]) => second === timer)) return [];
+      const left = {
+        ...parts,
+        timers: parts.timers.toSpliced(index, 1),
+        order: parts.order.filter(([first]) => first !== timer),
+      };
+      const fire = (): Outcome => this.outcome(party, left, this.tables.timers.at(timer).event);
+      return moveOf(this.steps.of('timer', timer, party), timer, fire);
+    });
+  }
+
+  private arrivalOf(party: number, node: number, message: number, { arrivals }: NodeMoves): readonly Move[] {
+    const { place } = this.tables.messages.at(message);
+    if (place >= MAX_LISTED) return this.ofMessages.of(node, message, AS_HEAD, () => this.ofHead(party, node, message));
+    while (arrivals.length <= place) arrivals.push(undefined);
+    arrivals[place] = this.ofHead(party, node, message);
+    return arrivals[place];
+  }
+
+  /** Unless the search is exact, a message that may be repeated stays for ever, and one that is lost just never arrives. */
+  private ofHead(party: number, node: number, message: number): readonly Move[] {
+    const { isExact, tables } = this;
+    const { order, loses, repeats, redelivers = false } = tables.model.network;
+    const { canArrive, isTaken } = this.receptionOf(party, node, message);
+    const made = (kind: Step['kind'], change: number): readonly Move[] => [this.ofMessage(kind, node, message, change)];
+    if (!isExact && repeats && order === 'none') return isTaken ? made('deliver', KEEPS) : NO_MOVES;
+    const repeatsOnlyEchoes = redelivers || tables.model.time !== undefined;
+    return [
+      ...(canArrive ? made('deliver', RECEIVES) : []),
+      ...(repeats && !repeatsOnlyEchoes && isTaken ? made('repeat', KEEPS) : []),
+      ...(loses && (isExact || order === 'fifo') ? made('lose', LOSES) : []),
+    ];
+  }
+
+  private ofEchoes(party: number, node: number, inbox: number): readonly Move[] {
+    const { inboxes, tables } = this;
+    const { echoes, heads } = inboxes.at(party, inbox);
+    const ofEcho = (message: number): readonly Move[] => {
+      const { canArrive, isTaken } = this.receptionOf(party, node, message);
+      if (canArrive) return isTaken ? [this.ofMessage('repeat', node, message, KEEPS)] : NO_MOVES;
+      /** On a FIFO link, a copy that has to wait holds up the messages behind it. */
+      const waits = tables.model.network.order === 'fifo' && this.nodes.at(party, node).status === UP;
+      return waits ? [this.ofMessage('repeat', node, message, QUEUES_COPY)] : NO_MOVES;
+    };
+    const isPossible = ({ change, message }: Move): boolean =>
+      change !== QUEUES_COPY || !(heads.includes(message) || inboxes.isFull(inbox, message));
+    return echoes.flatMap((echo) => this.ofMessages.of(node, echo, AS_ECHO, () => ofEcho(echo))).filter(isPossible);
+  }
+
+  private receptionOf(
+    party: number,
+    node: number,
+    message: number,
+  ): { readonly canArrive: boolean; readonly isTaken: boolean } {
+    const { tables } = this;
+    const { status, state } = this.nodes.at(party, node);
+    const { event } = tables.messages.at(message);
+    const canArrive = status === UP && !tables.defers(party, state, event);
+    return { canArrive, isTaken: canArrive && !tables.row(party, state, event).isIgnored };
+  }
+
+  private ofMessage(kind: Step['kind'], node: number, message: number, change: number): Move {
+    const { from, to, event } = this.tables.messages.at(message);
+    this.size++;
+    const arrives = change === KEEPS || change === RECEIVES;
+    const compute = (): Outcome => (arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node));
+    return moveOf(this.steps.of(kind, message, to), BY_MESSAGE, compute, {
+      message,
+      change,
+      from: change === LOSES ? -1 : from,
+    });
+  }
+
+  /** Timers are set at once, up to the first call, which may come back to this party. */
+  private outcome(party: number, parts: NodeParts, event: number): Outcome {
+    const row = this.tables.row(party, parts.state, event);
+    let node = this.nodes.number(party, {
+      ...(row.fails ? { ...parts, timers: [], order: [] } : parts),
+      state: row.next,
+    });
+    const ops: Op[] = [];
+    for (const op of row.ops) {
+      const isOwn = (op.kind === ARM || op.kind === DISARM) && !ops.some(({ kind }) => kind === CALL);
+      if (isOwn) node = this.nodes.withTimer(node, op);
+      else ops.push(op);
+    }
+    const beside = (timer: number): number =>
+      this.tables.timers.at(timer).stacks && !row.restarts.includes(timer)
+        ? parts.timers.filter((each) => each === timer).length
+        : 0;
+    if (row.order.length > 0) {
+      const { timers, order } = this.nodes.at(party, node);
+      const added = row.order.filter(
+        ([first, second]) => timers.includes(first) && timers.includes(second) && beside(second) === 0,
+      );
+      node = this.nodes.changed(party, node, { order: [...order, ...added] });
+    }
+    const crowd = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
+    this.hasCalls ||= ops.some(({ kind }) => kind === CALL);
+    return { row, node, ops, crowd, before: row.torn.length > 0 ? parts : undefined };
+  }
+}

@@ -1,0 +1,213 @@
+/** A model for a user who walks through it by hand: what may happen next, and the way to a violation. */
+
+import type { Observation } from '../../../model/observation.ts';
+import { eventText } from '../../../model/system/data.ts';
+import { eventWords } from '../../../properties/event-words.ts';
+import type { Property } from '../../../properties/property.ts';
+import { propertySet } from '../../../properties/property-set.ts';
+import type { ExploredPlace, NextStep, Underway } from '../../../properties/results/exploration.ts';
+import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import { finished } from '../../../sims/model-checker/slices.ts';
+import {
+  counterexampleOf,
+  isBreach,
+  lassoAfter,
+  timelineOfWalk,
+  violatedBy,
+  walkAlongLasso,
+  walkToBreach,
+} from './counterexamples.ts';
+import type { Lasso } from './liveness.ts';
+import { Search, type SearchOptions } from './search.ts';
+import { optionsOf, Space } from './space.ts';
+import type { Step } from './steps.ts';
+import type { OpenSystem } from './system.ts';
+import { type Possible, possibleAt, Walk } from './walk.ts';
+
+/** States that are searched to know whether something stays owed for ever from a place. */
+const MAX_CALM_STATES = 2_000;
+
+export type Ahead =
+  | { readonly kind: 'found'; readonly steps: readonly number[]; readonly violates: readonly string[] }
+  | { readonly kind: 'none'; readonly states: number }
+  | { readonly kind: 'unknown'; readonly depth: number };
+
+interface Preview {
+  readonly lines: readonly Observation[];
+  /** For each line, its words. */
+  readonly phrases: readonly (readonly string[])[];
+  readonly broken: readonly number[];
+}
+
+/** `taken`, everywhere: the number of each step among those that were possible. */
+export class OpenPlaces {
+  readonly system: OpenSystem;
+  readonly space: Space;
+
+  constructor(system: OpenSystem, setting: SavedWalk['setting'] = { isExact: true }) {
+    this.system = system;
+    this.space = new Space(system.compiled, optionsOf(setting));
+  }
+
+  /** Undefined if one of the steps is not possible. */
+  at(taken: readonly number[]): ExploredPlace | undefined {
+    const walk = this.along(taken);
+    if (walk === undefined) return undefined;
+    const { state } = walk;
+    const violated = this.judged(walk);
+    return {
+      subject: this.system.nameOf(),
+      draft: this.system.name,
+      taken,
+      timeline: timelineOfWalk(
+        this.system,
+        walk,
+        walk.violations[0]?.at === walk.trace.length - 1 ? violated[0] : undefined,
+      ),
+      violated: violated.map(({ id }) => id),
+      goodEnd: violated.length > 0 ? 'lost' : 'unknown',
+      next: possibleAt(this.space, state).map((each) => this.nextStep(state, each, violated)),
+      underway: this.underwayAt(state),
+    };
+  }
+
+  /** Undefined unless the steps violate something. */
+  saved(taken: readonly number[]): SavedWalk | undefined {
+    const walk = this.along(taken);
+    const property = walk && this.judged(walk)[0];
+    return walk && property && counterexampleOf(this.system, walk, property).saved;
+  }
+
+  /** The shortest way to a violation of safety; if there is none, a way on which something stays owed. */
+  ahead(taken: readonly number[], mostStates: number): Ahead {
+    const { system, space } = this;
+    const walk = this.along(taken) as Walk;
+    const places = [...system.properties.keys()].filter((place) => isBreach(system, space, place));
+    const search = this.searched({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(places) } });
+    const found = (place: number): Ahead => ({
+      kind: 'found',
+      steps: this.numbersOf(walk).slice(taken.length),
+      violates: [(system.properties[place] as Property).id],
+    });
+    for (const [place, breach] of search.found)
+      if (places.includes(place) && walkToBreach(walk, search, breach)) return found(place);
+    for (const place of places) {
+      const lasso = this.lassoOf(walk, search, place);
+      if (lasso === undefined || lasso.stem.length < 2) continue;
+      walk.follow(search, lasso.stem);
+      return found(place);
+    }
+    const { ended, visited, depth } = search;
+    return ended === 'complete' ? { kind: 'none', states: visited.size } : { kind: 'unknown', depth };
+  }
+
+  numbersOf({ steps }: Walk): readonly number[] {
+    let { state } = this.space.start();
+    return steps.map(({ step }) => {
+      const possible = possibleAt(this.space, state);
+      const number = possible.findIndex((each) => each.step === step);
+      state = (possible[number] as Possible).next;
+      return number;
+    });
+  }
+
+  /** The lines that a step would add to the trace, and the places of the monitors that they would violate. */
+  preview(state: Int32Array, step: Step): Preview {
+    const { space } = this;
+    const lines: Observation[] = [];
+    const phrases: (readonly string[])[] = [];
+    const broken: number[] = [];
+    space.witness = {
+      line: (line, effect) => {
+        lines.push(space.compiled.narration.observation(line, 0, 0, -1));
+        phrases.push(space.compiled.narration.phrasesOf(line));
+        broken.push(...(effect?.violated ?? []));
+      },
+      sent: () => {},
+    };
+    try {
+      space.count = 0;
+      space.expand(state, step);
+    } finally {
+      space.witness = undefined;
+    }
+    return { lines, phrases, broken };
+  }
+
+  private along(taken: readonly number[]): Walk | undefined {
+    const walk = new Walk(this.space);
+    for (const number of taken) {
+      const possible = possibleAt(this.space, walk.state)[number];
+      if (possible === undefined) return undefined;
+      walk.take(possible.step);
+    }
+    return walk;
+  }
+
+  /** What a walk violates. If it can stay where it is, or come back there, and owe something for ever, it ends so. */
+  private judged(walk: Walk): readonly Property[] {
+    const violated = () => violatedBy(this.system, walk);
+    if (violated().length > 0) return violated();
+    const calm = this.searched({ calmFrom: walk.state, mostStates: MAX_CALM_STATES });
+    for (const place of this.system.properties.keys()) {
+      const lasso = this.lassoOf(walk, calm, place);
+      if (lasso?.stem.length === 1 && walkAlongLasso(walk, calm, lasso, place)) break;
+    }
+    return violated();
+  }
+
+  private lassoOf(walk: Walk, search: Search, place: number): Lasso | undefined {
+    const property = this.system.properties[place] as Property;
+    return property.kind === 'liveness' && this.system.counts(property) ? lassoAfter(walk, search, place) : undefined;
+  }
+
+  private searched(options: Omit<SearchOptions, 'mostBytes'>): Search {
+    return finished(
+      new Search(this.space, { ...options, mostBytes: Number.POSITIVE_INFINITY, keepsEdges: true }).run(),
+    );
+  }
+
+  private nextStep(state: Int32Array, { step, next }: Possible, violated: readonly Property[]): NextStep {
+    const { space, system } = this;
+    const { lines, phrases, broken } = this.preview(state, step);
+    const standings = space.standingsOf(next);
+    const untrue = space.conditions.claims.filter(({ kind, holds }, index) =>
+      kind === 'always' ? !holds.holds(standings) : step.kind === 'late' && step.what === index,
+    );
+    const violates = [...broken, ...untrue.map(({ place }) => place)].map(
+      (place) => system.properties[place] as Property,
+    );
+    const party = step.party < 0 ? undefined : space.compiled.tables.idOf(step.party);
+    /** The lines about the network's fault say no more than the step's name. */
+    const firstShown = step.kind === 'lose' ? lines.length : Number(step.kind === 'repeat');
+    const does = lines.slice(firstShown).map(eventWords).join('; ') || step.name;
+    const [lead = step.name, ...follows] = phrases.slice(firstShown).flat();
+    const copy = step.kind === 'repeat' ? ' (a copy stays on its way)' : '';
+    return {
+      step: step.name,
+      text: `${party === undefined ? '' : `${party}: `}${does}${copy}`,
+      party,
+      lead,
+      follows: `${follows.join('; ')}${copy}`.trim(),
+      isDelivery: step.kind === 'deliver',
+      accessesLog: lines.some(({ type }) => type === 'log.invoked' || type === 'log.answered'),
+      isMishap: step.isFault,
+      violates: violates.filter((each) => this.system.counts(each) && !violated.includes(each)).map(({ id }) => id),
+      goodEnd: 'unknown',
+    };
+  }
+
+  private underwayAt(state: Int32Array): readonly Underway[] {
+    const { nodes, compiled } = this.space;
+    const { tables } = compiled;
+    return tables.parties.flatMap(({ id }, party) => {
+      const { timers } = nodes.at(party, state[party] as number);
+      const messages = this.space.inboxOf(state, party).messages.map((each) => tables.messages.at(each));
+      const what = [
+        ...messages.map(({ event, from }) => `${eventText(tables.events.at(event))} from ${tables.idOf(from)}`),
+        ...timers.map((timer) => `timer ${tables.timers.at(timer).name}`),
+      ];
+      return what.length === 0 ? [] : [{ party: id, what }];
+    });
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * Takes the steps of a saved schedule again, perhaps in a changed system. A step that has become impossible is left out.
+ * Then every way on without further faults is searched, so that a violation which only comes later is not missed.
+ */
+
+import type { Observation } from '../../../model/observation.ts';
+import type { Property } from '../../../properties/property.ts';
+import type { ReplayResult } from '../../../properties/results/result.ts';
+import type { SavedWalk, TakenStep } from '../../../sims/model-checker/saved-walk.ts';
+import { finished } from '../../../sims/model-checker/slices.ts';
+import { observationLine } from '../../../sims/run/failure.ts';
+import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
+import { NO_DEADLOCK, walkToDeadlock } from './deadlock-verdict.ts';
+import { deadlocksIn } from './deadlocks.ts';
+import { Search } from './search.ts';
+import { optionsOf, Space } from './space.ts';
+import type { OpenSystem } from './system.ts';
+import { possibleAt, Walk } from './walk.ts';
+
+const MAX_STATES_AFTERWARDS = 300_000;
+
+export interface WalkedAgain {
+  readonly walk: Walk;
+  /** The number, from 1, of the first step that was impossible or showed something else. */
+  readonly parted: number | undefined;
+}
+
+export function walkAgain(space: Space, schedule: readonly TakenStep[]): WalkedAgain {
+  const walk = new Walk(space);
+  let parted: number | undefined;
+  for (const [index, { step: name, shows }] of schedule.entries()) {
+    const steps = possibleAt(space, walk.state).map(({ step }) => step);
+    const step =
+      steps.find((each) => each.name === name) ?? steps.find((each) => space.moves.steps.sortedName(each) === name);
+    if (step !== undefined) walk.take(step);
+    if (parted === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) parted = index + 1;
+  }
+  return { walk, parted };
+}
+
+export function replayedOpenWalk(system: OpenSystem, saved: SavedWalk): ReturnType<typeof replayed> {
+  try {
+    return replayed(system, saved);
+  } catch (error) {
+    return replayed(system.inOrderAfter(error), saved);
+  }
+}
+
+function replayed(
+  system: OpenSystem,
+  saved: SavedWalk,
+): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
+  const recorded = [...system.properties, NO_DEADLOCK].find(({ id }) => id === saved.property) as Property;
+  const space = new Space(system.compiled, optionsOf(saved.setting));
+  const { walk } = walkAgain(space, saved.schedule);
+  const isDeadlocked = () =>
+    recorded === NO_DEADLOCK && walk.violations.some(({ property }) => property === NO_DEADLOCK.id);
+  const violated = () =>
+    [...violatedBy(system, walk), ...(isDeadlocked() ? [NO_DEADLOCK] : [])].toSorted(
+      (a, b) => Number(b === recorded) - Number(a === recorded),
+    );
+  const isKnown = violated().includes(recorded) || goOn(system, walk, recorded);
+  const [property, ...others] = violated();
+  const summary = property && counterexampleOf(system, walk, property).summary;
+  const { id, rule, clauses } = property ?? recorded;
+  const isOpen = property === undefined && !isKnown;
+  const got = `more than ${MAX_STATES_AFTERWARDS} states after the schedule, which only verify can judge`;
+  return {
+    trace: walk.trace,
+    result: {
+      verdict: isOpen ? 'DIVERGED' : property === undefined ? 'FIXED' : 'STILL FAILS',
+      id: saved.id,
+      property: id,
+      rule,
+      clauses,
+      recordedDraft: saved.draft,
+      draft: system.name,
+      recordedSteps: saved.steps,
+      steps: summary?.steps ?? null,
+      seen: summary?.seen ?? [],
+      schedule: summary?.schedule ?? [],
+      diverged: isOpen ? { step: saved.schedule.length, expected: 'an end', got } : null,
+      alsoViolated: others.map((each) => each.id),
+      full: walk.steps.map(({ step, from }, index) => ({
+        at: index + 1,
+        stimulus: step.name,
+        showed: walk.trace.slice(from, walk.steps[index + 1]?.from).map(observationLine),
+      })),
+      ...(summary?.timeline && { timeline: summary.timeline }),
+    },
+  };
+}
+
+/** Walks on to a violation, if there is one. False if it stays unknown whether a liveness property is kept, or whether there is a deadlock. */
+function goOn(system: OpenSystem, walk: Walk, recorded: Property): boolean {
+  const { space, state } = walk;
+  const isLiveness = recorded.kind === 'liveness';
+  const limits = { mostStates: MAX_STATES_AFTERWARDS, mostBytes: Number.POSITIVE_INFINITY };
+  const search = finished(new Search(space, { ...limits, calmFrom: state, keepsEdges: isLiveness }).run());
+  const place = system.properties.indexOf(recorded);
+  if (isLiveness && !search.found.has(place)) {
+    const lasso = lassoAfter(walk, search, place);
+    if (lasso !== undefined) return walkAlongLasso(walk, search, lasso, place) === walk;
+  }
+  const deadlocks = recorded === NO_DEADLOCK ? finished(deadlocksIn(search)) : undefined;
+  if (deadlocks !== undefined) return walkToDeadlock(walk, search, deadlocks.nearest) === walk;
+  const breach = search.found.get(place) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
+  if (breach !== undefined) walkToBreach(walk, search, breach);
+  return (!isLiveness && recorded !== NO_DEADLOCK) || search.ended === 'complete';
+}

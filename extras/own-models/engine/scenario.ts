@@ -1,0 +1,53 @@
+/** What may go wrong in a simulated run of the open engine. Weights are in 64ths of the choices at a site; durations are in ms. */
+import * as z from 'zod';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+
+const weight = z.int().min(0).max(48);
+
+export const openScenarioSchema = z.strictObject({
+  name: z.string().min(1).max(64),
+  faults: z.strictObject({
+    /** A message takes one of `delays`; this is also what reorders messages. */
+    delay: weight,
+    loss: weight,
+    duplication: weight,
+    /** A mishap of the definition comes, at some moment. */
+    mishap: weight,
+  }),
+  /**
+   * Mishaps strike where they are enabled, timers race with messages, and a message may be repeated many times. Absent in what earlier
+   * releases stored: there a mishap comes at a time that is drawn in advance, and their tapes keep that meaning.
+   */
+  whereEnabled: z.literal(true).optional(),
+  delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
+  maximumEvents: z.int().min(10).max(1_000_000),
+  /** A run ends where a search with this capacity might have made a sender wait. Absent: the network has no bound. */
+  capacity: z.int().min(1).max(64).optional(),
+});
+export type OpenScenario = z.infer<typeof openScenarioSchema>;
+export type OpenFaults = OpenScenario['faults'];
+
+const NONE: OpenFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0 };
+const scenario = (name: string, faults: Partial<OpenFaults>): OpenScenario => ({
+  name,
+  faults: { ...NONE, ...faults },
+  whereEnabled: true,
+  delays: [5, 15, 40, 100, 250, 600],
+  maximumEvents: 2_000,
+});
+
+export const OPEN_SCENARIOS: readonly OpenScenario[] = [
+  scenario('calm', {}),
+  scenario('mishaps', { delay: 16, mishap: 32 }),
+  scenario('bad-network', { delay: 24, loss: 8, duplication: 16, mishap: 16 }),
+];
+
+/** `main`: all of them; `none`: nothing goes wrong; or one by its name. */
+export function openScenariosNamed(name: string): Parsed<readonly OpenScenario[]> {
+  if (name === 'main') return parsed(OPEN_SCENARIOS);
+  const found = OPEN_SCENARIOS.find((each) => each.name === (name === 'none' ? 'calm' : name));
+  const names = ['main', 'none', ...OPEN_SCENARIOS.map((each) => each.name)].join(', ');
+  return found === undefined
+    ? refused('--faults', `no scenario "${name}" for a protocol or system of one's own`, `use one of ${names}`)
+    : parsed([found]);
+}

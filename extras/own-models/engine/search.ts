@@ -1,0 +1,302 @@
+/** Breadth-first search of a space, so the first way to a violation is a shortest one. */
+
+import { installStandIns } from '../../../model/machine/ambient.ts';
+import { GrowsWithoutEnd } from '../../../model/system/model.ts';
+import { IntLists } from '../../../properties/int-tables.ts';
+import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
+import type { Ended } from '../../../sims/model-checker/explored.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import { grown } from '../../../sims/model-checker/state-store.ts';
+import type { CachedClaim } from './conditions.ts';
+import { KnownSuccessors } from './known-successors.ts';
+import { CHANGED, CUT, type Space } from './space.ts';
+import type { Step } from './steps.ts';
+import { Visited } from './visited.ts';
+
+export interface Limits {
+  readonly mostStates: number;
+  readonly mostBytes: number;
+}
+
+export interface SearchOptions extends Limits {
+  /** Keeps every step, for liveness. */
+  readonly keepsEdges?: boolean;
+  /** Begins here, and lets no fault happen any more. */
+  readonly calmFrom?: Int32Array;
+  /** Begins here. */
+  readonly from?: Int32Array;
+  /** Once one of these properties is violated, the search ends at this many states, since a wrong system may have no end. */
+  readonly ample?: { readonly states: number; readonly among: PropertySet };
+}
+
+/** A violation in a state, or by a step from it. */
+export interface Breach {
+  readonly state: number;
+  readonly step?: Step;
+}
+
+/** Successors that are inserted together, so that their reads of memory overlap. */
+const BATCH = 512;
+/** Batches between two reports of progress. */
+const SLICE = 256;
+/** A slice ends sooner if the machines have computed so many reactions in it, since those take most time and memory. */
+const ROWS_IN_SLICE = 4_096;
+/** What each of these objects takes, roughly, and what the search for cycles needs for each state. */
+const BYTES = { node: 1_500, inbox: 400, row: 350, move: 700, cycles: 56 };
+/** Edges are numbered in 32 bits with a sign. This leaves room for those of one more slice. */
+const MAX_KEPT_EDGES = 2_000_000_000;
+
+export class Search {
+  readonly space: Space;
+  readonly visited: Visited;
+  /** By the place of the property. For `sometimes`, the first state in which it holds. */
+  readonly found = new Map<number, Breach>();
+  /** The first state from which a step that `within` cuts violates the claim. */
+  readonly foundOutside = new Map<CachedClaim, number>();
+  ended: Ended = 'complete';
+  edges = 0;
+  changingEdges = 0;
+  /** Steps that were left out by `within` or for lack of room. */
+  cuts = 0;
+  /** Those for lack of room, once it has ended. */
+  full = 0;
+  depth = 0;
+  /** The states before this one have been expanded. */
+  expanded = 0;
+  /** With `keepsEdges`: the edges of state `n` are those from `firstEdge[n]` to `firstEdge[n + 1]`. A target of -1 is cut. */
+  firstEdge: Int32Array = new Int32Array(1024);
+  targets: Int32Array = new Int32Array(1024);
+  labels: Int32Array = new Int32Array(1024);
+
+  private readonly options: SearchOptions;
+  private parents: Int32Array = new Int32Array(1024);
+  /** Of a batch. Per successor: the state that it follows. Per changed one: its place among all, and its number. */
+  private sources: Int32Array = new Int32Array(BATCH * 2);
+  private places: Int32Array = new Int32Array(BATCH * 2);
+  private numbers: Int32Array = new Int32Array(BATCH * 2);
+  /** Under `time`: the states without their zones, and the largest zones of each. */
+  private readonly untimed = new IntLists();
+  private readonly zones: (readonly number[])[] = [];
+  private violated = NO_PROPERTIES;
+  /** The claims about single states that are not settled yet. */
+  private watched: readonly CachedClaim[];
+  private readonly known: KnownSuccessors | undefined;
+  /** The state from which the last expanded one was first reached. */
+  private readonly parent: { number: number; readonly vector: Int32Array };
+
+  constructor(space: Space, options: SearchOptions) {
+    this.space = space;
+    this.options = options;
+    this.visited = new Visited(space.width, options.keepsEdges === true);
+    this.watched = space.conditions.claims.filter(({ kind }) => kind !== 'leadsTo');
+    const needsEveryStep = options.keepsEdges === true || options.calmFrom !== undefined || space.clocks !== undefined;
+    this.known = needsEveryStep ? undefined : new KnownSuccessors(space);
+    this.parent = { number: -1, vector: new Int32Array(space.width) };
+  }
+
+  get bytes(): number {
+    const lists = [this.parents, this.firstEdge, this.targets, this.labels];
+    return lists.reduce((sum, { byteLength }) => sum + byteLength, this.visited.bytes);
+  }
+
+  /** An array that grows is held twice for a moment. Once nothing grows any more, cycles are sought in the kept edges. */
+  private get peakBytes(): number {
+    const { nodes, inboxes, moves, clocks, compiled } = this.space;
+    const ofParties = nodes.size * BYTES.node + inboxes.size * BYTES.inbox;
+    const ofReactions = compiled.tables.rows.length * BYTES.row + moves.size * BYTES.move;
+    const ofArrays = this.bytes + (clocks?.bytes ?? 0);
+    const ofCycles = this.options.keepsEdges === true ? this.visited.size * BYTES.cycles : 0;
+    return ofParties + ofReactions + ofArrays + Math.max(ofArrays, ofCycles);
+  }
+
+  private get lacksMemory(): boolean {
+    const { mostBytes, keepsEdges } = this.options;
+    return this.peakBytes > mostBytes || (keepsEdges === true && this.edges > MAX_KEPT_EDGES);
+  }
+
+  /** The states from the first one to this one. */
+  chain(state: number): readonly number[] {
+    const chain = [state];
+    for (let at = state; at > 0; ) {
+      at = this.parents[at] as number;
+      chain.push(at);
+    }
+    return chain.reverse();
+  }
+
+  /** In slices; sending `true` back interrupts it. */
+  *run(): Slices<this> {
+    const { space, visited, options } = this;
+    const { full } = space;
+    const begun = space.start();
+    const first = (options.calmFrom ?? options.from ?? begun.state).slice();
+    for (const place of indexesIn(begun.violated)) this.note(place, { state: 0 });
+    space.symmetry?.sort(first, 0);
+    visited.insertAll(first, Int32Array.of(0), 1, this.numbers);
+    this.look(first, 0, 0);
+    const state = new Int32Array(space.width);
+    const { rows } = space.compiled.tables;
+    let rowsBeforeSlice = rows.length;
+    for (let [batch, levelEnd] = [1, 1]; this.expanded < visited.size; batch++) {
+      if (this.expanded === levelEnd) [levelEnd, this.depth] = [visited.size, this.depth + 1];
+      const isBounded = this.expandSome(state, levelEnd);
+      const { size } = visited;
+      if (size > options.mostStates) this.ended = 'states';
+      else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'ample';
+      else if (batch % SLICE === 0 || rows.length - rowsBeforeSlice >= ROWS_IN_SLICE) {
+        rowsBeforeSlice = rows.length;
+        const { depth, bytes } = this;
+        if (this.lacksMemory) this.ended = 'memory';
+        else if ((yield { states: size, waiting: size - this.expanded, depth, bytes }) === true)
+          this.ended = 'interrupted';
+      }
+      if (this.ended !== 'complete') break;
+    }
+    this.full = space.full - full;
+    return this;
+  }
+
+  get isWrong(): boolean {
+    return (this.violated & (this.options.ample?.among ?? NO_PROPERTIES)) !== NO_PROPERTIES;
+  }
+
+  /** False if a system that is known to be wrong grows without end: its violation says more than a refusal would. */
+  private expandSome(state: Int32Array, levelEnd: number): boolean {
+    /** Each new reaction needs them, and installing them takes longer than many a reaction does. */
+    const removeStandIns = installStandIns();
+    try {
+      this.expandBatch(state, levelEnd);
+      return true;
+    } catch (error) {
+      if (error instanceof GrowsWithoutEnd && this.isWrong) return false;
+      throw error;
+    } finally {
+      removeStandIns();
+    }
+  }
+
+  private makeRoom(successors: number): void {
+    if (successors <= this.sources.length) return;
+    this.sources = grown(this.sources, successors);
+    [this.places, this.numbers] = [new Int32Array(this.sources.length), new Int32Array(this.sources.length)];
+  }
+
+  private readonly parentOfNext = (): Int32Array => {
+    const { parent } = this;
+    const number = this.parents[this.expanded] as number;
+    if (number !== parent.number) this.visited.state(number, parent.vector);
+    parent.number = number;
+    return parent.vector;
+  };
+
+  /** Fills the space with the successors of the next states, and counts the steps that lead to known ones. */
+  private collectBatch(state: Int32Array, levelEnd: number): void {
+    const { space, visited, known } = this;
+    space.count = 0;
+    while (space.count + (known?.idle ?? 0) < BATCH && this.expanded < levelEnd) {
+      const before = space.count;
+      visited.state(this.expanded, state);
+      known?.beginAt(state, this.parentOfNext);
+      space.expand(state, undefined, known);
+      this.makeRoom(space.count);
+      for (let each = before; each < space.count; each++) this.sources[each] = this.expanded;
+      this.expanded++;
+    }
+    if (known === undefined) return;
+    this.edges += known.idle + known.foundEarlier;
+    this.changingEdges += known.foundEarlier;
+    known.idle = known.foundEarlier = 0;
+  }
+
+  private expandBatch(state: Int32Array, levelEnd: number): void {
+    const { space, visited } = this;
+    const { width, symmetry, results, steps } = space;
+    const isCalm = this.options.calmFrom !== undefined;
+    const firstState = this.expanded;
+    this.collectBatch(state, levelEnd);
+    const { count, states } = space;
+    const { sources, places, numbers } = this;
+    let changed = 0;
+    for (let each = 0; each < count; each++) {
+      if (isCalm && (steps[each] as Step).isFault) results[each] = CUT;
+      if (results[each] === CUT) this.noteCut(each);
+      if (results[each] !== CHANGED || this.isCovered(states, each * width)) continue;
+      symmetry?.sort(states, each * width);
+      places[changed++] = each;
+    }
+    symmetry?.checks.testRows();
+    let next = visited.size;
+    visited.insertAll(states, places, changed, numbers);
+    if (visited.size > this.parents.length) this.parents = grown(this.parents, visited.size);
+    for (let each = 0; each < changed; each++) {
+      if (numbers[each] !== next) continue;
+      this.parents[next] = sources[places[each] as number] as number;
+      this.look(states, (places[each] as number) * width, next++);
+    }
+    for (let each = 0; each < count && space.violated.length > 0; each++) {
+      const violated = space.violated[each] as PropertySet;
+      if (violated === NO_PROPERTIES || results[each] === CUT) continue;
+      for (const place of indexesIn(violated))
+        this.note(place, { state: sources[each] as number, step: steps[each] as Step });
+    }
+    if (this.options.keepsEdges === true) this.keepEdges(firstState);
+    this.edges += count;
+    this.changingEdges += changed;
+  }
+
+  private noteCut(successor: number): void {
+    this.cuts++;
+    for (const claim of this.space.violatedOutside(successor))
+      if (!this.foundOutside.has(claim)) this.foundOutside.set(claim, this.sources[successor] as number);
+  }
+
+  /** Whether the same state was found with a zone that includes this one. That keeps what is reached, but not the cycles. */
+  private isCovered(states: Int32Array, at: number): boolean {
+    const { clocks, zone, width } = this.space;
+    if (clocks === undefined || this.options.keepsEdges === true) return false;
+    for (let slot = 0; slot < width; slot++) if (slot !== zone) this.untimed.add(states[at + slot] as number);
+    const [number, own] = [this.untimed.number(), states[at + zone] as number];
+    const known = this.zones[number] ?? [];
+    if (known.some((each) => clocks.covers(each, own))) return true;
+    this.zones[number] = [own, ...known.filter((each) => !clocks.covers(own, each))];
+    return false;
+  }
+
+  private keepEdges(firstState: number): void {
+    const { count, results, steps } = this.space;
+    const { edges, sources, expanded } = this;
+    if (edges + count > this.targets.length)
+      [this.targets, this.labels] = [grown(this.targets, edges + count), grown(this.labels, edges + count)];
+    if (expanded >= this.firstEdge.length) this.firstEdge = grown(this.firstEdge, expanded + 1);
+    let [each, changed] = [0, 0];
+    for (let state = firstState; state < expanded; state++) {
+      for (; each < count && sources[each] === state; each++) {
+        const result = results[each];
+        this.targets[edges + each] =
+          result === CHANGED ? (this.numbers[changed++] as number) : result === CUT ? -1 : state;
+        this.labels[edges + each] = (steps[each] as Step).number;
+      }
+      this.firstEdge[state + 1] = edges + each;
+    }
+  }
+
+  private look(states: Int32Array, at: number, state: number): void {
+    const { watched } = this;
+    if (watched.length === 0) return;
+    const standings = this.space.standingsOf(states, at);
+    for (let index = 0; index < watched.length; index++) {
+      const claim = watched[index] as CachedClaim;
+      const isInvariant = claim.kind === 'always';
+      if (claim.holds.holds(standings) === isInvariant) continue;
+      if (isInvariant) this.note(claim.place, { state });
+      else this.found.set(claim.place, { state });
+      this.watched = this.watched.filter((each) => each !== claim);
+    }
+  }
+
+  private note(place: number, breach: Breach): void {
+    if (this.found.has(place)) return;
+    this.found.set(place, breach);
+    this.violated |= 1n << BigInt(place);
+  }
+}

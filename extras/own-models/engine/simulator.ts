@@ -1,0 +1,409 @@
+/** The open engine in time. A run is a function of the model, the scenario and the choices, and of nothing else. */
+import { eventText } from '../../../model/system/data.ts';
+import type { Choices } from '../../../sims/run/choices.ts';
+import type { Recorder } from '../../../sims/run/recorder.ts';
+import type { Standing } from '../../../sims/run/standing.ts';
+import { Counters, type RunOutcome, type Simulation } from '../../../sims/system.ts';
+import type { CompiledModel } from './compiled.ts';
+import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, SILENCE } from './narration.ts';
+import { LATENCY, RunClock } from './run-clock.ts';
+import { type Possible, possibleIn, SOON, tearOf } from './run-happenings.ts';
+import { RunJudge } from './run-judge.ts';
+import { RunNetwork } from './run-network.ts';
+import { RunTimers } from './run-timers.ts';
+import type { OpenScenario } from './scenario.ts';
+import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './tables.ts';
+
+/** Without `whereEnabled`: eighths of the time within which a fault comes. */
+const SPREAD = 15;
+
+/** The kinds of entries in the queue. */
+const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS, ECHO] = [0, 1, 2, 3, 4, 5, 6];
+
+export class OpenSimulator implements Simulation {
+  /** Two for each party: its own, and that of the messages to it. Then one for `tearOf`, and the network's if it has partitions. */
+  readonly sites: readonly string[];
+  readonly violatedAt: ArrayLike<number>;
+  recorder: Recorder | undefined;
+  narrator: Pick<Recorder, 'stimulus'> | undefined;
+  counters: Counters;
+  /** Per party: twice its state, plus 1 if it is down. */
+  readonly standings: Int32Array;
+
+  private readonly compiled: CompiledModel;
+  private readonly tables: Tables;
+  private readonly scenario: OpenScenario;
+  private readonly clock: RunClock;
+  private readonly judge: RunJudge;
+  private readonly events: readonly Possible[];
+  private readonly faults: readonly Possible[];
+  private readonly countdowns: FaultCountdowns;
+  private readonly partitions: readonly number[];
+  /** Per event: the time at which it is due, or -1 unless it is on its way. */
+  private readonly eventsDue: Float64Array;
+  /** Per fault of the model, and last for partitions: how often it has struck. */
+  private readonly struck: Int32Array;
+  private readonly timers: RunTimers;
+  private readonly network: RunNetwork;
+  /** Messages and events in the queue. */
+  private underway = 0;
+  private cause = -1;
+  private isOutside = false;
+
+  constructor(compiled: CompiledModel, scenario: OpenScenario) {
+    const { model, tables } = compiled;
+    this.compiled = compiled;
+    this.tables = tables;
+    this.scenario = scenario;
+    this.clock = new RunClock(scenario, model.time);
+    this.timers = new RunTimers(tables);
+    this.judge = new RunJudge(compiled);
+    this.violatedAt = this.judge.violatedAt;
+    this.counters = new Counters(compiled.properties.length);
+    this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
+    const network = this.partitions.length > 0 ? ['the network'] : [];
+    this.sites = [...tables.actors.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
+    this.standings = new Int32Array(model.parties.length);
+    this.network = new RunNetwork(tables, this.standings, (entry, cause) =>
+      this.push(
+        this.clock.latency(tables.messages.at(entry).to * 2 + 1, () => LATENCY),
+        MESSAGE,
+        entry,
+        cause,
+      ),
+    );
+    const possible = possibleIn(compiled);
+    this.events = possible.filter(({ fault }) => fault < 0);
+    this.faults = possible.filter(({ fault }) => fault >= 0);
+    this.eventsDue = new Float64Array(this.events.length);
+    this.struck = new Int32Array(model.faults.length + 1);
+    const sites = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.sites.length - 1)];
+    this.countdowns = new FaultCountdowns(sites, scenario.faults.mishap);
+  }
+
+  run(choices: Choices): RunOutcome {
+    const { clock, judge } = this;
+    const { queue } = clock;
+    this.begin(choices);
+    let isCut = false;
+    for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
+      isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
+      if (isCut) break;
+      if (this.tables.model.time !== undefined) judge.wait(this.standings, clock.now, !clock.isInFaultWindow);
+      const before = clock.taken;
+      this.cause = queue.cause[slot] as number;
+      this.dispatch(queue.kind[slot] as number, queue.a[slot] as number);
+      if (clock.taken > before) this.lookAndStrike();
+      this.network.wake();
+      this.expect();
+    }
+    this.narrator?.stimulus(clock.now, 'end of run');
+    const how = this.isOutside ? 'outside' : isCut && this.compiled.judging.endsInRetries !== true ? 'cut' : 'quiet';
+    judge.end(how, this.standings, clock.now, this.cause);
+    return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
+  }
+
+  standing(): readonly Standing[] {
+    return this.tables.parties.flatMap(({ id, behaviour }, party) => {
+      const state = this.tables.states[party]?.at((this.standings[party] as number) >> 1) as number;
+      return behaviour.table === undefined ? [] : [{ party: id, table: behaviour.table, state }];
+    });
+  }
+
+  private begin(choices: Choices): void {
+    const { clock, tables } = this;
+    clock.reset(choices, this.counters);
+    this.judge.reset(this.recorder, this.counters);
+    for (const list of [this.standings, this.struck]) list.fill(0);
+    this.eventsDue.fill(-1);
+    this.timers.reset();
+    this.network.reset();
+    this.underway = 0;
+    this.cause = -1;
+    this.isOutside = false;
+    this.narrator?.stimulus(0, 'the protocol begins');
+    for (const said of this.compiled.judging.prologue) this.say(tables.saying(said));
+    if (this.scenario.whereEnabled) this.countdowns.reset(choices);
+    /** Without `whereEnabled`, each fault comes at some time or not at all, whether or not it is possible then. */ else
+      for (const [index, { party }] of this.faults.entries())
+        if (clock.strikes(party * 2, 'mishap')) this.push(1 + choices.pick(party * 2, 8) * SPREAD, FAULT, index);
+    const begun = this.cause;
+    for (let party = 0; party < tables.actors.length; party++) {
+      this.cause = begun;
+      this.step(party, START, BY_ITSELF);
+    }
+    this.cause = begun;
+    clock.taken = 0;
+    this.lookAndStrike();
+    this.expect();
+  }
+
+  /** Judges the state. Then every possible fault may strike, which is a step too. */
+  private lookAndStrike(): void {
+    const { countdowns, faults, clock } = this;
+    if (!this.isOutside && this.compiled.conditions.within?.holds(this.standings) === false) this.leaveWithin();
+    if (this.isOutside) return;
+    this.judge.look(this.standings, clock.now);
+    if (!this.scenario.whereEnabled || !clock.isInFaultWindow) return;
+    for (let slot = 0; slot < faults.length; slot++) {
+      const fault = faults[slot] as Possible;
+      if (!countdowns.isPlanned(slot) || !this.canHappen(fault) || !countdowns.strikes(slot)) continue;
+      this.cause = this.isNarrated(fault.party) ? -1 : this.judge.seen - 1;
+      this.happen(fault);
+      this.lookAndStrike();
+      return;
+    }
+    const hasRoom = (this.struck.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
+    if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.strikes(faults.length)) this.split();
+  }
+
+  /** Starts what would happen by itself now. */
+  private expect(): void {
+    const { clock, events, eventsDue } = this;
+    for (let index = 0; index < events.length && !this.isOutside; index++) {
+      const event = events[index] as Possible;
+      if (eventsDue[index] !== -1 || !this.canHappen(event)) continue;
+      const { after, party, isEnding } = event;
+      const isTimed = this.tables.model.time !== undefined;
+      eventsDue[index] = isTimed ? 0 : clock.now + after;
+      const wait = isTimed
+        ? clock.whenever(party * 2)
+        : (after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.late(party * 2);
+      /** The outputs of a promise race with each other. */
+      this.push(wait + (isEnding ? clock.choices.pick(party * 2, 8) : 0), EVENT, index);
+    }
+  }
+
+  private canHappen({ party, event, when, fault }: Possible): boolean {
+    const standing = this.standings[party] as number;
+    if ((standing & 1) === 1) return false;
+    if (fault >= 0 && this.struck[fault] === this.tables.model.faults[fault]?.times) return false;
+    return (
+      (when === undefined || when.holds(this.standings)) && !this.tables.row(party, standing >> 1, event).isIgnored
+    );
+  }
+
+  private push(after: number, kind: number, a: number, cause = this.judge.seen - 1): void {
+    if (kind <= EVENT) this.underway++;
+    this.clock.push(after, kind, a, 0, cause);
+  }
+
+  private dispatch(kind: number, a: number): void {
+    if (kind <= EVENT) this.underway--;
+    if (kind === MESSAGE) this.arrive(a);
+    else if (kind === TIMER) this.fire(a);
+    else if (kind === HEALS) this.heal();
+    else if (kind === ECHO) this.redeliver(a);
+    else if (kind === COMES_BACK) this.restart(a);
+    else {
+      const possible = (kind === EVENT ? this.events : this.faults)[a] as Possible;
+      const due = kind === EVENT ? (this.eventsDue[a] as number) : 0;
+      if (kind === EVENT) this.eventsDue[a] = -1;
+      if (!this.canHappen(possible)) return;
+      if (this.isNarrated(possible.party)) this.cause = -1;
+      this.clock.waitUntil(due);
+      this.happen(possible);
+    }
+  }
+
+  // ---- parties ---------------------------------------------------------------------------------------------------------
+
+  private happen({ name, what, party, event, fault }: Possible): void {
+    if (fault >= 0) this.strike(fault, NETWORK_FAULTS.length + fault);
+    this.narrator?.stimulus(this.clock.now, `${name}: ${this.tables.idOf(party)}`);
+    this.step(party, event, what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT);
+    if (event === CRASH) this.goDown(party, what);
+  }
+
+  private goDown(party: number, what: Possible['what']): void {
+    (this.standings[party] as number) |= 1;
+    this.timers.stopAll(party);
+    if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
+  }
+
+  private restart(party: number): void {
+    (this.standings[party] as number) &= ~1;
+    this.narrator?.stimulus(this.clock.now, `restart: ${this.tables.idOf(party)}`);
+    this.step(party, RESTART, BY_ITSELF);
+    this.network.release();
+  }
+
+  private step(party: number, event: number, by: number): void {
+    const { tables, standings } = this;
+    const whole = tables.row(party, (standings[party] as number) >> 1, event);
+    const tear =
+      whole.torn.length === 0 ? undefined : tearOf(whole, this.crashesOf(party), this.clock, tables.actors.length * 2);
+    const row = tear?.row ?? whole;
+    this.say(this.compiled.narration.step(row, by, standings));
+    if (row.isIgnored) return;
+    this.clock.taken++;
+    standings[party] = row.next << 1;
+    for (const { kind, what } of row.ops) {
+      if (kind === SEND) this.send(what);
+      else if (kind === ARM) this.arm(what);
+      else if (kind === DISARM) this.timers.stop(tables.timers.at(what).slot);
+      else if (kind !== CALL) this.say(what);
+      else {
+        const call = tables.messages.at(what);
+        if (tables.isObserver(call.to)) this.tell(call.to, call.event);
+        else if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
+      }
+    }
+    if (row.fails) this.timers.stopAll(party);
+    if (row.order.length > 0) this.timers.keep(row.order);
+    if (tear === undefined) return;
+    this.strike(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
+    this.goDown(party, tear.crash.what);
+  }
+
+  /** That is no step of the run, so a seed gives the same run with and without observers. */
+  private tell(observer: number, event: number): void {
+    const { standings } = this;
+    standings[observer] = this.tables.row(observer, (standings[observer] as number) >> 1, event).next << 1;
+    this.judge.noteTold(observer);
+  }
+
+  private leaveWithin(): void {
+    const { outside } = this.counters;
+    this.isOutside = true;
+    outside.runs++;
+    for (const { id, place } of this.compiled.conditions.violatedOutside(this.standings))
+      if (this.violatedAt[place] === -1) outside.violations.set(id, (outside.violations.get(id) ?? 0) + 1);
+  }
+
+  private crashesOf(party: number): readonly Possible[] {
+    return this.faults.filter((each) => each.party === party && each.event === CRASH && this.canHappen(each));
+  }
+
+  private arm(timer: number): void {
+    const { clock } = this;
+    const { party, ms } = this.tables.timers.at(timer);
+    const cause = this.isNarrated(party) ? this.cause : this.judge.seen - 1;
+    const { due, number } = this.timers.start(timer, clock.now + clock.length(party * 2, ms), cause);
+    const { capacity } = this.scenario;
+    if (capacity !== undefined && this.timers.running(timer) > capacity) this.isOutside = true;
+    const wait = Math.max(0, due - clock.now);
+    this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, number, cause);
+  }
+
+  private fire(start: number): void {
+    const { tables, clock } = this;
+    const { network, faults, countedTimers, time } = tables.model;
+    const started = this.timers.next(start);
+    if (started === undefined) return;
+    const isHeld = network.timely && this.underway > 0;
+    if (isHeld || started.number !== start) this.push(isHeld ? LATENCY : 0, TIMER, start, this.cause);
+    if (isHeld) return;
+    const { timer } = started;
+    const { party, name, event } = tables.timers.at(timer);
+    started.isRunning = false;
+    this.cause = started.cause;
+    const counted = countedTimers?.indexOf(name) ?? -1;
+    if (counted >= 0 && !tables.row(party, (this.standings[party] as number) >> 1, event).isIgnored)
+      this.counters.strike(NETWORK_FAULTS.length + faults.length + counted);
+    if (time === undefined) clock.waitUntil(started.due);
+    this.narrator?.stimulus(clock.now, `timer ${name} fires at ${tables.idOf(party)}`);
+    this.step(party, event, timer);
+  }
+
+  // ---- the network -----------------------------------------------------------------------------------------------------
+
+  private send(message: number): void {
+    const { from, to } = this.tables.messages.at(message);
+    const sent = this.isNarrated(from) ? this.cause : undefined;
+    const transits = this.clock.transits(to * 2 + 1, this.tables.model.network);
+    if (transits.length === 0) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    for (let copy = 0; copy < transits.length; copy++) {
+      if (copy > 0) this.say(this.compiled.narration.networkFault(message, 'repeated'));
+      this.post(message, transits[copy] as number, sent);
+    }
+    this.cause = sent ?? this.cause;
+  }
+
+  private post(message: number, after: number, cause = this.judge.seen - 1): void {
+    const { capacity } = this.scenario;
+    if (capacity !== undefined && this.network.count(message, 1) > capacity) this.isOutside = true;
+    this.network.linkOf(message)?.push(message, cause);
+    this.push(after, MESSAGE, message, cause);
+  }
+
+  private arrive(entry: number): void {
+    const { tables, clock } = this;
+    const { to } = tables.messages.at(entry);
+    const isBlocked = this.network.isBlocked(entry);
+    if (isBlocked && !(tables.model.network.loses && clock.choices.pick(to * 2 + 1, 2) === 1)) {
+      this.network.hold(entry, this.cause);
+      return;
+    }
+    if (!isBlocked && this.network.defers(entry, this.cause)) return;
+    const link = this.network.linkOf(entry);
+    const message = link?.shift() ?? entry;
+    this.cause = link?.shift() ?? this.cause;
+    if (this.scenario.capacity !== undefined) this.network.count(message, -1);
+    this.tellArrival(message);
+    if (isBlocked) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    else this.deliver(message);
+  }
+
+  private tellArrival(message: number): void {
+    const { tables } = this;
+    const { to, event } = tables.messages.at(message);
+    this.narrator?.stimulus(this.clock.now, `${eventText(tables.events.at(event))} reaches ${tables.idOf(to)}`);
+  }
+
+  private deliver(message: number): void {
+    const { tables, clock, cause } = this;
+    const { to, event } = tables.messages.at(message);
+    const site = to * 2 + 1;
+    this.step(to, event, BY_MESSAGE);
+    if (tables.model.network.redelivers === true && clock.strikes(site, 'duplication'))
+      this.push(clock.outage(site), ECHO, message, cause);
+  }
+
+  /** A copy that cannot arrive now is one that was never made. */
+  private redeliver(message: number): void {
+    const { to, event } = this.tables.messages.at(message);
+    if (this.network.isBlocked(message) || this.tables.defers(to, (this.standings[to] as number) >> 1, event)) return;
+    this.tellArrival(message);
+    this.say(this.compiled.narration.networkFault(message, 'repeated'));
+    this.deliver(message);
+  }
+
+  private split(): void {
+    const { clock, partitions } = this;
+    const { faults, countedTimers = [] } = this.tables.model;
+    const site = this.sites.length - 1;
+    this.network.apart = partitions[clock.choices.pick(site, partitions.length)] as number;
+    this.strike(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
+    this.tellPartition();
+    this.push(clock.outage(site), HEALS, 0);
+  }
+
+  private heal(): void {
+    this.network.apart = 0;
+    this.tellPartition();
+    this.network.release();
+  }
+
+  private tellPartition(): void {
+    this.narrator?.stimulus(this.clock.now, this.network.apart === 0 ? 'the partition heals' : 'a partition begins');
+    this.cause = -1;
+    this.say(this.compiled.narration.partition(this.network.apart));
+  }
+
+  private strike(budget: number, counter: number): void {
+    (this.struck[budget] as number)++;
+    this.counters.strike(counter);
+  }
+
+  private isNarrated(party: number): boolean {
+    return this.tables.parties[party]?.speaks !== true;
+  }
+
+  private say(line: number): void {
+    if (line === SILENCE) return;
+    this.judge.hear(line, this.clock.now, this.cause);
+    this.cause = this.judge.seen - 1;
+  }
+}

@@ -1,0 +1,386 @@
+/**
+ * The state space of a model. A state is a vector: a node for each party, an inbox for each, how often each limited fault has
+ * struck, the partitions, the zone of its clocks under `time`, and the memory of the monitors.
+ */
+import type { Effect } from '../../../properties/joint-monitor.ts';
+import { NO_PROPERTIES, type PropertySet, propertySet } from '../../../properties/property-set.ts';
+import { grown } from '../../../sims/model-checker/state-store.ts';
+import type { CompiledModel } from './compiled.ts';
+import { type CachedClaim, Conditions, type Standings } from './conditions.ts';
+import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';
+import { Monitors } from './monitors.ts';
+import { type Listing, type Move, Moves, type Outcome } from './moves.ts';
+import { BY_ITSELF, BY_MESSAGE, lateText, SILENCE } from './narration.ts';
+import { Nodes, STOPPED, UP } from './nodes.ts';
+import type { Step } from './steps.ts';
+import { Symmetry } from './symmetry.ts';
+import { CALL, type Op, type Row, SAY, SEND, START, type Tables } from './tables.ts';
+import { Clocks } from './time/clocks.ts';
+
+export interface SpaceOptions {
+  /**
+   * Every loss, repeat and partition is a step, as timely timers need it. Without them the same states of the parties are
+   * reached by delay alone.
+   */
+  readonly isExact: boolean;
+  readonly symmetry: boolean;
+  /** In place of the network's. */
+  readonly capacity?: number | undefined;
+}
+
+/** The options under which a saved schedule was found. */
+export const optionsOf = ({ isExact, capacity }: Readonly<Record<string, unknown>>): SpaceOptions => ({
+  isExact: isExact === true,
+  symmetry: false,
+  capacity: Number.isInteger(capacity) ? Number(capacity) : undefined,
+});
+
+/** What a step leads to. `CUT`: it is possible, but leaves `within` or exceeds the capacity of the network. */
+export const [CHANGED, SAME, CUT] = [0, 1, 2];
+
+/** Told of everything in one step. */
+export interface Witness {
+  line(line: number, effect: Effect | undefined): void;
+  sent(message: number): void;
+  took?(row: Row): void;
+}
+
+/** Lets a search do without the successors that it does not need. */
+export interface StepFilter {
+  leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean;
+  leavesOutAll(listing: Listing): boolean;
+}
+
+export class Space {
+  readonly compiled: CompiledModel;
+  readonly isExact: boolean;
+  /** A message may be lost, and that is no step: it just never arrives. */
+  readonly impliesLoss: boolean;
+  readonly width: number;
+  readonly nodes: Nodes;
+  readonly inboxes: Inboxes;
+  readonly moves: Moves;
+  readonly conditions: Conditions;
+  readonly symmetry: Symmetry | undefined;
+  /** The successors that `expand` has added since `count` was set to 0, and for each its step and what it led to. */
+  count = 0;
+  states: Int32Array;
+  readonly steps: Step[] = [];
+  readonly results: number[] = [];
+  readonly violated: PropertySet[] = [];
+  /** Of the monitors, over all steps so far. */
+  exercised = NO_PROPERTIES;
+  unjudged = NO_PROPERTIES;
+  /** Steps that waited for room in the network. */
+  full = 0;
+  /** Messages that a lossy network has dropped for lack of room. */
+  dropped = 0;
+  /** Under `time`: a timer whose message found no room among those on their way, which then had less than their latency. */
+  stalled: Step | undefined;
+  /** Neither `within` nor the capacity cuts a step. */
+  ignoresBounds = false;
+  readonly capacity: number;
+  readonly clocks: Clocks | undefined;
+  /** The place of the zone in a state, or -1. */
+  readonly zone: number;
+  witness: Witness | undefined;
+
+  private readonly tables: Tables;
+  private readonly monitors: Monitors;
+  private readonly parties: number;
+  /** Per fault: the place of its count in a state, or -1. */
+  private readonly budgets: readonly number[];
+  /** The place of twice the partitions so far, plus 1 while one lasts; or -1. */
+  private readonly splits: number;
+  private readonly memory: number;
+  private readonly partitions: readonly number[];
+  /** Equal messages are counted, up to the capacity of the network. */
+  readonly isBounded: boolean;
+  private readonly effects = new Set<Effect>();
+  /** By successor: `within` has cut it. */
+  private readonly isOutside: boolean[] = [];
+  private readonly now: Standings;
+  private readonly next: Standings;
+  /** Of the step that is being taken. */
+  private source: Int32Array;
+  private isWaiting = false;
+  private isCrowded = false;
+  private broken = NO_PROPERTIES;
+
+  constructor(
+    compiled: CompiledModel,
+    { isExact: isAsked, symmetry, capacity = compiled.model.network.capacity }: SpaceOptions,
+  ) {
+    const { tables, model, judging } = compiled;
+    const { order, loses, repeats, timely, partitions } = model.network;
+    const { time } = model;
+    const isExact = isAsked || timely || time !== undefined;
+    const isSet = order === 'none' && repeats && (loses || !isExact) && time === undefined;
+    this.capacity = capacity;
+    this.compiled = compiled;
+    this.tables = tables;
+    this.isExact = isExact;
+    this.impliesLoss = loses && order === 'none' && !isExact;
+    this.isBounded = !isSet;
+    this.parties = model.parties.length;
+    this.nodes = new Nodes(tables);
+    this.inboxes = new Inboxes(tables, isSet, capacity);
+    this.monitors = new Monitors(tables, judging);
+    let width = 2 * this.parties;
+    this.budgets = model.faults.map(({ times }) => (times === undefined ? -1 : width++));
+    this.splits = isExact && partitions > 0 ? width++ : -1;
+    this.zone = time === undefined ? -1 : width++;
+    this.memory = width;
+    this.width = width + this.monitors.width;
+    const isSymmetric = symmetry && model.symmetric.length > 0 && time === undefined;
+    const children = this.monitors.width > 0 ? width + 1 : -1;
+    const mirror = isSymmetric ? new Symmetry(tables, this.nodes, this.inboxes, children) : undefined;
+    this.symmetry = mirror;
+    const splits = this.splits < 0 ? [] : compiled.partitions();
+    /** A renaming may put the first party on the other side, so then both orders of the sides are needed. */
+    const isMoved = isSymmetric && model.symmetric.flat().some((each) => each.parties.includes(tables.idOf(0)));
+    this.partitions = isMoved
+      ? [...splits, ...splits.map((apart) => apart ^ (-1 >>> (32 - tables.actors.length)))]
+      : splits;
+    this.conditions = new Conditions(
+      tables,
+      judging.properties.length,
+      mirror?.checks.testCondition.bind(mirror.checks),
+    );
+    this.moves = new Moves(tables, this.nodes, this.inboxes, this.conditions, isExact);
+    this.clocks = time && new Clocks(tables, this.nodes, this.inboxes, this.conditions.claims, time);
+    this.states = new Int32Array(this.width * 64);
+    this.source = new Int32Array(this.width);
+    this.now = new Int32Array(this.parties);
+    this.next = new Int32Array(this.parties);
+  }
+
+  /** Whether the capacity has cut something. */
+  get isFull(): boolean {
+    return this.full + this.dropped > 0;
+  }
+
+  /** The first state, and what the monitors find violated in it. */
+  start(): { readonly state: Int32Array; readonly violated: PropertySet } {
+    this.count = 0;
+    const at = this.open(new Int32Array(this.width));
+    for (const said of this.compiled.judging.prologue) this.say(at, this.tables.saying(said));
+    for (let party = 0; party < this.tables.actors.length; party++)
+      this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
+    this.advance(at, undefined, undefined);
+    return { state: this.states.slice(at, at + this.width), violated: this.broken };
+  }
+
+  /** Valid until the next call. */
+  standingsOf(states: Int32Array, at = 0, into = this.next): Standings {
+    const { standings } = this.nodes;
+    for (let party = 0; party < into.length; party++)
+      into[party] = (standings[party] as number[])[states[at + party] as number] as number;
+    return into;
+  }
+
+  /** The invariants that are false in a successor which `within` has cut. */
+  violatedOutside(successor: number): readonly CachedClaim[] {
+    if (this.isOutside[successor] !== true) return [];
+    return this.conditions.violatedOutside(this.standingsOf(this.states, successor * this.width));
+  }
+
+  inboxOf(state: Int32Array, party: number): Inbox {
+    return this.inboxes.at(party, state[this.parties + party] as number);
+  }
+
+  /** What the monitors would make of a run that ends here. */
+  ending(state: Int32Array): Effect | undefined {
+    const line = this.compiled.ending(this.standingsOf(state));
+    return line === undefined ? undefined : this.monitors.step(state.slice(), this.memory, line);
+  }
+
+  /** The messages that a step sends, the reactions in it, and whether it waits for room. */
+  effectsOf(
+    state: Int32Array,
+    step: Step,
+  ): { readonly sent: readonly number[]; readonly rows: readonly Row[]; readonly isBlocked: boolean } {
+    const [sent, rows]: [number[], Row[]] = [[], []];
+    this.witness = { line: () => {}, sent: (message) => void sent.push(message), took: (row) => void rows.push(row) };
+    this.count = 0;
+    this.expand(state, step);
+    this.witness = undefined;
+    return { sent, rows, isBlocked: this.isWaiting };
+  }
+
+  /** Adds the successors of a state; with `only`, that of this step. */
+  expand(state: Int32Array, only?: Step, filter?: StepFilter): void {
+    const { timely, partitions } = this.tables.model.network;
+    this.standingsOf(state, 0, this.now);
+    const isUrgent = this.expandParties(state, only, filter, timely ? 'others' : 'all');
+    if (timely && !isUrgent) this.expandParties(state, only, filter, 'timers');
+    if (this.clocks !== undefined) this.expandDeadlines(state, only, this.clocks);
+    if (this.splits < 0) return;
+    const splits = state[this.splits] as number;
+    for (const apart of (splits & 1) === 1 ? [0] : splits >> 1 < partitions ? this.partitions : []) {
+      const step = this.moves.steps.of('partition', apart, -1);
+      if (only !== undefined && step !== only) continue;
+      const at = this.open(state);
+      for (let party = 0; party < this.parties; party++)
+        this.states[at + party] = this.nodes.changed(party, state[party] as number, { side: (apart >>> party) & 1 });
+      this.states[at + this.splits] = splits + 1;
+      this.witness?.line(this.compiled.narration.partition(apart), undefined);
+      this.close(at, step);
+    }
+  }
+
+  private expandDeadlines(state: Int32Array, only: Step | undefined, clocks: Clocks): void {
+    for (const index of clocks.deadlines) {
+      const step = this.moves.steps.of('late', index, -1);
+      if ((only !== undefined && step !== only) || !clocks.allows(state[this.zone] as number, step)) continue;
+      const at = this.open(state);
+      const claim = this.conditions.claims[index] as CachedClaim;
+      this.broken = propertySet([claim.place]);
+      this.witness?.line(this.compiled.narration.violation(claim, this.now, lateText(claim)), undefined);
+      this.close(at, step);
+    }
+  }
+
+  /** Returns whether a message can arrive or an event is about to happen. */
+  private expandParties(
+    state: Int32Array,
+    only: Step | undefined,
+    filter: StepFilter | undefined,
+    which: 'all' | 'others' | 'timers',
+  ): boolean {
+    const { nodes, moves, parties } = this;
+    const isSplit = this.splits >= 0 && ((state[this.splits] as number) & 1) === 1;
+    let isUrgent = false;
+    for (let party = 0; party < parties; party++) {
+      const node = state[party] as number;
+      const listing = moves.list(party, node, state[parties + party] as number);
+      const { moves: listed, count } = listing;
+      if (count === 0 || filter?.leavesOutAll(listing) === true) continue;
+      for (let index = 0; index < count; index++) {
+        const move = listed[index] as Move;
+        const { step, from, fault, when } = move;
+        if (which !== 'all' && (step.kind === 'timer' && step.isStart !== true) !== (which === 'timers')) continue;
+        if (isSplit && from >= 0 && nodes.at(from, state[from] as number).side !== nodes.at(party, node).side) continue;
+        if (this.isSpent(state, fault) || (when !== undefined && !when.holds(this.now))) continue;
+        if (this.clocks?.allows(state[this.zone] as number, step) === false) continue;
+        if (move.outcome === undefined) move.outcome = move.compute();
+        const { outcome } = move;
+        if (outcome === null) continue;
+        isUrgent ||= !step.isFault && step.kind !== 'restart' && step.ends === undefined;
+        if ((only === undefined || step === only) && filter?.leavesOut(state, move, outcome) !== true)
+          this.take(state, move);
+        if (outcome.before === undefined) continue;
+        for (const torn of moves.tornOf(move, outcome))
+          if (!this.isSpent(state, torn.fault) && (only === undefined || torn.step === only)) this.take(state, torn);
+      }
+    }
+    return isUrgent;
+  }
+
+  private isSpent(state: Int32Array, fault: number): boolean {
+    const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
+    return budget >= 0 && state[budget] === this.tables.model.faults[fault]?.times;
+  }
+
+  private take(state: Int32Array, { step, fault, outcome, by, message, change }: Move): void {
+    const at = this.open(state);
+    const inbox = this.parties + step.party;
+    if (change !== KEEPS) this.states[at + inbox] = this.inboxes.after(state[inbox] as number, message, change);
+    if (fault >= 0 && this.nodes.at(step.party, (outcome as Outcome).node).status === STOPPED)
+      this.states[at + inbox] = EMPTY;
+    const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
+    if (budget >= 0) (this.states[at + budget] as number)++;
+    const { kind, what } = step.base ?? step;
+    if (kind === 'repeat' || kind === 'lose')
+      this.witness?.line(this.compiled.narration.networkFault(what, kind === 'lose' ? 'lost' : 'repeated'), undefined);
+    this.apply(at, step.party, outcome as Outcome, by);
+    this.close(at, step, outcome?.row);
+  }
+
+  /** Sets the zone of a successor. */
+  private advance(at: number, step: Step | undefined, row: Row | undefined): void {
+    const { clocks, states, zone } = this;
+    if (clocks === undefined) return;
+    if (this.isCrowded && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
+    states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.standingsOf(states, at));
+  }
+
+  /** Begins a successor as a copy of the state, and returns its place. */
+  private open(state: Int32Array): number {
+    const { width } = this;
+    const at = this.count * width;
+    if (at + width > this.states.length) this.states = grown(this.states, at + width);
+    const { states } = this;
+    for (let slot = 0; slot < width; slot++) states[at + slot] = state[slot] as number;
+    this.source = state;
+    this.isWaiting = this.isCrowded = false;
+    this.broken = NO_PROPERTIES;
+    return at;
+  }
+
+  private close(at: number, step: Step, row?: Row): void {
+    this.advance(at, step, row);
+    const { states, source, width, count } = this;
+    let same = 0;
+    while (same < width && states[at + same] === source[same]) same++;
+    if (this.isWaiting) this.full++;
+    const within = this.ignoresBounds ? undefined : this.conditions.within;
+    const isCut = this.isWaiting || (same < width && within?.holds(this.standingsOf(states, at)) === false);
+    if (within !== undefined) this.isOutside[count] = isCut && !this.isWaiting;
+    this.steps[count] = step;
+    this.results[count] = isCut ? CUT : same === width ? SAME : CHANGED;
+    if (this.monitors.width > 0 || this.zone >= 0) this.violated[count] = isCut ? NO_PROPERTIES : this.broken;
+    this.count = count + 1;
+  }
+
+  private apply(at: number, party: number, { row, node, ops, crowd }: Outcome, by: number): void {
+    const { states, nodes } = this;
+    states[at + party] = node;
+    if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
+    if (this.witness !== undefined && row !== undefined && !this.tables.isObserver(party)) {
+      this.witness.took?.(row);
+      this.say(at, this.compiled.narration.step(row, by, this.standingsOf(states, at)));
+    }
+    for (let index = 0; index < ops.length; index++) {
+      const op = ops[index] as Op;
+      if (op.kind === SAY) this.say(at, op.what);
+      else if (op.kind === SEND || op.kind === CALL) {
+        const { to, event } = this.tables.messages.at(op.what);
+        const receiver = states[at + to] as number;
+        const { status } = nodes.at(to, receiver);
+        if (op.kind === SEND) this.send(at, to, status, op.what);
+        else if (status === UP) this.apply(at, to, this.moves.call(to, receiver, event), BY_MESSAGE);
+      } else states[at + party] = nodes.withTimer(states[at + party] as number, op);
+    }
+  }
+
+  /** The capacity counts what was in flight before the step, so that one step may send any number of messages. */
+  private send(at: number, to: number, status: number, message: number): void {
+    const { inboxes, states } = this;
+    this.witness?.sent(message);
+    if (status === STOPPED) return;
+    const field = this.parties + to;
+    const inbox = states[at + field] as number;
+    const isLimited = this.isBounded && !this.ignoresBounds;
+    if (!isLimited || !inboxes.isFull(this.source[field] as number, message) || !inboxes.isFull(inbox, message)) {
+      states[at + field] = inboxes.withMessage(inbox, message);
+      return;
+    }
+    const { order, loses } = this.tables.model.network;
+    if (order === 'fifo' || !loses) this.isWaiting = true;
+    else this.dropped++;
+    this.isCrowded ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
+  }
+
+  private say(at: number, line: number): void {
+    if (line === SILENCE) return;
+    const effect = this.monitors.step(this.states, at + this.memory, line);
+    this.witness?.line(line, effect);
+    if (effect === undefined) return;
+    if (effect.violated.length > 0) this.broken |= effect.sets.violated;
+    if (effect.exercised.length + effect.unjudged.length === 0 || this.effects.has(effect)) return;
+    this.effects.add(effect);
+    this.exercised |= effect.sets.exercised;
+    this.unjudged |= effect.sets.unjudged;
+  }
+}

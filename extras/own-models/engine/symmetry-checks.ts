@@ -1,0 +1,163 @@
+/**
+ * Symmetry reduction is sound if every swap commutes with the machines and leaves the conditions unchanged. That is tested on
+ * whatever the search computes.
+ */
+import { dataText, eventText, renamed } from '../../../model/system/data.ts';
+import { type Happening, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
+import type { CachedCondition, Standings } from './conditions.ts';
+import { Questions } from './questions.ts';
+import { RenamedAnswers } from './renamed-answers.ts';
+import type { Swap } from './renaming.ts';
+import { ARM, CALL, DISARM, type Op, type Row, SAY, START, type Tables } from './tables.ts';
+
+type Effect = Pick<Row, 'next' | 'ops'>;
+type Deferral = Tables['deferrals'][number];
+
+/** When the questions of a condition take more, all that have been tested are forgotten. */
+const MAX_BYTES_OF_QUESTIONS = 32 << 20;
+
+export class SymmetryChecks {
+  private readonly tables: Tables;
+  private readonly swaps: readonly Swap[];
+  /** By the parties that conditions read. */
+  private readonly questions = new Map<string, Questions>();
+  private readonly answers = new Map<CachedCondition, RenamedAnswers>();
+  private testedRows = 0;
+  private testedDeferrals = 0;
+
+  constructor(tables: Tables, swaps: readonly Swap[]) {
+    this.tables = tables;
+    this.swaps = swaps;
+    for (const swap of swaps) this.testHappenings(swap);
+  }
+
+  /** Tests the rows that are new. Their images are rows too, so each is tested under every renaming. */
+  testRows(): void {
+    const { rows, deferrals } = this.tables;
+    for (; this.testedDeferrals < deferrals.length; this.testedDeferrals++)
+      for (const swap of this.swaps) this.testDeferral(swap, ...(deferrals[this.testedDeferrals] as Deferral));
+    for (; this.testedRows < rows.length; this.testedRows++) {
+      const row = rows[this.testedRows] as Row;
+      if (row.event !== START) for (const swap of this.swaps) this.testRow(swap, row);
+    }
+  }
+
+  testCondition(condition: CachedCondition, standings: Standings, answer: boolean): void {
+    const answers = this.answersOf(condition);
+    const changing = answers.swapThatChanges(standings, answer);
+    if (changing !== undefined)
+      throw new SystemRefused(refusal(this.swaps[changing] as Swap, `${condition.name} has another answer`));
+    /** It has read more parties meanwhile, so questions that have counted as one may differ. */
+    if (answers.read !== condition.read) this.testCondition(condition, standings, answer);
+  }
+
+  private answersOf(condition: CachedCondition): RenamedAnswers {
+    const { swaps, tables } = this;
+    const { read } = condition;
+    const known = this.answers.get(condition);
+    if (known !== undefined && known.questions.bytes > MAX_BYTES_OF_QUESTIONS) {
+      this.questions.clear();
+      this.answers.clear();
+    } else if (known?.read === read) return known;
+    const questions = this.questions.get(read.join()) ?? new Questions(swaps, read, tables.parties.length);
+    const answers = new RenamedAnswers(condition, questions, swaps.length);
+    this.questions.set(read.join(), questions);
+    this.answers.set(condition, answers);
+    return answers;
+  }
+
+  private testRow(swap: Swap, row: Row): void {
+    const { tables } = this;
+    const { party, state, event } = row;
+    const image = tables.row(swap.party(party), swap.state(party, state), swap.event(event));
+    /** The test of an earlier image has compared the same two rows. */
+    if (image.number < row.number) return;
+    const renamedEffect = ({ next, ops }: Row): Effect => ({
+      next: swap.state(party, next),
+      ops: ops.map((op) => swap.op(op)),
+    });
+    const expected = renamedEffect(row);
+    if (image.isIgnored !== row.isIgnored || image.next !== expected.next || !haveSameOutputs(image, expected)) {
+      const unobserved = ({ next, ops }: Effect): Effect => ({
+        next,
+        ops: ops.filter((op) => !tables.tellsObserver(op)),
+      });
+      const isAlike = image.isIgnored === row.isIgnored && image.next === expected.next;
+      if (tables.isObserver(party))
+        throw new PartlySymmetric(difference(swap, `${tables.idOf(party)} does something else`));
+      if (isAlike && haveSameOutputs(unobserved(image), unobserved(expected)))
+        throw new PartlySymmetric(
+          difference(swap, `${this.stepText(party, state, event)} is observed in another order`),
+        );
+      throw new SystemRefused(refusal(swap, `${this.stepText(party, state, event)} does something else`));
+    }
+    const isTorn = row.torn.length + image.torn.length > 0;
+    if (!isTorn && (row.ops.length < 2 || !this.hasOrderThatCounts(row))) return;
+    const textsOf = (whole: Effect, torn: readonly Effect[]): string =>
+      [sequenceText(tables, whole), ...torn.map((each) => sequenceText(tables, each)).sort()].join('\n');
+    if (textsOf(image, image.torn) !== textsOf(expected, row.torn.map(renamedEffect)))
+      throw new PartlySymmetric(difference(swap, `${this.stepText(party, state, event)} acts in another order`));
+  }
+
+  private hasOrderThatCounts({ ops }: Row): boolean {
+    return this.tables.model.network.order === 'fifo' || ops.some(({ kind }) => kind === ARM || kind === DISARM);
+  }
+
+  private testDeferral(swap: Swap, party: number, state: number, event: number): void {
+    const { tables } = this;
+    const imageWaits = tables.defers(swap.party(party), swap.state(party, state), swap.event(event));
+    if (imageWaits !== tables.defers(party, state, event))
+      throw new PartlySymmetric(difference(swap, `${this.stepText(party, state, event)} waits or does not`));
+  }
+
+  /** An event that names one of the parties must be able to happen for the other too. */
+  private testHappenings(swap: Swap): void {
+    const { happenings } = this.tables.model;
+    const { names } = swap;
+    for (const { name, party, what, when, fault } of happenings) {
+      const image = dataText(renamed(what, names));
+      const isImage = (other: Happening): boolean =>
+        other.party === (names.get(party) ?? party) &&
+        other.when === when &&
+        (other.fault === undefined) === (fault === undefined) &&
+        dataText(other.what) === image;
+      if (image !== dataText(what) && !happenings.some(isImage))
+        throw new PartlySymmetric(difference(swap, `${name} has no counterpart`));
+    }
+  }
+
+  private stepText(party: number, state: number, event: number): string {
+    const { tables } = this;
+    return `${tables.idOf(party)} in ${tables.stateText(party, state)}, on ${eventText(tables.events.at(event))},`;
+  }
+}
+
+const difference = ({ members: [first, second] }: Swap, what: string): string =>
+  `${first.parties[0]} and ${second.parties[0]} are declared symmetric, but ${what} when they change places`;
+
+const refusal = (swap: Swap, what: string): string =>
+  `${difference(swap, what)}; keep ids in a Set, do not sort them or name one, or leave \`symmetric\` out`;
+
+/** In whatever order. */
+function haveSameOutputs(first: Effect, second: Effect): boolean {
+  if (first.ops.length + second.ops.length === 0) return true;
+  const codesOf = ({ ops }: Effect): readonly number[] =>
+    ops
+      .filter(({ kind }) => kind !== SAY)
+      .map(({ kind, what }) => what * SAY + kind)
+      .sort((a, b) => a - b);
+  const [ours, theirs] = [codesOf(first), codesOf(second)];
+  return ours.length === theirs.length && ours.every((code, index) => code === theirs[index]);
+}
+
+/** A step with the order of its outputs where that counts: on one FIFO link, and for one timer. */
+function sequenceText({ messages, timers, model }: Tables, { next, ops }: Effect): string {
+  const queueOf = ({ kind, what }: Op): number => {
+    if (kind === ARM || kind === DISARM) return -1 - timers.at(what).slot;
+    return model.network.order === 'fifo' ? messages.at(what).to : what;
+  };
+  const queued = ops
+    .filter(({ kind }) => kind !== SAY)
+    .sort((a, b) => queueOf(a) - queueOf(b) || Number(a.kind === CALL) - Number(b.kind === CALL));
+  return `${next}: ${queued.map(({ kind, what }) => `${kind} ${what}`)}`;
+}

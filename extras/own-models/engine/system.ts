@@ -1,0 +1,159 @@
+/** A model as a system that campaigns can run. It has functions, so it stays in the thread that has read its file. */
+
+import * as z from 'zod';
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import { type Parsed, refused } from '../../../model/input.ts';
+import type { Observation } from '../../../model/observation.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
+import { type Claim, type Model, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
+import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
+import { CUT_BY_WITHIN, type WitnessCount } from '../../../properties/results/campaign-result.ts';
+import { finished } from '../../../sims/model-checker/slices.ts';
+import { keepInThread } from '../../../sims/run/in-thread.ts';
+import type { SystemKind } from '../../../sims/run/kind.ts';
+import { PlainSystem } from '../../../sims/run/plain-system.ts';
+import type { Recorder } from '../../../sims/run/recorder.ts';
+import type { CampaignFault, Counters, System } from '../../../sims/system.ts';
+import { CompiledModel } from './compiled.ts';
+import { campaignFaults } from './faults.ts';
+import type { Judging } from './judging.ts';
+import { type OpenScenario, openScenarioSchema } from './scenario.ts';
+import { Search } from './search.ts';
+import { OpenSimulator } from './simulator.ts';
+import { Space } from './space.ts';
+
+const FAILURE_FILE = { format: 'composite-finality/open-failure', version: 1 } as const;
+
+export const NO_MONITORS: Judging = {
+  properties: [],
+  judgement: judgementFor(REFERENCE_SWITCHES),
+  children: [],
+  prologue: [],
+  ending: undefined,
+};
+
+export interface OpenSource {
+  /** Of its file, as a command takes it. */
+  readonly name: string;
+  /** Of what the file says, so that a record notices a change. */
+  readonly digest: string;
+  readonly model: Model;
+  /** What the model was made of, if that is a system of one's own. */
+  readonly definition?: SystemDefinition;
+  readonly judging?: Judging;
+}
+
+/** States that are searched beforehand, to see whether the order of Sets and keys matters. */
+const PROBED_STATES = 500;
+
+function inItsOrder(model: Model): Model {
+  if (model.remade === undefined) return model;
+  try {
+    const space = new Space(new CompiledModel(model.remade(false), NO_MONITORS), { isExact: false, symmetry: false });
+    finished(new Search(space, { mostStates: PROBED_STATES, mostBytes: Infinity }).run());
+  } catch (error) {
+    if (error instanceof OrderMatters) return model.remade(true);
+    /** The run itself comes to any other mistake, or to a violation before it. */
+    if (!(error instanceof SystemRefused)) throw error;
+  }
+  return model;
+}
+
+export class OpenSystem extends PlainSystem<object, OpenScenario> implements System<object, OpenScenario> {
+  readonly name: string;
+  readonly sent: { readonly name: string; readonly digest: string };
+  readonly replayedUnder: string;
+  readonly failureFile = FAILURE_FILE;
+  readonly ownsStimuli = true;
+  readonly definition: SystemDefinition | undefined;
+  readonly compiled: CompiledModel;
+  readonly properties: readonly Property[];
+  override readonly judgement: Judgement;
+
+  constructor({ name, digest, model, definition, judging = NO_MONITORS }: OpenSource) {
+    super();
+    this.name = name;
+    this.definition = definition;
+    this.sent = { name, digest };
+    this.replayedUnder = name;
+    this.compiled = new CompiledModel(inItsOrder(model), judging);
+    this.properties = this.compiled.properties;
+    this.judgement = judging.judgement;
+    keepInThread(this);
+  }
+
+  /** The same system with the order of Sets and keys, if that is what the error asks for. Any other error is thrown. */
+  inOrderAfter(error: unknown): OpenSystem {
+    const { model, judging } = this.compiled;
+    if (!(error instanceof OrderMatters) || model.remade === undefined) throw error;
+    return new OpenSystem({ ...this.sent, model: model.remade(true), judging });
+  }
+
+  /** Why a violation of a monitor's property does not count. */
+  excuse(property: Property): string | undefined {
+    const { judging } = this.compiled;
+    return judging.properties.includes(property) ? judging.excuse?.(property) : undefined;
+  }
+
+  unjudged(property: Property, by: 'search' | 'simulation'): string | undefined {
+    const { judging } = this.compiled;
+    return judging.properties.includes(property) ? judging.unjudged?.(property, by) : undefined;
+  }
+
+  override isRequired(property: Property): boolean {
+    return this.excuse(property) === undefined;
+  }
+
+  override isLeftOut(property: Property): boolean {
+    return this.unjudged(property, 'simulation') !== undefined;
+  }
+
+  /** Whether a violation that a search finds counts against the system. */
+  counts(property: Property): boolean {
+    return this.isRequired(property) && this.unjudged(property, 'search') === undefined;
+  }
+
+  simulation(_act: object, scenario: OpenScenario): OpenSimulator {
+    return new OpenSimulator(this.compiled, scenario);
+  }
+
+  trace(recorder: Recorder, _act: object, end?: number): readonly Observation[] {
+    return this.compiled.narration.trace(recorder, end);
+  }
+
+  size(): readonly [number] {
+    return [this.compiled.tables.actors.length];
+  }
+
+  override witnesses({ outside }: Counters): readonly WitnessCount[] {
+    const { within, claims } = this.compiled.model;
+    if (within === undefined) return [];
+    const violationsOf = ({ id }: Claim): WitnessCount => ({
+      id: `${CUT_BY_WITHIN}: ${id}`,
+      about: `${id} is violated in a state that \`within\` cuts`,
+      count: outside.violations.get(id) ?? 0,
+    });
+    return [
+      { id: CUT_BY_WITHIN, about: 'a run is cut by `within`', count: outside.runs },
+      ...claims.filter(({ kind }) => kind === 'always').map(violationsOf),
+    ];
+  }
+
+  nameOf(): string {
+    return this.compiled.model.name;
+  }
+
+  faults(_act: object, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+    return campaignFaults(this.compiled.model, scenarios);
+  }
+}
+
+export const OPEN: SystemKind<object, OpenScenario> = {
+  name: 'system',
+  failureFile: FAILURE_FILE,
+  act: z.strictObject({}),
+  scenario: openScenarioSchema,
+  propertyIds: null,
+  named: (name: string): Parsed<System<object, OpenScenario>> =>
+    refused('/draft', `${name} is a system, which only its file says`, `name it: --draft ${name}`),
+};

@@ -1,0 +1,267 @@
+/**
+ * The clocks of a state under `time`: one for each running timer, each message that can arrive, and each open deadline.
+ * They and their zone are a *timing*, which is one number of the state. Equal clocks stand oldest first, and the oldest
+ * ends first.
+ */
+import { SystemRefused, type Time } from '../../../../model/system/model.ts';
+import { ABSENT, IntLists, IntMap } from '../../../../properties/int-tables.ts';
+import type { CachedClaim, Standings } from '../conditions.ts';
+import type { Inboxes } from '../inboxes.ts';
+import { type Nodes, UP } from '../nodes.ts';
+import type { Step } from '../steps.ts';
+import { Numbered, type Row, type Tables } from '../tables.ts';
+import { type Clock, clockOf, kindOf, NO_CLOCK, subjectOf } from './clock.ts';
+import { earliestTimes, type Gap } from './earliest-times.ts';
+import { constrained, delayed, includes, mostOf, type Zone } from './zone.ts';
+
+interface Timing {
+  readonly clocks: readonly Clock[];
+  /** The clocks of the deadlines that were missed. They do not run again. */
+  readonly missed: readonly Clock[];
+  /** One number for both lists. */
+  readonly shape: number;
+  /** The values that the clocks can have. Its variable 0 is the constant zero, and the clocks follow. */
+  readonly zone: Zone;
+}
+
+/** The values at which a clock may end. */
+interface Range {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** A step of a walk, with the timings before and after it. */
+export interface ClockedStep {
+  readonly step: Step;
+  readonly row: Row | undefined;
+  readonly before: number;
+  readonly after: number;
+}
+
+/** The place before a step of a clock that starts with that step. */
+const NEW = -1;
+/** In the cache, this takes the place of a change if the entry is an answer of `allows`. */
+const IS_ALLOWED = -1;
+
+export class Clocks {
+  /** The places among the claims of those with a deadline. */
+  readonly deadlines: readonly number[];
+  /** The places among the properties of the deadlines whose first condition has held. */
+  readonly arisen = new Set<number>();
+  private readonly tables: Tables;
+  private readonly nodes: Nodes;
+  private readonly inboxes: Inboxes;
+  private readonly claims: readonly CachedClaim[];
+  private readonly time: Time;
+  /** Units in a millisecond, so that every bound is whole. */
+  private readonly scale: number;
+  private readonly timings = new Numbered<Timing>();
+  private readonly lists = new IntLists();
+  private readonly cache = new IntMap();
+
+  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, claims: readonly CachedClaim[], time: Time) {
+    this.tables = tables;
+    this.nodes = nodes;
+    this.inboxes = inboxes;
+    this.claims = claims;
+    this.time = time;
+    this.deadlines = claims.flatMap(({ within }, index) => (within === undefined ? [] : [index]));
+    const makesDriftWhole = (scale: number): boolean => Math.round(time.drift * 1e6) % (1e6 / scale) === 0;
+    this.scale = [1, 1e1, 1e2, 1e3, 1e4, 1e5].find(makesDriftWhole) ?? 1e6;
+    this.timings.number('', () => ({ clocks: [], missed: [], shape: -1, zone: [0] }));
+  }
+
+  /** An estimate of the memory in use. */
+  get bytes(): number {
+    const { all } = this.timings;
+    return all.length * (300 + 14 * (all.at(-1)?.zone.length ?? 0));
+  }
+
+  /** Whether the time for this step can come. */
+  allows(timing: number, step: Step): boolean {
+    const clock = endedBy(step);
+    if (clock === NO_CLOCK || kindOf(clock) === 'message') return true;
+    const known = this.cache.get(timing, clock, IS_ALLOWED);
+    if (known !== ABSENT) return known === 1;
+    const canComeDue = kindOf(clock) === 'timer' || this.canBeMissed(timing, clock);
+    const isAllowed = canComeDue && this.zoneAtEndOf(timing, clock) !== undefined;
+    this.cache.set(timing, clock, IS_ALLOWED, Number(isAllowed));
+    return isAllowed;
+  }
+
+  /** The timing after a step that has led to the nodes from `states[at]` on. Without a step, it is that of the start. */
+  after(
+    timing: number,
+    step: Step | undefined,
+    row: Row | undefined,
+    states: Int32Array,
+    at: number,
+    standings: Standings,
+  ): number {
+    const before = this.timings.at(timing);
+    const ended = step === undefined ? NO_CLOCK : endedBy(step);
+    const missed = step?.kind === 'late' ? [...before.missed, ended].sort() : before.missed;
+    const clocks = this.timersAndMessages(states, at);
+    for (const index of this.deadlines) {
+      const { from, holds, place } = this.claims[index] as CachedClaim;
+      const deadline = clockOf('deadline', index);
+      if (missed.includes(deadline)) continue;
+      const hasArisen = before.clocks.includes(deadline) || from?.holds(standings);
+      if (!hasArisen) continue;
+      this.arisen.add(place);
+      if (!holds.holds(standings)) clocks.push(deadline);
+    }
+    const shape = this.lists.addAll(clocks).addAll(missed).number();
+    const restarted = row?.restarts ?? [];
+    const change = this.lists.add(ended).addAll(restarted).number();
+    const known = this.cache.get(timing, shape, change);
+    if (known !== ABSENT) return known;
+    const carried = placesBefore(before.clocks, clocks, ended, row).map((place, index) => {
+      const clock = clocks[index] as Clock;
+      return { was: place + 1, limit: this.rangeOf(clock).most, hasNoLeast: kindOf(clock) === 'message' };
+    });
+    const zone = delayed(this.zoneAtEndOf(timing, ended) as Zone, carried);
+    const next = this.timings.number(`${shape} ${zone}`, () => ({ clocks, missed, shape, zone }));
+    return this.cache.set(timing, shape, change, next);
+  }
+
+  /** Whether all that can happen from the second timing can happen from the first. */
+  covers(outer: number, inner: number): boolean {
+    const [a, b] = [this.timings.at(outer), this.timings.at(inner)];
+    return a === b || (a.shape === b.shape && includes(a.zone, b.zone));
+  }
+
+  /** Whether the deadline of the claim with this index is open. */
+  isOpen(timing: number, claim: number): boolean {
+    return this.timings.at(timing).clocks.includes(clockOf('deadline', claim));
+  }
+
+  /** Whether something is due at once, so that no time can pass. */
+  isInstant(timing: number): boolean {
+    return this.timings.at(timing).clocks.some((clock) => this.rangeOf(clock).most === 0);
+  }
+
+  /** Whether a timer can fire so often within one latency. If not, a crowd of its messages is only the backlog of a fault. */
+  outruns(timer: number, times: number): boolean {
+    return this.rangeOf(clockOf('timer', timer)).least * times <= this.time.latency * this.scale;
+  }
+
+  /** Whether a message like this one is on its way, and not just waiting. */
+  isTravelling(timing: number, message: number): boolean {
+    const { messages, model } = this.tables;
+    const { from, to } = messages.at(message);
+    const isAlike = (other: number): boolean =>
+      model.network.order === 'fifo'
+        ? messages.at(other).from === from && messages.at(other).to === to
+        : other === message;
+    return this.timings.at(timing).clocks.some((clock) => kindOf(clock) === 'message' && isAlike(subjectOf(clock)));
+  }
+
+  /** The earliest ms at which these steps from the start can be taken. A deadline that the last one misses has passed. */
+  timesOf(steps: readonly ClockedStep[]): readonly number[] {
+    /** The start is step 0. */
+    const gaps: Gap[] = [];
+    let startedAt: readonly number[] = [];
+    for (const [previous, { step, row, before, after }] of steps.entries()) {
+      const now = previous + 1;
+      const ended = endedBy(step);
+      const { clocks } = this.timings.at(before);
+      const starts = clocks.map((_, place) => startedAt[place] ?? 0);
+      gaps.push({ later: now, earlier: previous, gap: 0 });
+      /** No clock runs past its upper bound, and the one that ends has reached its lower bound. */
+      for (const [place, clock] of clocks.entries())
+        gaps.push({ later: starts[place] as number, earlier: now, gap: -this.rangeOf(clock).most });
+      if (clocks.includes(ended)) {
+        const beyond = step.kind === 'late' && now === steps.length ? 1 : 0;
+        const start = starts[clocks.indexOf(ended)] as number;
+        gaps.push({ later: now, earlier: start, gap: this.rangeOf(ended).least + beyond });
+      }
+      startedAt = placesBefore(clocks, this.timings.at(after).clocks, ended, row).map((place) => starts[place] ?? now);
+    }
+    return [...earliestTimes(steps.length + 1, gaps).subarray(1)].map((time) => time / this.scale);
+  }
+
+  private canBeMissed(timing: number, deadline: Clock): boolean {
+    const { clocks, zone } = this.timings.at(timing);
+    return clocks.includes(deadline) && mostOf(zone, 1 + clocks.indexOf(deadline)) > this.rangeOf(deadline).least;
+  }
+
+  /** The part of a zone in which a step can end this clock. No step comes after a deadline without the step that misses it. */
+  private zoneAtEndOf(timing: number, ended: Clock): Zone | undefined {
+    const { clocks, zone: whole } = this.timings.at(timing);
+    let zone = clocks.includes(ended)
+      ? constrained(whole, 0, 1 + clocks.indexOf(ended), -this.rangeOf(ended).least)
+      : whole;
+    for (const [place, clock] of clocks.entries())
+      if (kindOf(clock) === 'deadline') zone &&= constrained(zone, 1 + place, 0, this.rangeOf(clock).least);
+    return zone;
+  }
+
+  /** The clocks of the running timers, and of the messages that can arrive. On a FIFO link, its first message decides that. */
+  private timersAndMessages(states: Int32Array, at: number): Clock[] {
+    const { nodes, tables } = this;
+    const clocks: Clock[] = [];
+    for (let party = 0; party < tables.parties.length; party++) {
+      const { state, status, side, timers } = nodes.at(party, states[at + party] as number);
+      const inbox = this.inboxes.at(party, states[at + tables.parties.length + party] as number);
+      for (const timer of timers) clocks.push(clockOf('timer', timer));
+      let lastSender = -1;
+      let canArrive = false;
+      for (const message of status === UP ? inbox.messages : []) {
+        const { from, event } = tables.messages.at(message);
+        if (from !== lastSender || tables.model.network.order !== 'fifo')
+          canArrive = nodes.at(from, states[at + from] as number).side === side && !tables.defers(party, state, event);
+        lastSender = from;
+        if (canArrive) clocks.push(clockOf('message', message));
+      }
+    }
+    return clocks;
+  }
+
+  private rangeOf(clock: Clock): Range {
+    const { scale, time } = this;
+    switch (kindOf(clock)) {
+      case 'message':
+        return { least: 0, most: this.exact(time.latency) * scale };
+      case 'deadline':
+        return { least: this.exact(this.claims[subjectOf(clock)]?.within as number) * scale, most: Infinity };
+      case 'timer': {
+        const ms = this.exact(this.tables.timers.at(subjectOf(clock)).ms);
+        const drift = Math.round(time.drift * scale);
+        return { least: ms * (scale - drift), most: ms * (scale + drift) };
+      }
+    }
+  }
+
+  /** A zone adds a few bounds up, and the sum must still be an exact integer. */
+  private exact(ms: number): number {
+    if (Number.isSafeInteger(ms * this.scale * 8)) return ms;
+    throw new SystemRefused(`${ms} ms are too long to be exact under this drift: give it fewer digits`);
+  }
+}
+
+function endedBy({ kind, what, base }: Step): Clock {
+  if (base !== undefined) return endedBy(base);
+  if (kind === 'deliver' || kind === 'lose') return clockOf('message', what);
+  if (kind === 'timer') return clockOf('timer', what);
+  return kind === 'late' ? clockOf('deadline', what) : NO_CLOCK;
+}
+
+/** For each clock after a step, its place before the step, or `NEW`. */
+function placesBefore(
+  before: readonly Clock[],
+  after: readonly Clock[],
+  ended: Clock,
+  row: Row | undefined,
+): readonly number[] {
+  const endedPlace = before.indexOf(ended);
+  const isRestarted = (clock: Clock): boolean =>
+    kindOf(clock) === 'timer' && !!row?.restarts.includes(subjectOf(clock));
+  const unclaimed = before.map((clock, place) => (place === endedPlace || isRestarted(clock) ? NO_CLOCK : clock));
+  return after.map((clock) => {
+    const place = unclaimed.indexOf(clock);
+    if (place < 0) return NEW;
+    unclaimed[place] = NO_CLOCK;
+    return place;
+  });
+}

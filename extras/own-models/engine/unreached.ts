@@ -1,0 +1,73 @@
+/** What a complete search says of the handlers that it has never triggered. */
+import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { type IdleHandler, type Model, SystemRefused } from '../../../model/system/model.ts';
+import { SeededChoices } from '../../../sims/run/choices.ts';
+import { CompiledModel } from './compiled.ts';
+import { OPEN_SCENARIOS } from './scenario.ts';
+import { OpenSimulator } from './simulator.ts';
+import { NO_MONITORS } from './system.ts';
+
+export interface Unreached {
+  /** The mistakes that keep a handler from ever being checked. They make the run inconclusive. */
+  readonly unchecked: readonly string[];
+  /** The handlers that those are about. */
+  readonly mistaken: readonly IdleHandler[];
+  readonly warnings: readonly string[];
+}
+
+/** The seeded runs that try whether one more fault reaches a handler. */
+const PROBE = { runs: 40, maximumEvents: 200 };
+const MOST_NAMED = 6;
+
+const keyOf = ({ role, name }: IdleHandler): string => `${role} ${name}`;
+
+/** The handlers that are still idle after some runs of a model. */
+function idleAfterRuns(model: Model): readonly string[] {
+  const compiled = new CompiledModel(model, NO_MONITORS);
+  const limits = { maximumEvents: PROBE.maximumEvents, capacity: model.network.capacity };
+  const simulators = OPEN_SCENARIOS.map((scenario) => new OpenSimulator(compiled, { ...scenario, ...limits }));
+  try {
+    for (let run = 0; run < PROBE.runs; run++) simulators[run % simulators.length]?.run(new SeededChoices(`1/${run}`));
+  } catch (error) {
+    /** The author has not asked for this fault, so the system need not be fit for it. */
+    if (!(error instanceof SystemRefused)) throw error;
+  }
+  return model.idleHandlers?.().map(keyOf) ?? [];
+}
+
+/** For each handler that one more fault reaches, that fault as the author would write it. */
+function faultsReaching(model: Model, handlers: readonly IdleHandler[]): ReadonlyMap<IdleHandler, string> {
+  const faults = new Map<IdleHandler, string>();
+  for (const variant of model.withFurtherFaults?.() ?? []) {
+    const left = handlers.filter((each) => !faults.has(each));
+    const harsher = left.length === 0 ? undefined : variant.model();
+    if (harsher === undefined) continue;
+    const stillIdle = idleAfterRuns(harsher);
+    for (const handler of left) if (!stillIdle.includes(keyOf(handler))) faults.set(handler, variant.fault);
+  }
+  return faults;
+}
+
+function warningOf(handlers: readonly IdleHandler[], fault: string | undefined): string {
+  const names = handlers.slice(0, MOST_NAMED).map(keyOf).join(', ');
+  const more = handlers.length > MOST_NAMED ? ` and ${handlers.length - MOST_NAMED} more` : '';
+  const advice =
+    fault === undefined ? 'if that is meant, list their events in `unreachable`' : `\`${fault}\` would reach them`;
+  return `no schedule triggers these handlers, so they are not checked: ${names}${more}; ${advice}`;
+}
+
+export function unreachedIn({ model, tables }: CompiledModel): Unreached {
+  const idle = model.idleHandlers?.() ?? [];
+  /** An action that is computed may send what no chart shows. */
+  const hasOccurred = ({ event }: IdleHandler): boolean =>
+    tables.events.all.some(({ type }) => isHandledBy(event, type));
+  const mistaken = idle.filter((each) => each.mistake !== undefined && !hasOccurred(each));
+  const others = idle.filter((each) => !mistaken.includes(each));
+  const faults = faultsReaching(model, others);
+  const reachedBy = (fault: string | undefined) => others.filter((each) => faults.get(each) === fault);
+  return {
+    mistaken,
+    unchecked: [...new Set(mistaken.flatMap(({ mistake }) => mistake ?? []))],
+    warnings: [...new Set(others.map((each) => faults.get(each)))].map((fault) => warningOf(reachedBy(fault), fault)),
+  };
+}

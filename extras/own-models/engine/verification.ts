@@ -1,0 +1,349 @@
+/** Every schedule of a model: one search for safety, and one that keeps its graph for liveness. */
+
+import { harmlessText } from '../../../model/machine/unreachable.ts';
+import { GrowsWithoutEnd, type IdleHandler, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
+import type { Property } from '../../../properties/property.ts';
+import { hasProperty, propertySet } from '../../../properties/property-set.ts';
+import type { MachineCoverage, VerificationResult } from '../../../properties/results/result.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import { allHold, boundedBecause, type Verified } from '../../../sims/model-checker/verified.ts';
+import { beyondWithinWarning, runsBeyondWithin } from './beyond-within.ts';
+import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
+import { counterexampleOf, walkToBreach } from './counterexamples.ts';
+import { crossChecking } from './cross-check.ts';
+import {
+  checkingDeadlocks,
+  type DeadlockCheck,
+  deadlockVerdict,
+  deadlockWarnings,
+  NO_DEADLOCK,
+} from './deadlock-verdict.ts';
+import { lacksRoom } from './hidden.ts';
+import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
+import { type Limits, Search } from './search.ts';
+import { Space } from './space.ts';
+import { OpenSystem } from './system.ts';
+import { unreachedIn } from './unreached.ts';
+import { type Tries, vacuityWarnings } from './vacuity.ts';
+import { Walk } from './walk.ts';
+
+export interface OpenVerificationOptions extends Limits {
+  readonly symmetry: boolean;
+  /** False leaves the liveness properties unjudged. */
+  readonly liveness?: boolean;
+  /** Once something is violated, the search ends at so many states. */
+  readonly ample?: number;
+  /** In place of the network's. */
+  readonly capacity?: number;
+  /** Seeded runs within the same bounds, whose violations count too. */
+  readonly crossCheckRuns?: number;
+  /** What a deadlock does. Absent: none is looked for. */
+  readonly deadlock?: 'warns' | 'fails';
+  /** Whether a search that finds no violation reports the handlers that it has never triggered. */
+  readonly namesIdleHandlers?: boolean;
+  /** With this it then also asks if each `always` could have failed. */
+  readonly madeUpTries?: Tries | undefined;
+}
+
+const AMPLE_STATES = 1_000_000;
+const MAX_CAPACITY = 64;
+/** Of each search with more than the assumed capacity. It only looks for violations. A zone with a clock for each message costs ten times as much. */
+const ROOMIER_STATES = 30_000;
+
+interface Searched {
+  readonly search: Search;
+  readonly ends: Liveness | undefined;
+  readonly verdicts: readonly Judged[];
+  readonly deadlocks: DeadlockCheck | undefined;
+  readonly interrupted: boolean;
+  /** Whether the capacity has cut something. */
+  readonly isFull: boolean;
+  /** Why time cannot go on somewhere. */
+  readonly standstill: string | undefined;
+}
+
+function* searching(system: OpenSystem, options: OpenVerificationOptions): Slices<Searched> {
+  const { compiled, properties } = system;
+  const { network, time } = compiled.model;
+  const space = new Space(compiled, { ...options, isExact: false });
+  if (space.conditions.within?.holds(space.standingsOf(space.start().state)) === false)
+    throw new SystemRefused('`within` does not hold in the first state, so there is nothing to explore');
+  const isJudged = (each: Property): boolean => system.unjudged(each, 'search') === undefined;
+  const among = propertySet(properties.flatMap((each, place) => (system.counts(each) ? place : [])));
+  const ample = { states: options.ample ?? AMPLE_STATES, among };
+  const search = yield* new Search(space, { ...limitsOf(options), ample }).run();
+  const isComplete = search.ended === 'complete';
+  if (
+    isComplete &&
+    space.stalled !== undefined &&
+    network.isCapacityAssumed &&
+    space.capacity < MAX_CAPACITY &&
+    !search.isWrong
+  )
+    return yield* searching(system, { ...options, capacity: space.capacity * 2 });
+  /** A deadline is missed by a step, unless a bound keeps that from coming. */
+  const isOfSteps = (place: number): boolean =>
+    properties[place]?.kind === 'safety' ||
+    (space.conditions.claims.some((each) => each.place === place && each.within !== undefined) &&
+      (search.cuts === 0 || search.found.has(place)));
+  const lively = properties.filter((each, place) => !isOfSteps(place) && isJudged(each) && options.liveness !== false);
+  const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
+  const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
+  const ends =
+    isComplete && (lively.length > 0 || mayStandStill)
+      ? yield* livenessOf(system, lively, options, mayStandStill, space)
+      : undefined;
+  const isRequired = options.deadlock === 'fails';
+  /** Beside a violation, a warning would only distract. */
+  const isAsked = isRequired || (options.deadlock === 'warns' && !search.isWrong);
+  const deadlocks = isAsked ? yield* checkingDeadlocks(search, isRequired, limitsOf(options)) : undefined;
+  return {
+    search,
+    ends,
+    deadlocks,
+    verdicts: properties.map((property, place): Judged => {
+      if (!isJudged(property)) return { verdict: 'not judged', excuse: system.unjudged(property, 'search') ?? null };
+      if (isOfSteps(place)) return safetyOf(system, search, place);
+      return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
+    }),
+    interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true || deadlocks?.isInterrupted === true,
+    isFull: space.isFull || ends?.isFull === true,
+    standstill: space.stalled === undefined ? ends?.standstill : lacksRoom(space.stalled),
+  };
+}
+
+/** With what larger capacities show: a violation, or the goal of a `sometimes`. */
+function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerificationOptions): Slices<Searched> {
+  const { capacity: assumed, compiled } = first.search.space;
+  let { verdicts, deadlocks } = first;
+  let last = first;
+  if (compiled.model.network.isCapacityAssumed !== true || first.search.ended !== 'complete') return first;
+  for (const capacity of [2 * assumed, 4 * assumed, MAX_CAPACITY]) {
+    if (!last.isFull || last.interrupted || verdicts.some(({ counterexample }) => counterexample !== undefined)) break;
+    try {
+      last = yield* searching(system, {
+        ...options,
+        capacity,
+        mostStates: Math.min(
+          options.mostStates,
+          compiled.model.time === undefined ? ROOMIER_STATES : ROOMIER_STATES / 10,
+        ),
+      });
+    } catch (error) {
+      if (error instanceof GrowsWithoutEnd) break;
+      throw error;
+    }
+    if (deadlocks?.found === undefined && last.deadlocks?.found !== undefined) deadlocks = last.deadlocks;
+    verdicts = last.verdicts.map((now, place) => {
+      const before = verdicts[place] as Judged;
+      const isNews = now.counterexample !== undefined || (before.verdict !== 'held' && now.verdict === 'held');
+      return isNews ? { ...now, excuse: `with a capacity of ${capacity}` } : before;
+    });
+  }
+  return { ...first, verdicts, deadlocks, interrupted: last.interrupted };
+}
+
+/** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
+export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+  try {
+    const searched = yield* verifying(system, options);
+    const runs = searched.interrupted ? 0 : (options.crossCheckRuns ?? 0);
+    return runs === 0 ? searched : yield* crossChecking(system, searched, runs);
+  } catch (error) {
+    if (!(error instanceof PartlySymmetric)) return yield* verifyingOpen(system.inOrderAfter(error), options);
+    const { result, ...rest } = yield* verifyingOpen(system, { ...options, symmetry: false });
+    const warnings = [...(result.warnings ?? []), `${error.message}, so the search has done without symmetry`];
+    return { ...rest, result: { ...result, warnings } };
+  }
+}
+
+function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+  const {
+    properties,
+    compiled: { model },
+  } = system;
+  const first = yield* searching(system, options);
+  const { search, ends, standstill } = first;
+  const { space } = search;
+  const bounds = boundsOf(first);
+  const cutBy = bounds.flatMap(({ name }) =>
+    name === 'capacity' || (name === 'within' && search.cuts > search.full) ? name : [],
+  );
+  const { verdicts: own, deadlocks, interrupted } = yield* withMoreRoom(system, first, options);
+  const isDeadlockRequired = options.deadlock === 'fails' && deadlocks !== undefined;
+  const all = isDeadlockRequired ? [...own, deadlockVerdict(system, deadlocks)] : own;
+  const verdicts = all.map(
+    (each): Judged =>
+      standstill === undefined || each.counterexample !== undefined
+        ? each
+        : { verdict: 'not judged', excuse: standstill },
+  );
+  const blindSpot = search.ended === 'complete' && !search.isWrong ? model.blindSpot?.() : undefined;
+  if (blindSpot !== undefined) throw new SystemRefused(blindSpot);
+  const isLively = properties.some((each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined);
+  const byDeadlines =
+    model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
+  const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
+  const isWhole = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
+  const unreached = options.namesIdleHandlers === true && isWhole ? unreachedIn(system.compiled) : undefined;
+  const beyondWithin = runsBeyondWithin(search);
+  /** These come first, since a made-up state may make a condition ask for what no run does. */
+  const ofModel = model.warnings?.() ?? [];
+  const vacuous =
+    options.madeUpTries && isWhole ? vacuityWarnings(system.compiled.tables, options.madeUpTries) : undefined;
+  const warnings = [
+    ...ofModel,
+    ...(vacuous?.values() ?? []),
+    ...(unreached?.warnings ?? []),
+    ...(deadlocks === undefined ? [] : deadlockWarnings(system, deadlocks, isDeadlockRequired)),
+    ...beyondWithin.map(beyondWithinWarning),
+  ];
+  const result: VerificationResult = {
+    draft: system.name,
+    composite: system.nameOf(),
+    bounds,
+    reductions:
+      space.clocks !== undefined
+        ? ['zones that others include; no symmetry under time']
+        : space.symmetry === undefined
+          ? []
+          : ['symmetry'],
+    order: 'breadth first',
+    bounded: boundedBecause({ ended: search.ended, states: search.visited.size }, options) ?? standstill ?? null,
+    states: search.visited.size,
+    edges: search.edges,
+    changingEdges: search.changingEdges,
+    depth: search.depth,
+    bytes: search.bytes,
+    properties: [...properties, ...(isDeadlockRequired ? [NO_DEADLOCK] : [])].map((property, place) => {
+      const { verdict, excuse } = verdicts[place] as Judged;
+      const required = system.counts(property);
+      return { property: property.id, required, excuse: system.excuse(property) ?? excuse, verdict };
+    }),
+    closure: ends?.verdicts.size
+      ? ends.words
+      : !isLively
+        ? 'no property asks for it'
+        : byDeadlines
+          ? 'by deadlines'
+          : null,
+    coverage: coverageOf(system),
+    failures: found.map(({ summary }) => summary),
+    ...(cutBy.length > 0 && { cutBy }),
+    ...(beyondWithin.length > 0 && { beyondWithin }),
+    ...(warnings.length > 0 && { warnings }),
+    ...(unreached !== undefined && unreached.unchecked.length > 0 && { unchecked: unreached.unchecked }),
+    ...(deadlocks?.found && { deadlock: { waiting: deadlocks.found.waiting, schedule: deadlocks.found.schedule } }),
+  };
+  const verified = {
+    result,
+    traces: found.map(({ trace }) => trace),
+    walks: found.map(({ saved }) => saved),
+    interrupted,
+    vacuous,
+  };
+  const spare = unreached?.mistaken ?? [];
+  return spare.length > 0 && allHold(verified) ? yield* withSpareHandlers(system, verified, spare, options) : verified;
+}
+
+/** Handlers whose events never come are harmless if all properties also hold when those may come at any time. */
+function* withSpareHandlers(
+  system: OpenSystem,
+  first: Verified,
+  spare: readonly IdleHandler[],
+  options: OpenVerificationOptions,
+): Slices<Verified> {
+  const model = system.compiled.model.withEventsOf?.(spare);
+  if (model === undefined) return first;
+  try {
+    const plain = { ...options, namesIdleHandlers: false, madeUpTries: undefined, crossCheckRuns: 0, ample: 0 };
+    const second = yield* verifyingOpen(
+      new OpenSystem({ ...system.sent, name: `${system.name} widened`, model }),
+      plain,
+    );
+    const isHarmless = allHold(second) && second.result.beyondWithin === undefined;
+    if (!isHarmless) return { ...first, interrupted: second.interrupted };
+  } catch (error) {
+    /** As when a handler reads data of its event, which nothing gives. */
+    if (error instanceof SystemRefused) return first;
+    throw error;
+  }
+  const { unchecked: _, warnings = [], ...result } = first.result;
+  const harmless = new Set(spare.map(({ role, event }) => harmlessText(role, event)));
+  return { ...first, result: { ...result, warnings: [...warnings, ...harmless] } };
+}
+
+const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });
+
+function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
+  const { space, found, ended } = search;
+  const claim = space.conditions.claims.find((each) => each.place === place);
+  const breach = found.get(place);
+  if (claim?.kind === 'sometimes') {
+    if (breach !== undefined)
+      return { verdict: 'held', excuse: `after ${search.chain(breach.state).length - 1} steps at the earliest` };
+    if (ended === 'complete') return { verdict: 'violated', excuse: 'it holds in no state of any schedule' };
+  } else if (breach !== undefined) {
+    const walk = walkToBreach(new Walk(space), search, breach);
+    const counterexample = counterexampleOf(system, walk, system.properties[place] as Property);
+    return { verdict: 'violated', excuse: null, counterexample };
+  }
+  if (ended !== 'complete' || hasProperty(space.unjudged, place)) return { verdict: 'not judged', excuse: null };
+  if (claim?.within !== undefined && space.clocks?.arisen.has(place) !== true) return NEVER_ARISES;
+  if (claim?.exercisedBy !== undefined && space.compiled.tables.eventsTo(claim.exercisedBy).length === 0)
+    return { verdict: 'not exercised', excuse: 'no step causes an event that its observer handles' };
+  return {
+    verdict: claim !== undefined || hasProperty(space.exercised, place) ? 'held' : 'not exercised',
+    excuse: null,
+  };
+}
+
+function boundsOf({ search: { space, cuts, full }, isFull: hasCut }: Searched): VerificationResult['bounds'] {
+  const { network, faults, within, time } = space.compiled.model;
+  const { order, loses, repeats, timely, partitions } = network;
+  const times = (count: number | undefined): string =>
+    count === undefined ? 'any number of times' : `at most ${count}`;
+  const links = [
+    order === 'fifo' ? 'in order' : 'reordered',
+    ...(loses ? ['lost'] : []),
+    ...(repeats ? ['repeated'] : []),
+  ];
+  const cutOff = space.compiled.tables.actors.length > MAX_HOSTS_FOR_ALL_SPLITS ? ', each cutting off one party' : '';
+  return [
+    { name: 'messages', value: `${links.join(' or ')}${time ? `, within ${time.latency} ms` : ''}` },
+    {
+      name: 'timers',
+      value: time
+        ? `when due${time.drift > 0 ? `, with a drift of ${time.drift}` : ''}`
+        : timely
+          ? 'never early'
+          : 'at any moment',
+    },
+    ...faults.map((fault) => ({ name: fault.name, value: times(fault.times) })),
+    ...(partitions > 0 ? [{ name: 'partitions', value: `${times(partitions)}${cutOff}` }] : []),
+    ...(within === undefined ? [] : [{ name: 'within', value: `leaves out ${cuts - full} steps` }]),
+    ...(hasCut
+      ? [
+          {
+            name: 'capacity',
+            value: `${space.capacity} ${full === 0 && space.dropped > 0 ? 'drops a message' : 'makes a sender wait'}`,
+          },
+        ]
+      : []),
+  ];
+}
+
+function coverageOf({ compiled }: OpenSystem): readonly MachineCoverage[] {
+  const { parties } = compiled.model;
+  return [...new Set(parties.map(({ role }) => role))].flatMap((role) => {
+    const all = parties.flatMap((party) => (party.role === role ? (party.behaviour.coverage?.() ?? []) : []));
+    const [first] = all;
+    if (first === undefined) return [];
+    const missed = (what: 'states' | 'transitions'): readonly string[] =>
+      [...first[what].keys()].filter((name) => !all.some((each) => each[what].get(name) === true));
+    const [neverReached, neverTaken] = [missed('states'), missed('transitions')];
+    const [states, transitions] = [first.states.size, first.transitions.size];
+    const reached = { statesReached: states - neverReached.length, transitionsTaken: transitions - neverTaken.length };
+    return [{ role, states, transitions, ...reached, neverReached, neverTaken }];
+  });
+}

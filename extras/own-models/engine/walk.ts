@@ -1,0 +1,220 @@
+/** One schedule of a space, taken step by step, with its trace and what it violates. */
+
+import type { Observation } from '../../../model/observation.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import { storedWords } from '../../../properties/stored-words.ts';
+import type { TakenStep } from '../../../sims/model-checker/saved-walk.ts';
+import type { CachedClaim } from './conditions.ts';
+import { stamped } from './narration.ts';
+import type { Search } from './search.ts';
+import { CHANGED, CUT, type Space } from './space.ts';
+import type { Step } from './steps.ts';
+import type { Row } from './tables.ts';
+import type { ClockedStep } from './time/clocks.ts';
+
+export interface Possible {
+  readonly step: Step;
+  readonly next: Int32Array;
+  readonly changes: boolean;
+}
+
+/** The steps that are possible in a state, in an order that is the same in every process. */
+export function possibleAt(space: Space, state: Int32Array): readonly Possible[] {
+  space.count = 0;
+  space.expand(state);
+  const { count, steps, results, states, width } = space;
+  return Array.from({ length: count }, (_, each) => each)
+    .filter((each) => results[each] !== CUT)
+    .map((each) => ({
+      step: steps[each] as Step,
+      next: states.slice(each * width, (each + 1) * width),
+      changes: results[each] === CHANGED,
+    }))
+    .sort((a, b) => a.step.party - b.step.party || (a.step.name < b.step.name ? -1 : 1));
+}
+
+export class Walk {
+  readonly space: Space;
+  state: Int32Array;
+  readonly trace: Observation[] = [];
+  /** `from`: the place in the trace of its first line; `to`: the place after its last. What a lasso adds is of no step. */
+  readonly steps: { readonly step: Step; readonly from: number; readonly to: number }[] = [];
+  /** The first violation of each property, in order. `at`: its place in the trace. */
+  readonly violations: { readonly property: PropertyId; readonly at: number }[] = [];
+  /** The `leadsTo` claims whose first condition has held, and whose second has not since. */
+  readonly owed = new Set<CachedClaim>();
+  /** By message: the line that sent it last. */
+  private readonly sentAt = new Map<number, number>();
+  /** The lines that have sent what was delivered, each with its message. */
+  private readonly delivered = new Set<string>();
+  private readonly clocked: ClockedStep[] = [];
+  private row: Row | undefined;
+  private cause = -1;
+
+  constructor(space: Space) {
+    this.space = space;
+    this.state = this.witnessed(() => space.start().state, true);
+    this.look();
+  }
+
+  take(step: Step): void {
+    const { space } = this;
+    const { kind, what } = step.base ?? step;
+    const before = this.state[space.zone] as number;
+    const isOfMessage = kind === 'deliver' || kind === 'repeat' || kind === 'lose';
+    this.row = undefined;
+    this.cause = isOfMessage ? (this.sentAt.get(what) ?? -1) : -1;
+    const taken = { step, from: this.trace.length, to: this.trace.length };
+    this.steps.push(taken);
+    const delivery = `${step.what} ${this.cause}`;
+    const stays =
+      !space.isExact && space.compiled.model.network.order === 'none' && space.compiled.model.network.repeats;
+    if (step.kind === 'deliver' && stays && this.delivered.has(delivery))
+      this.add(space.compiled.narration.networkFault(step.what, 'repeated'));
+    if (step.kind === 'deliver') this.delivered.add(delivery);
+    this.state = this.witnessed(() => {
+      space.count = 0;
+      space.expand(this.state, step);
+      if (space.count === 0) throw new RangeError(`"${step.name}" is not possible`);
+      return space.states.slice(0, space.width);
+    });
+    taken.to = this.trace.length;
+    this.clocked.push({ step, row: this.row, before, after: this.state[space.zone] as number });
+    if (kind === 'late') this.violate(space.conditions.claims[what]?.place as number);
+    this.look();
+  }
+
+  /** Under `time`: the ms of the first steps. */
+  times(steps = this.steps.length): readonly number[] | undefined {
+    return this.space.clocks?.timesOf(this.clocked.slice(0, steps));
+  }
+
+  /** The trace up to this line, under `time` with the time of each step. */
+  traceTo(last: number): readonly Observation[] {
+    const lines = this.trace.slice(0, last + 1);
+    const times = this.times(lines.at(-1)?.at);
+    return times === undefined ? lines : lines.map((line) => stamped(line, times[(line.at ?? 0) - 1] ?? 0));
+  }
+
+  /** Follows states of a search. With symmetry each is a renaming of the real one, so the swaps are undone. */
+  follow({ space, visited }: Search, chain: readonly number[]): (step: Step) => Step {
+    const { symmetry } = space;
+    const swaps: number[] = [];
+    let sorted: Int32Array = this.state.slice();
+    symmetry?.sort(sorted, 0, swaps);
+    const real = ({ step, next }: Possible): Step => {
+      const state = next.slice();
+      for (const swap of swaps.toReversed()) symmetry?.swap(state, 0, swap);
+      const alike = possibleAt(space, this.state).filter((each) => each.step.kind === step.kind);
+      const same = alike.filter((each) => each.next.join() === state.join());
+      const found = same.find((each) => each.step === step) ?? same[0];
+      if (found === undefined) throw new RangeError(`no step is the renaming of "${step.name}"`);
+      return found.step;
+    };
+    for (const number of chain.slice(1)) {
+      const wanted = visited.state(number).join();
+      const candidates = possibleAt(space, sorted).map((possible) => {
+        const [state, made]: [Int32Array, number[]] = [possible.next.slice(), []];
+        symmetry?.sort(state, 0, made);
+        return { possible, state, made };
+      });
+      const leading = candidates.filter(({ state }) => state.join() === wanted);
+      const taken = leading.find(({ possible }) => !possible.step.isFault) ?? leading[0];
+      if (taken === undefined) throw new RangeError(`no step leads to state ${number}`);
+      this.take(real(taken.possible));
+      swaps.push(...taken.made);
+      sorted = taken.state;
+    }
+    return (step) => real(possibleAt(space, sorted).find((each) => each.step === step) as Possible);
+  }
+
+  /** Says of the messages that have not arrived, and do not in these steps, that they are lost. */
+  loseAllBut(steps: readonly Step[]): void {
+    const { impliesLoss, nodes, compiled } = this.space;
+    for (const party of impliesLoss ? nodes.all.keys() : [])
+      for (const message of new Set(this.space.inboxOf(this.state, party).messages)) {
+        this.cause = this.sentAt.get(message) ?? -1;
+        const arrives = steps.some(({ kind, what }) => kind === 'deliver' && what === message);
+        const { state } = nodes.at(party, this.state[party] as number);
+        const waits = compiled.tables.defers(party, state, compiled.tables.messages.at(message).event);
+        if (!arrives && !waits && !this.delivered.has(`${message} ${this.cause}`))
+          this.add(compiled.narration.networkFault(message, 'lost'));
+      }
+  }
+
+  note(text: string): void {
+    this.cause = -1;
+    this.add(this.space.compiled.narration.note(text));
+  }
+
+  /** Ends the trace with a line that says that a claim is violated. */
+  breach(claim: CachedClaim, lead?: string): void {
+    this.cause = -1;
+    this.add(this.space.compiled.narration.violation(claim, this.space.standingsOf(this.state), lead));
+    this.violate(claim.place);
+  }
+
+  /** Ends the trace with the violation of a property that the model itself does not have. */
+  endWith(property: PropertyId, text: string): void {
+    this.cause = -1;
+    this.add(this.space.compiled.narration.violationOf(property, text));
+    this.violations.push({ property, at: this.trace.length - 1 });
+  }
+
+  /** Ends the trace as one in which nothing more happens, for the monitors. */
+  end(): void {
+    const line = this.space.compiled.ending(this.space.standingsOf(this.state));
+    if (line === undefined) return;
+    this.add(line);
+    for (const place of this.space.ending(this.state)?.violated ?? []) this.violate(place);
+  }
+
+  /** As a failure file keeps the steps. */
+  taken(): readonly TakenStep[] {
+    return this.steps.map(({ step, from, to }) => {
+      const lines = this.trace.slice(from, to);
+      const shows = lines.map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${storedWords(each)}`);
+      return { step: step.name, child: null, shows: shows.join('; ').slice(0, 4_000) };
+    });
+  }
+
+  private witnessed(work: () => Int32Array, isStart = false): Int32Array {
+    this.space.witness = {
+      line: (line, effect) => {
+        if (isStart) this.cause = -1;
+        this.add(line);
+        for (const place of effect?.violated ?? []) this.violate(place);
+      },
+      took: (row) => {
+        this.row = row;
+      },
+      sent: (message) => void this.sentAt.set(message, this.cause),
+    };
+    try {
+      return work();
+    } finally {
+      this.space.witness = undefined;
+    }
+  }
+
+  private add(line: number): void {
+    this.trace.push(this.space.compiled.narration.observation(line, this.trace.length, this.steps.length, this.cause));
+    this.cause = this.trace.length - 1;
+  }
+
+  private look(): void {
+    for (const claim of this.space.conditions.claims) {
+      const standings = this.space.standingsOf(this.state);
+      const isNew = !this.violations.some(({ property }) => property === claim.id);
+      if (claim.kind === 'always' && isNew && !claim.holds.holds(standings)) this.breach(claim);
+      if (claim.from?.holds(standings) === true) this.owed.add(claim);
+      if (this.owed.has(claim) && claim.holds.holds(standings)) this.owed.delete(claim);
+    }
+  }
+
+  private violate(place: number): void {
+    const property = this.space.compiled.properties[place]?.id as PropertyId;
+    if (!this.violations.some((each) => each.property === property))
+      this.violations.push({ property, at: this.trace.length - 1 });
+  }
+}

@@ -1,0 +1,41 @@
+/** `finality doctor party`: the greeting, the start, and each kind of event once. It checks the form of responses, and not what they say. */
+
+import { type NoteStep, noteIntroduction } from '../../../../conformance/harness/runner/doctor.ts';
+import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
+import type { Stimulus } from '../stimulus.ts';
+import type { TestedRole } from '../tested-role.ts';
+import { unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import type { PartyTrial } from './trial.ts';
+
+/** The shortest test of the party that has the most kinds of event. */
+function sampleOf(tested: TestedRole, party: string): readonly Stimulus[] {
+  const kindsIn = (stimuli: readonly Stimulus[]): number => new Set(stimuli.map(({ kind }) => kind)).size;
+  const tests = tested.suite
+    .shortest()
+    .slice(0, 500)
+    .map((path) => tested.testOf(path));
+  const own = tests.filter((test) => test.party === party).map(({ stimuli }) => stimuli);
+  return own.reduce((best, each) => (kindsIn(each) > kindsIn(best) ? each : best));
+}
+
+export async function checkUp(tested: TestedRole, trial: PartyTrial, note: NoteStep): Promise<void> {
+  const { party } = await trial.start();
+  note('initialize', true, `${party.name} ${party.version}`);
+  noteIntroduction(note, trial.incarnations, ['callTimeoutMs']);
+  for (const stimulus of sampleOf(tested, trial.party)) {
+    /** The program has not started this timer or promise, so the model's way ends here. */
+    if (trial.comparison.requestFor(stimulus) === undefined) break;
+    await trial.take(stimulus);
+    const unanswered = trial.failures.find(({ clause }) => clause === 'CONTRACT-ANSWERS');
+    if (unanswered !== undefined) throw new CouldNotRun('target', unanswered.saw);
+    const { subject, happened, differences = [] } = trial.steps.at(-1) ?? {};
+    const outcome =
+      differences.length === 0 ? 'it reacts as the model does' : "the response is well formed, but not yet the model's";
+    note(`party.${stimulus.kind}`, true, `${subject} ${happened}: ${outcome}`);
+  }
+  const { hidden, unknown } = trial.comparison.state;
+  const verdict = verdictOnFields(hidden, tested.readFields());
+  const isReported = verdict.verdict === 'passed';
+  note('state', isReported, 'why' in verdict ? verdict.why : 'it reports all that the properties read', null, true);
+  for (const warning of unknownFieldWarnings(unknown)) note('state', true, `${warning}; that is not compared`);
+}

@@ -1,0 +1,87 @@
+/** Runs one event of a party until its code has nothing left to do but wait, and collects what it has done as a reaction. */
+import { breathe, within } from '../../../../../conformance/io/clock.ts';
+import { onClock, routeClocks } from '../../../../../conformance/io/clock-routing.ts';
+import { cloneInOurRealm } from '../../../../../conformance/io/realms.ts';
+import type { PartyEvent } from '../../../../../model/system/model.ts';
+import type { PartyReaction } from '../objects.ts';
+import { PartyPromises } from './party-promises.ts';
+import type { PartyTimers } from './party-timers.ts';
+
+/** More callbacks of `setImmediate` in one step are taken for a loop that polls. */
+const MAX_IMMEDIATES = 1_000;
+
+/** While a party is being created, it is looked at so often. After so many looks with a timer running, it is taken to await that. */
+const CREATION = { lookMs: 10, mostLooks: 500 };
+
+/**
+ * The steps of all parties take turns. Some libraries, such as Bluebird, run all their callbacks from one queue, and so would run
+ * those of one party on the clock of another.
+ */
+let lastStep: Promise<unknown> = Promise.resolve();
+
+export class Steps {
+  readonly timers: PartyTimers;
+  readonly promises = new PartyPromises();
+  waits = false;
+  private readonly sends: { readonly to: string; readonly event: PartyEvent }[] = [];
+  /** Of the promises that the party's methods have returned. */
+  private readonly rejections: unknown[] = [];
+
+  constructor(timers: PartyTimers) {
+    this.timers = timers;
+  }
+
+  send(to: string, event: PartyEvent): void {
+    this.sends.push({ to, event: cloneInOurRealm(event) });
+  }
+
+  /** Runs code of the party on its clock. */
+  run<Result>(code: () => Result): Result {
+    routeClocks();
+    return onClock(this.timers.clock, code);
+  }
+
+  /** `create` may await real I/O and `setImmediate`. It cannot await a timer, since the harness fires none before the first step. */
+  async created<Party>(create: () => Party | Promise<Party>): Promise<Party> {
+    const creating = this.run(async () => ({ party: await create() }));
+    for (let looks = 0; looks < CREATION.mostLooks; looks += Number(this.timers.hasPending)) {
+      const made = await within(creating, CREATION.lookMs);
+      if (made !== undefined) return made.party;
+      await this.settle();
+    }
+    throw new Error('the function given to withFakeTimers() seems to await a timer: await it in start() instead');
+  }
+
+  take(react: () => unknown, stateOf: () => PartyReaction['state']): Promise<PartyReaction> {
+    const step = lastStep.then(() => this.takeNow(react, stateOf));
+    lastStep = step.catch(() => undefined);
+    return step;
+  }
+
+  private async takeNow(react: () => unknown, stateOf: () => PartyReaction['state']): Promise<PartyReaction> {
+    this.waits = false;
+    /** What it returns may wait for a timer, which fires only in a later step. */
+    this.run(() => Promise.resolve(react()).catch((error: unknown) => this.rejections.push(error)));
+    await this.settle();
+    if (this.rejections.length > 0) throw this.rejections.shift();
+    const state = this.run(stateOf);
+    return {
+      sends: this.sends.splice(0),
+      timers: this.timers.changes(),
+      invokes: this.promises.changes(),
+      waits: this.waits,
+      ...(state !== undefined && { state }),
+    };
+  }
+
+  /** A turn of the event loop runs all callbacks of promises and of `process.nextTick`. */
+  private async settle(): Promise<void> {
+    for (let count = 0; count <= MAX_IMMEDIATES; count++) {
+      await breathe();
+      if (!this.run(() => this.timers.runImmediate())) return;
+    }
+    throw new Error(
+      `it has called setImmediate ${MAX_IMMEDIATES} times in one step: let it wait for a timer or a promise instead`,
+    );
+  }
+}

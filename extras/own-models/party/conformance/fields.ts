@@ -1,0 +1,27 @@
+/** What it means for a verdict that a program does not report some fields. */
+import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
+import { STATE } from '../state.ts';
+
+const placeOf = (field: string): string => (field === STATE ? 'state.value' : `state.context.${field}`);
+
+/** `read`: by field, a property that reads it. */
+export function verdictOnFields(hidden: ReadonlySet<string>, read: ReadonlyMap<string, string>): CheckVerdict {
+  const needed = [...read].filter(([field]) => hidden.has(field));
+  if (needed.length === 0) return { verdict: 'passed' };
+  const each = needed.map(([field, property]) => `${placeOf(field)}, which the property "${property}" reads`);
+  return {
+    verdict: 'could not run',
+    fault: 'limit',
+    why: `it does not report ${each.join(', nor ')}: add that to every response`,
+  };
+}
+
+export function hiddenFieldsNote(hidden: ReadonlySet<string>): readonly string[] {
+  if (hidden.size === 0) return [];
+  return [
+    `${[...hidden].sort().map(placeOf).join(', ')}: not reported, so a wrong value shows only by what it leads to`,
+  ];
+}
+
+export const unknownFieldWarnings = (unknown: ReadonlySet<string>): readonly string[] =>
+  [...unknown].sort().map((field) => `it reports ${placeOf(field)}, which the model does not have`);

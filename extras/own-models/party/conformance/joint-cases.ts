@@ -1,0 +1,134 @@
+/** The verdicts on the logs of several parties, as the cases and notes of a result. */
+import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import { eventText } from '../../../../model/system/data.ts';
+import { reason } from '../../../../properties/results/reasons/index.ts';
+import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
+import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
+import { changesText } from '../../engine/narration.ts';
+import { type Entry, placeText } from '../joint/histories.ts';
+import type { ShownStep } from '../joint/judged-order.ts';
+import type { JointVerdicts, Outcome } from '../joint/verdicts.ts';
+import { messagesText } from '../messages.ts';
+import type { Advice } from './advice.ts';
+
+interface Subject extends Advice {
+  /** Of its case. */
+  readonly id: string;
+  readonly name: string;
+  readonly rule: string;
+  /** The check is inconclusive if it is not judged. */
+  readonly isRequired: boolean;
+  readonly outcome: Outcome;
+}
+
+const OF_MESSAGES = {
+  id: 'messages-sent',
+  name: 'messages-sent',
+  rule: 'each message that a party takes has been sent to it',
+  harm: 'a party takes a message that was not sent to it',
+  fix: 'look for what makes up, changes or misroutes messages between the two, and check that the logs are of one run',
+};
+const FIX_OF_PROPERTIES =
+  'each party has followed its machine, so compare the inputs, parties and faults of this run with those under which the model was verified';
+
+function leadOf({ kind, event }: Entry): string {
+  if (event === undefined) return kind === 'crash' ? 'CRASHES' : `${kind}s`;
+  if (kind === 'message') return `receives ${eventText(event)} from ${event.from}`;
+  if (kind === 'event') return `takes ${eventText(event)}`;
+  return kind === 'timer' ? 'times out' : 'learns how its promise has ended';
+}
+
+function wordsOf({ entry, before, observed }: ShownStep): string {
+  const { state, context, sends, history } = entry;
+  const sent = sends.length === 0 ? '' : messagesText(sends, history.seat.id);
+  const follows = [changesText(before, { name: state.name, context }), sent].filter((each) => each !== '').join('; ');
+  const beside = observed.map(({ observer, before: from, after }) => {
+    return ` [${observer.id}: ${excerpt(changesText(observer.view(from), observer.view(after)))}]`;
+  });
+  return `${excerpt(leadOf(entry))} (${placeText(entry)})${follows && `: ${excerpt(follows)}`}${beside.join('')}`;
+}
+
+const partyOf = ({ entry }: ShownStep): string => entry.history.seat.id;
+
+function timelineOf(steps: readonly ShownStep[]): Timeline {
+  const seats = [...new Set(steps.map(({ entry }) => entry.history.seat))];
+  const events = steps.map((step, seq): TimelineEvent => {
+    const { kind, history } = step.entry;
+    const drawnAs = kind === 'crash' || kind === 'restart' || kind === 'timer' ? kind : 'other';
+    return { seq, at: seq, party: seats.indexOf(history.seat), kind: drawnAs, text: wordsOf(step) };
+  });
+  const parties = seats.map(({ id, role }) => ({ name: id, role }));
+  return { clock: 'steps', parties, properties: [], events, omitted: 0, witnesses: [events.length - 1], charts: [] };
+}
+
+function casesOf({ id, name, rule, harm, cause, fix, isRequired, outcome }: Subject): readonly CaseResult[] {
+  const verdict = { verdict: 'passed' } as const;
+  const passed: CaseResult = { id, title: rule, verdict, failed: [], kept: [], violated: [], schedule: [], hint: '' };
+  if (outcome.verdict === 'held') return [passed];
+  if (outcome.verdict !== 'violated') {
+    const counts = isRequired && outcome.verdict === 'not judged';
+    return counts ? [{ ...passed, verdict: { verdict: 'could not run', fault: 'limit', why: outcome.why } }] : [];
+  }
+  const { saw, steps, doubt } = outcome;
+  const schedule = steps.map((step) => ({ text: `${partyOf(step)} ${wordsOf(step)}`, from: partyOf(step), to: null }));
+  const shown = { ...passed, schedule, ...(steps.length > 0 && { timeline: timelineOf(steps) }) };
+  const place = steps.slice(-1).map(({ entry }) => `, after ${placeText(entry)}`);
+  if (doubt !== undefined) return [{ ...shown, warning: `${saw}${place.join('')}; ${doubt}` }];
+  const faults = steps.some(({ entry }) => entry.kind === 'crash') ? 'a crash' : 'no crash';
+  return [
+    {
+      ...shown,
+      verdict: { verdict: 'failed' },
+      violated: [{ property: name, rule }],
+      reasons: [{ rule: name, ...reason('party/wrong-together', {}, [...steps.keys()]) }],
+      hint: fix,
+      finding: {
+        id: scheduleId('party', [id, schedule]),
+        harm,
+        cause,
+        faults,
+        schedules: 1,
+        reproduced: [1, 1],
+        others: [],
+      },
+    },
+  ];
+}
+
+/** One note for each reason. */
+function unjudgedNotes(subjects: readonly Subject[]): readonly string[] {
+  const names = new Map<string, readonly string[]>();
+  for (const { name, outcome } of subjects)
+    if ('why' in outcome) names.set(outcome.why, [...(names.get(outcome.why) ?? []), name]);
+  return [...names].map(([why, all]) => `${all.join(', ')}: not judged, since ${why}`);
+}
+
+/**
+ * A party's log may be checked by itself, and then says nothing about properties. So those must be judged only if the logs are said
+ * to be complete. An observer must be in any case.
+ */
+export function jointCases(
+  { messages, claims, warnings, orders }: JointVerdicts,
+  isComplete: boolean,
+): Pick<ConformanceResult, 'cases' | 'unseen' | 'oddities'> {
+  const causeIn = (outcome: Outcome): string => ('saw' in outcome ? outcome.saw : '');
+  const ofMessages = { ...OF_MESSAGES, cause: causeIn(messages), isRequired: isComplete, outcome: messages };
+  const ofClaims = [...claims].map(
+    ([{ id, rule, observer }, outcome]): Subject => ({
+      id: `property-${id}`,
+      name: id,
+      rule,
+      harm: `this rule is broken: ${rule}`,
+      cause: causeIn(outcome),
+      fix:
+        messages.verdict === 'violated' ? 'first find the source of the message that was not sent' : FIX_OF_PROPERTIES,
+      isRequired: isComplete || observer !== undefined,
+      outcome,
+    }),
+  );
+  const subjects = messages.verdict === 'left out' ? ofClaims : [ofMessages, ...ofClaims];
+  const isSample = orders > 1 && ofClaims.some(({ outcome }) => outcome.verdict === 'held');
+  const ofOrders = isSample ? [`other orders of the steps than the ${orders} that were judged`] : [];
+  return { cases: subjects.flatMap(casesOf), unseen: [...unjudgedNotes(subjects), ...ofOrders], oddities: warnings };
+}

@@ -1,0 +1,87 @@
+/** The result of `finality check LOG --system FILE`. */
+
+import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
+import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
+import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
+import { placeText } from '../joint/histories.ts';
+import { jointVerdicts } from '../joint/verdicts.ts';
+import type { LogCheck, LogFailure, LoggedStep } from '../log-check.ts';
+import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import { jointCases } from './joint-cases.ts';
+import { caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
+import { differenceText } from './trial.ts';
+
+export interface CheckedLog {
+  readonly name: string;
+  /** The name of each, if there are several. */
+  readonly logs?: readonly string[] | undefined;
+  readonly isComplete: boolean;
+  readonly system: string;
+  /** By field of a role: a property that reads it. */
+  readFields(role: string): ReadonlyMap<string, string>;
+}
+
+export function resultOfLog(
+  check: LogCheck,
+  { name, logs, isComplete, system, readFields }: CheckedLog,
+): ConformanceResult {
+  const { failure, hidden, lines, judged, parties } = check;
+  const fieldsVerdict = (): CheckVerdict =>
+    [...hidden]
+      .flatMap(([role, fields]) => (fields.size === 0 ? [] : verdictOnFields(fields, readFields(role))))
+      .find(({ verdict }) => verdict !== 'passed') ?? (judged === 0 ? linesVerdict(check) : { verdict: 'passed' });
+  const cases =
+    failure === undefined
+      ? [caseWith('log', linesVerdict(check)), caseWith('state-reported', fieldsVerdict())]
+      : [failedLine(failure), skippedAfter('state-reported', 'log')];
+  const joint = jointOf(check, isComplete);
+  const result = resultWith({
+    target: name,
+    sink: { name, version: '' },
+    cases,
+    oddities: [...unknownFieldWarnings(check.unknown), ...joint.oddities],
+    unseen: [...joint.unseen, ...[...hidden.values()].flatMap(hiddenFieldsNote), ...freshStartsNote(check)],
+    party: { system, parties: [...parties], tests: 0, events: judged, lines, ...(logs && { logs }) },
+  });
+  return { ...result, cases: [...cases, ...joint.cases], ...(isComplete && { options: '--complete' }) };
+}
+
+function jointOf({ system, histories, failure, gap }: LogCheck, isComplete: boolean): ReturnType<typeof jointCases> {
+  /** A line that cannot be read may be the last one of any party. */
+  if (failure === undefined)
+    return jointCases(jointVerdicts(system, histories, isComplete && gap === undefined), isComplete);
+  const names = Object.keys({ ...system.properties, ...system.observers }).join(', ');
+  return {
+    cases: [],
+    oddities: [],
+    unseen: [`${names}: not judged, since ${failure.party} does not follow its machine`],
+  };
+}
+
+const freshStartsNote = ({ freshStarts }: LogCheck): readonly string[] =>
+  freshStarts === 0
+    ? []
+    : [
+        'whether data has outlived a crash where a running party logs party.start again: log party.restart after a crash',
+      ];
+
+function linesVerdict({ gap, judged, records }: LogCheck): CheckVerdict {
+  if (gap === undefined && judged > 0) return { verdict: 'passed' };
+  const after = records > judged ? `; ${records - judged} of ${records} events are not judged` : '';
+  return { verdict: 'could not run', fault: 'limit', why: gap === undefined ? 'the log is empty' : `${gap}${after}` };
+}
+
+function failedLine({ party, steps }: LogFailure): CaseResult {
+  const last = steps.at(-1) as LoggedStep;
+  const failed = last.differences.map(({ rule, model, program }) => ({
+    clause: rule,
+    saw: `${placeText(last)}: ${differenceText(model, program)}`,
+  }));
+  return failedCase('log', {
+    id: scheduleId('party', failed),
+    party,
+    steps: steps.map((step) => ({ ...step, happened: `${step.happened} (${placeText(step)})` })),
+    failed,
+    reproduced: [1, 1],
+  });
+}

@@ -1,0 +1,127 @@
+/** A role of the user's system as the common runner knows roles. Its cases are made from the model, one for each test. */
+
+import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts';
+import { blamed } from '../../../../conformance/harness/power/blame.ts';
+import type { PowerSupply } from '../../../../conformance/harness/power/supply.ts';
+import { type CaseRow, defineRole, type Role } from '../../../../conformance/harness/role.ts';
+import { emptyNotes, type Notes, runOnce } from '../../../../conformance/harness/runner/one-case.ts';
+import { ANY_TARGET } from '../../../../conformance/harness/runner/role-options.ts';
+import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
+import { refused } from '../../../../model/input.ts';
+import type { CaseResult } from '../../../../properties/results/result.ts';
+import type { ComparedStep } from '../comparison.ts';
+import { PARTY_RULES } from '../difference.ts';
+import type { PartyTest } from '../stimulus.ts';
+import type { TestedRole } from '../tested-role.ts';
+import { PARTY_CONTRACT } from './contract.ts';
+import { checkUp } from './doctor.ts';
+import { adaptedParty } from './objects.ts';
+import { PartyTrial } from './trial.ts';
+
+/** It rises whenever what is tried or judged changes. */
+export const SUITE_VERSION = '1';
+
+export const RULES: Readonly<Record<string, string>> = {
+  ...PARTY_RULES,
+  'CONTRACT-ANSWERS': COMMON_RULES['CONTRACT-ANSWERS'],
+};
+
+interface PartyCase extends CaseRow {
+  readonly test: PartyTest;
+  readonly opened: (trial: PartyTrial) => void;
+}
+
+export function roleOf(tested: TestedRole): Role {
+  return defineRole<PartyCase, PartyTrial, object, unknown>({
+    name: 'party',
+    suite: SUITE_VERSION,
+    cases: [],
+    requirements: { id: tested.name },
+    rules: RULES,
+    published: { methods: PARTY_CONTRACT.methods },
+    factory: 'createParty',
+    adapted: adaptedParty,
+    own: (name) =>
+      /^(stdio|module):/.test(name)
+        ? undefined
+        : refused('', `"${name}" is no target for a party`, 'give stdio:"COMMAND" or module:FILE'),
+    builtin: (name) => refused('', `there is no built-in party "${name}"`, 'give stdio:"COMMAND" or module:FILE'),
+    starters: {},
+    options: { powerLoss: ANY_TARGET },
+    open(options, _learnt, each) {
+      const party = each?.test.party ?? tested.seats[0]?.id ?? '';
+      const trial = new PartyTrial(options, party, tested.comparisonFor(party));
+      each?.opened(trial);
+      return trial;
+    },
+    notApplicable: () => null,
+    play: (each, trial) => trial.play(each.test.stimuli),
+    doctor: (trial, note) => checkUp(tested, trial, note),
+  });
+}
+
+export interface Played {
+  readonly test: PartyTest;
+  readonly result: CaseResult;
+  /** Up to the one that has failed. */
+  readonly steps: readonly ComparedStep[];
+  /** It has failed because a response did not come in time. */
+  readonly hasTimedOut: boolean;
+  /** The program's own log and all messages, unless the test has passed. */
+  readonly transcript: { readonly log: string; readonly messages: string } | undefined;
+  /** With `--power-loss`: what its cuts have lost. */
+  readonly power: PowerSupply | undefined;
+}
+
+export const hasFailed = ({ result }: Played): boolean => result.verdict.verdict === 'failed';
+
+/** Plays tests against one target, each in a process and a folder of its own, and collects what they show of it. */
+export class Player {
+  readonly notes: Notes;
+  /** Fields that some test saw left out, and reported ones that the model does not have. */
+  readonly hiddenFields = new Set<string>();
+  readonly unknownFields = new Set<string>();
+  private readonly role: Role;
+  private readonly settings: TrialSettings;
+  private count = 0;
+
+  constructor(tested: TestedRole, settings: TrialSettings) {
+    this.role = roleOf(tested);
+    this.settings = settings;
+    this.notes = emptyNotes(this.role);
+  }
+
+  play(test: PartyTest): Promise<Played> {
+    return this.playWith(test, this.settings);
+  }
+
+  /** If the test passes with plain kills in place of power cuts, its result gets the missing sync as a reason. */
+  async withMissingSync(failed: Played): Promise<Played> {
+    const { powerLoss, ...unsupervised } = this.settings;
+    if (powerLoss === undefined || failed.power === undefined) return failed;
+    const result = await blamed(failed.result, failed.power, powerLoss, async (control) => {
+      const settings = control === 'unsupervised' ? unsupervised : { ...this.settings, control };
+      return (await this.playWith(failed.test, settings)).result;
+    });
+    return { ...failed, result };
+  }
+
+  private async playWith(test: PartyTest, settings: TrialSettings): Promise<Played> {
+    const seen: { trial?: PartyTrial; transcript?: Played['transcript'] } = {};
+    const row: PartyCase = {
+      id: `test-${++this.count}`,
+      title: '',
+      clauses: [],
+      hint: '',
+      test,
+      opened: (trial) => Object.assign(seen, { trial }),
+    };
+    const heard: TrialSettings['heard'] = (_, { log, messages }) =>
+      Object.assign(seen, { transcript: { log, messages } });
+    const { result, power } = await runOnce(row, this.role, { ...settings, heard }, this.notes, 1);
+    for (const field of seen.trial?.comparison.state.hidden ?? []) this.hiddenFields.add(field);
+    for (const field of seen.trial?.comparison.state.unknown ?? []) this.unknownFields.add(field);
+    const { steps = [], hasTimedOut = false } = seen.trial ?? {};
+    return { test, result, steps, hasTimedOut, transcript: seen.transcript, power };
+  }
+}

@@ -1,0 +1,109 @@
+/** The result of a test or a log. Hundreds of tests make a few cases, whose names stay the same when the model changes. */
+
+import { ruleNamed } from '../../../../conformance/harness/contract/rules.ts';
+import { POWER_CASE } from '../../../../conformance/harness/power/coverage.ts';
+import { clausesOf } from '../../../../conformance/harness/runner/clause-results.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import { reason } from '../../../../properties/results/reasons/index.ts';
+import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
+import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
+import type { ComparedStep } from '../comparison.ts';
+import { adviceFor } from './advice.ts';
+import { RULES, SUITE_VERSION } from './play.ts';
+import { scheduleOf, timelineOf } from './timeline.ts';
+
+const TITLES = {
+  transitions: 'it reacts as its model does in each reachable transition, and in each two successive ones',
+  'seeded-paths': 'it reacts as its model does on seeded longer paths',
+  'state-reported': 'it reports every field that a property reads',
+  'saved-failure': 'it reacts as its model does to the events of a saved failure',
+  [POWER_CASE]: 'power cuts in the data folder',
+  log: 'each line of the log is what its model does',
+} as const;
+export type CaseId = keyof typeof TITLES;
+
+/** Two cases compare no reactions, and only say how much the others have shown. */
+const rulesOf = (id: string): readonly string[] =>
+  id === 'state-reported' || id === POWER_CASE ? [] : Object.keys(RULES);
+
+export function caseWith(id: CaseId, verdict: CheckVerdict): CaseResult {
+  const kept = verdict.verdict === 'passed' ? rulesOf(id) : [];
+  return { id, title: TITLES[id], verdict, failed: [], kept, violated: [], schedule: [], hint: '' };
+}
+
+export const skippedAfter = (id: CaseId, failed: string): CaseResult =>
+  caseWith(id, { verdict: 'not applicable', why: 'the run ends at the first failure', followsFrom: failed });
+
+export interface Failure {
+  readonly id: string;
+  readonly party: string;
+  readonly steps: readonly ComparedStep[];
+  readonly failed: CaseResult['failed'];
+  readonly messages?: string | undefined;
+  /** What is known of its cause beside the events. */
+  readonly reasons?: CaseResult['reasons'];
+  /** How many plays of these steps failed, and how many there were. */
+  readonly reproduced: readonly [number, number];
+  /** The program has passed the same steps in another test. */
+  readonly isInconsistent?: boolean;
+}
+
+export function failedCase(id: CaseId, failure: Failure): CaseResult {
+  const { party, steps, failed, messages, reasons = [], reproduced, isInconsistent = false } = failure;
+  const differences = steps.at(-1)?.differences ?? [];
+  const crashes = steps.filter(({ kind }) => kind === 'restart').length;
+  /** A log is not shrunk, so only a restart just before the difference is suspect. */
+  const needsCrash = (id === 'log' ? steps.slice(-2) : steps).some(({ kind }) => kind === 'restart');
+  const { harm, cause, fix } = adviceFor(party, steps, { needsCrash, isInconsistent });
+  const timeline = timelineOf(party, steps);
+  const sideOf = (side: 'model' | 'program'): string => differences.map((each) => excerpt(each[side])).join('; ');
+  const reactions =
+    differences.length > 0
+      ? { model: sideOf('model'), program: sideOf('program') }
+      : { model: 'responds', program: failed[0]?.saw ?? '' };
+  const shownEvents = timeline.events.slice(-MAX_SHOWN_EVENTS).map(({ seq }) => seq);
+  return {
+    ...caseWith(id, { verdict: 'failed' }),
+    failed,
+    reasons: [...reasons, { rule: failed[0]?.clause ?? '', ...reason('party/differs-after-events', {}, shownEvents) }],
+    schedule: scheduleOf(party, steps),
+    hint: fix,
+    timeline,
+    ...(messages === undefined ? {} : { messages }),
+    finding: {
+      id: failure.id,
+      harm,
+      cause,
+      faults: crashes === 0 ? 'no crash' : `${crashes === 1 ? 'one crash' : `${crashes} crashes`}`,
+      schedules: 1,
+      reproduced,
+      others: [],
+      reactions,
+    },
+  };
+}
+
+/** Two for each step. */
+const MAX_SHOWN_EVENTS = 40;
+
+type Particular = Pick<ConformanceResult, 'target' | 'sink' | 'cases' | 'oddities' | 'unseen'> & {
+  readonly party: NonNullable<ConformanceResult['party']>;
+};
+
+export function resultWith({ party, cases, ...particular }: Particular): ConformanceResult {
+  const rows = cases.map(({ id, title, hint }) => ({ id, title, hint, clauses: rulesOf(id) }));
+  return {
+    ...particular,
+    role: 'party',
+    suite: SUITE_VERSION,
+    /** A policy tells runs apart by it, so one program may be asked for in several roles. */
+    requirements: party.role === undefined ? party.system : `${party.role} of ${party.system}`,
+    profile: null,
+    level: 'MUST',
+    clauses: clausesOf(rows, cases, (id) => ruleNamed(id, RULES)),
+    cases,
+    coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
+    random: null,
+    party,
+  };
+}

@@ -1,0 +1,257 @@
+/** Runs the tests of a role against a program, or the events of a saved failure. The first failure ends the run, and is made short. */
+
+import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
+import { powerLossFor } from '../../../../conformance/harness/power/run.ts';
+import { pooled } from '../../../../conformance/harness/search/pooled.ts';
+import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
+import { breathe } from '../../../../conformance/io/clock.ts';
+import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
+import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
+import { beginsWith, type Path } from '../paths.ts';
+import { hasCrash, type PartyTest } from '../stimulus.ts';
+import type { TestedRole } from '../tested-role.ts';
+import { boundsOf } from './bounds.ts';
+import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import { hasFailed, type Played, Player } from './play.ts';
+import { type CaseId, caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
+import { type Origin, savedFailure } from './saved.ts';
+import { type Failed, shortest, upToFailure } from './shortest.ts';
+
+export interface PartySettings extends TrialSettings {
+  readonly origin: Origin;
+  readonly seed: string;
+  /** How many seeded paths follow the tests that cover the model. */
+  readonly runs: number;
+  readonly jobs: number;
+  /** `--power-loss`. */
+  readonly cutsPower?: boolean;
+  readonly progress?: (text: string) => void;
+}
+
+export interface PartyResult {
+  readonly result: ConformanceResult;
+  readonly schedules: readonly ReturnType<typeof savedFailure>[];
+  /** Of the test that has failed, or could not run. */
+  readonly logs: readonly { readonly id: string; readonly log: string; readonly messages: string }[];
+}
+
+const NOT_RESET =
+  'it is one object for all tests, and reacts differently to events that it has passed before: let start() reset it, or give a function that makes it';
+
+export class PartyRun {
+  private readonly tested: TestedRole;
+  private readonly settings: PartySettings;
+  private readonly player: Player;
+  private readonly power: PowerCoverage | undefined;
+  private readonly passed: Path[] = [];
+  private readonly schedules: ReturnType<typeof savedFailure>[] = [];
+  private readonly logs: PartyResult['logs'][number][] = [];
+  private tests = 0;
+  private events = 0;
+
+  constructor(tested: TestedRole, settings: PartySettings) {
+    this.tested = tested;
+    this.settings = settings;
+    this.power = settings.cutsPower === true ? new PowerCoverage() : undefined;
+    const powerLoss = this.power && powerLossFor(settings.target, this.power);
+    this.player = new Player(tested, { ...settings, powerLoss });
+  }
+
+  async suite(): Promise<PartyResult> {
+    const { tested, settings, player } = this;
+    const { suite, searched } = tested;
+    const stages: readonly (readonly [CaseId, readonly Path[]])[] = [
+      ['transitions', suite.covering],
+      ...(settings.runs === 0 ? [] : [['seeded-paths', suite.seeded(settings.runs)] as const]),
+    ];
+    const cases: CaseResult[] = [];
+    for (const [id, paths] of stages) cases.push(followerOf(cases, id) ?? (await this.stage(id, paths)));
+    const fields = verdictOnFields(player.hiddenFields, tested.readFields());
+    cases.push(followerOf(cases, 'state-reported') ?? caseWith('state-reported', fields));
+    const coverage = suite.coverageOf(this.passed);
+    const isPassed = cases.every(({ verdict }) => verdict.verdict === 'passed');
+    if (isPassed && Object.values(coverage).some(([covered, total]) => covered < total))
+      cases[0] = caseWith('transitions', {
+        verdict: 'could not run',
+        fault: 'limit',
+        why: 'a reachable transition was not run',
+      });
+    const { isExhaustive, seededRuns, graph } = searched;
+    const bounds = boundsOf(tested);
+    const search = { isExhaustive, systemStates: graph.size, seededRuns, seed: settings.seed, ...coverage, bounds };
+    return this.resultOf([...cases, ...this.powerCaseAfter(cases)], { search }, [
+      ...hiddenFieldsNote(player.hiddenFields),
+      ...crashNotes(tested),
+      ...peerNotes(tested),
+      ...this.powerNotes(cases),
+      ...bounds.map(({ unseen }) => unseen),
+      ...(isPassed ? untakenNotes(tested) : []),
+    ]);
+  }
+
+  async replay(test: PartyTest): Promise<PartyResult> {
+    const played = await this.player.play(test);
+    if (hasPassed(played)) this.count(played.steps.length);
+    /** A program that no longer reports the field which has differed is not repaired by that. */
+    const verdict = hasPassed(played)
+      ? verdictOnFields(this.player.hiddenFields, this.tested.readFields())
+      : played.result.verdict;
+    const each = hasFailed(played)
+      ? await this.reported('saved-failure', played, [1, 1])
+      : this.unfailed('saved-failure', played, verdict);
+    return this.resultOf([each, ...(hasCrash(test) ? this.powerCaseAfter([each]) : [])], { isReplay: true }, []);
+  }
+
+  /** How many cuts were made before a failure ended the run depends on timing, so they are counted only without one. */
+  private powerCaseAfter(cases: readonly CaseResult[]): readonly CaseResult[] {
+    return this.power === undefined ? [] : [followerOf(cases, POWER_CASE) ?? this.power.result];
+  }
+
+  private powerNotes(cases: readonly CaseResult[]): readonly string[] {
+    const { tested, power, settings } = this;
+    const { durable = [] } = tested.definition;
+    if (power !== undefined) return followerOf(cases, POWER_CASE) === undefined ? power.limitations : [];
+    const keepsData = durable === true || durable.length > 0;
+    return keepsData && canCrash(tested) && settings.target.runsInHarness !== true ? [WITHOUT_POWER_LOSS] : [];
+  }
+
+  private count(events: number): void {
+    this.tests++;
+    this.events += events;
+  }
+
+  /** Tests begin in their order, so the first of them that fails is the same however many run at once. */
+  private async stage(id: CaseId, paths: readonly Path[]): Promise<CaseResult> {
+    const { tested, settings } = this;
+    const outcomes: (Played | undefined)[] = [];
+    const eventsOfPassed: (number | undefined)[] = [];
+    let isOver = false;
+    const play = async ([index, path]: readonly [number, Path]): Promise<undefined> => {
+      await breathe();
+      if (isOver) return;
+      settings.progress?.(`${id}: test ${index + 1} of ${paths.length}`);
+      const played = await this.player.play(tested.testOf(path));
+      const { verdict } = played.result;
+      /** An object that cannot crash is still taken through all other tests. */
+      const goesOn = verdict.verdict === 'passed' || (isLimit(verdict) && settings.signal?.aborted !== true);
+      isOver ||= !goesOn;
+      if (hasPassed(played)) eventsOfPassed[index] = played.steps.length;
+      else outcomes[index] = played;
+    };
+    await pooled([...paths.entries()], settings.target.severalAtOnce ? settings.jobs : 1, play);
+    const failing = outcomes.findIndex((each) => each !== undefined && hasFailed(each));
+    /** Which of the tests after a failure have run depends on timing, so they do not count. */
+    for (const [index, events] of eventsOfPassed.slice(0, failing < 0 ? undefined : failing).entries()) {
+      if (events === undefined) continue;
+      this.passed.push(paths[index] as Path);
+      this.count(events);
+    }
+    if (failing >= 0)
+      return this.confirmed(id, upToFailure(tested, paths[failing] as Path, outcomes[failing] as Played));
+    const stuck = outcomes.filter((each) => each !== undefined);
+    const worst = stuck.find(({ result }) => !isLimit(result.verdict)) ?? stuck[0];
+    return worst === undefined ? caseWith(id, { verdict: 'passed' }) : this.unfailed(id, worst, worst.result.verdict);
+  }
+
+  /** A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
+  private async confirmed(id: CaseId, first: Failed): Promise<CaseResult> {
+    this.settings.progress?.('a test has failed; looking for a shorter one');
+    const { path, played } = await shortest(this.tested, this.player, first);
+    const hasPassedBefore = [...this.passed, first.path.before].some((each) => beginsWith(each, path));
+    if (hasPassedBefore && this.settings.target.cannotCrash !== null)
+      return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
+    const isUnanswered = played.steps.at(-1)?.differences.length === 0;
+    const isSeenTwice = played !== first.played && isUnanswered;
+    const again = isSeenTwice ? played : await this.player.play(played.test);
+    if (hasFailed(again)) return this.reported(id, played, [2, 2], hasPassedBefore);
+    if (again.result.verdict.verdict !== 'passed') return this.reported(id, played, [1, 1], hasPassedBefore);
+    if (!isUnanswered) return this.reported(id, played, [1, 2], true);
+    const why = `${played.result.failed[0]?.saw}; that did not happen again with the same events`;
+    return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why });
+  }
+
+  private async reported(
+    id: CaseId,
+    failure: Played,
+    reproduced: readonly [number, number],
+    isInconsistent = false,
+  ): Promise<CaseResult> {
+    const played = await this.player.withMissingSync(failure);
+    if (!hasFailed(played)) return this.unfailed(id, played, played.result.verdict);
+    const { test, steps, result, transcript } = played;
+    const needsPowerLoss = played.power !== undefined && hasCrash(test);
+    const saved = savedFailure({ ...this.settings.origin, ...(needsPowerLoss && { options: '--power-loss' }) }, test);
+    this.schedules.push(saved);
+    if (transcript !== undefined) this.logs.push({ id: saved.id, ...transcript });
+    const { failed, messages, reasons } = result;
+    return failedCase(id, {
+      id: saved.id,
+      party: test.party,
+      steps,
+      failed,
+      messages,
+      reasons,
+      reproduced,
+      isInconsistent,
+    });
+  }
+
+  private unfailed(id: CaseId, { transcript }: Played, verdict: CheckVerdict): CaseResult {
+    if (transcript !== undefined && !isLimit(verdict)) this.logs.push({ id: `party-${id}`, ...transcript });
+    return caseWith(id, verdict);
+  }
+
+  private resultOf(cases: readonly CaseResult[], more: object, unseen: readonly string[]): PartyResult {
+    const { tested, settings, player, schedules, logs, tests, events } = this;
+    const { target, system } = settings.origin;
+    const parties = tested.seats.map(({ id }) => id);
+    const result = resultWith({
+      target,
+      sink: player.notes.identity,
+      cases,
+      oddities: [...[...player.notes.oddities].sort(), ...unknownFieldWarnings(player.unknownFields)],
+      unseen,
+      party: { system, role: tested.name, parties, tests, events, ...more },
+    });
+    return { result, schedules, logs };
+  }
+}
+
+const hasPassed = ({ result }: Played): boolean => result.verdict.verdict === 'passed';
+
+const isLimit = (verdict: CheckVerdict): boolean => verdict.verdict === 'could not run' && verdict.fault === 'limit';
+
+/** The result of a case that is not run, because an earlier one has not passed. */
+function followerOf(earlier: readonly CaseResult[], id: CaseId): CaseResult | undefined {
+  const open = earlier.find(({ verdict }) => verdict.verdict !== 'passed');
+  if (open === undefined) return undefined;
+  return open.verdict.verdict === 'failed' ? skippedAfter(id, open.id) : caseWith(id, open.verdict);
+}
+
+/** A program may have any fault in code for which the system gives no occasion, however complete the coverage is. */
+function untakenNotes(tested: TestedRole): readonly string[] {
+  const untaken = tested.untakenTransitions();
+  const why = tested.searched.isExhaustive ? 'the system never reaches' : 'the search has not reached';
+  return untaken.length === 0 ? [] : [`transitions of the machine that ${why}: ${untaken.join(', ')}`];
+}
+
+const canCrash = ({ searched }: TestedRole): boolean =>
+  searched.graph.transitions.some(({ stimulus }) => stimulus.kind === 'restart');
+
+/** The search makes the steps of the whole role atomic, and so also those of the program's peers. */
+function peerNotes({ name, definition, seats, system }: TestedRole): readonly string[] {
+  const mayGoDown = [system.faults?.crash, system.faults?.stop].some((times) => Object(times)[name] > 0);
+  return definition.atomic === false && seats.length > 1 && mayGoDown
+    ? [`what follows if another ${name} crashes or stops inside a step, which the model allows`]
+    : [];
+}
+
+function crashNotes(tested: TestedRole): readonly string[] {
+  const { name, definition } = tested;
+  if (!canCrash(tested)) return [`a crash: the model has none for ${name}; faults.crash adds them`];
+  return definition.atomic === false
+    ? [
+        'a crash inside a step, which the model allows: the program is killed only between two events (see test effects)',
+      ]
+    : [];
+}

@@ -1,0 +1,57 @@
+/** Finds the shortest sequence of events on which a program fails, among those that the whole system allows. */
+import type { Path } from '../paths.ts';
+import type { TestedRole } from '../tested-role.ts';
+import { hasFailed, type Played, type Player } from './play.ts';
+
+/** The most tests in each phase. */
+const MAX_TRIES = 150;
+
+export interface Failed {
+  readonly path: Path;
+  readonly played: Played;
+}
+
+/** The path without what follows the step that has failed. */
+export function upToFailure(tested: TestedRole, path: Path, played: Played): Failed {
+  const { length } = played.steps;
+  let shorter = path;
+  while (shorter.before !== undefined && tested.testOf(shorter.before).stimuli.length >= length)
+    shorter = shorter.before;
+  const test = { ...played.test, stimuli: played.test.stimuli.slice(0, length) };
+  return { path: shorter, played: { ...played, test } };
+}
+
+export async function shortest(tested: TestedRole, player: Player, first: Failed): Promise<Failed> {
+  const { suite } = tested;
+  const tried = new Set<string>();
+  const attempt = async (path: Path | undefined): Promise<Failed | undefined> => {
+    if (path === undefined || tried.has(suite.keyOf(path))) return undefined;
+    tried.add(suite.keyOf(path));
+    const played = await player.play(tested.testOf(path));
+    return hasFailed(played) ? upToFailure(tested, path, played) : undefined;
+  };
+  const firstFailing = async (paths: readonly Path[], than: Failed): Promise<Failed> => {
+    for (const path of paths.filter(({ length }) => length < than.path.length).slice(0, MAX_TRIES)) {
+      const failed = await attempt(path);
+      if (failed !== undefined) return failed;
+    }
+    return than;
+  };
+
+  const all = suite.shortest();
+  let best = await firstFailing(
+    all.filter(({ transition }) => transition === first.path.transition),
+    first,
+  );
+  /** Each further try that failed in the same way would cost the whole timeout. */
+  if (best.played.hasTimedOut) return best;
+  /** What the program gets wrong may depend on steps long before, so steps are also taken out: many at first, then single ones. */
+  const limit = tried.size + MAX_TRIES;
+  for (let count = Math.max(1, best.path.length >> 1); count > 0; count = count > 4 ? count >> 1 : count - 1)
+    for (let from = 1; from + count < best.path.length && tried.size < limit; ) {
+      const failed = await attempt(suite.without(best.path, from, count));
+      if (failed === undefined) from += count > 4 ? count : 1;
+      else best = failed;
+    }
+  return firstFailing(all, best);
+}

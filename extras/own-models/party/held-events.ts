@@ -1,0 +1,130 @@
+/** Notes, while a system is searched, where a bound of its model keeps a step from happening. */
+
+import type { Happening, PartyEvent } from '../../../model/system/model.ts';
+import type { Standings } from '../engine/conditions.ts';
+import type { Space } from '../engine/space.ts';
+import type { Step } from '../engine/steps.ts';
+import type { Row, Tables } from '../engine/tables.ts';
+import type { Handling } from '../system/active-handlers.ts';
+
+/** An event of a role that cannot happen somewhere, with the first such place. */
+export interface HeldEvent {
+  readonly by: 'when' | 'guard';
+  readonly role: string;
+  readonly type: string;
+  /** `client 1 is waiting {sent: 2}` */
+  readonly example: string;
+}
+
+export type HandlingOf = (role: string, value: unknown, eventType: string) => Handling;
+
+/** A spontaneous event or a fault that a role lists. */
+interface OwnEvent {
+  /** Its place among the happenings of the model. */
+  readonly index: number;
+  readonly party: number;
+  readonly role: string;
+  readonly event: PartyEvent;
+}
+
+const isListed = ({ what, ends }: Happening): boolean => typeof what !== 'string' && ends === undefined;
+const nameOf = ({ role, event }: OwnEvent): string => `${role} ${event.type}`;
+
+export class HeldEvents {
+  /** The first step that `within` has cut, with the state of its party. */
+  beyondWithin: string | undefined;
+  private readonly space: Space;
+  private readonly tables: Tables;
+  private readonly handlingOf: HandlingOf;
+  private readonly listed: readonly OwnEvent[];
+  private readonly byWhen = new Map<string, HeldEvent>();
+  /** The events with a `when` that has not been false so far, each with the states of its party that have no handler for it. */
+  private watched: readonly (OwnEvent & { readonly unhandledIn: Set<number> })[];
+
+  constructor(space: Space, handlingOf: HandlingOf) {
+    const { tables } = space.compiled;
+    this.space = space;
+    this.tables = tables;
+    this.handlingOf = handlingOf;
+    this.listed = tables.model.happenings.flatMap((happening, index) => {
+      const party = tables.party(happening.party);
+      const role = tables.parties[party]?.role as string;
+      return isListed(happening) ? { index, party, role, event: happening.what as PartyEvent } : [];
+    });
+    this.watched = this.listed
+      .filter(({ index }) => space.conditions.when[index] !== undefined)
+      .map((each) => ({ ...each, unhandledIn: new Set() }));
+  }
+
+  noteBeyondWithin({ name, party }: Step, standings: Standings): void {
+    if (this.beyondWithin !== undefined) return;
+    const place = party < 0 ? '' : ` where ${this.placeText(party, (standings[party] as number) >> 1)}`;
+    this.beyondWithin = `"${name}"${place}`;
+  }
+
+  /** For each state that is expanded. */
+  noteConditions(standings: Standings): void {
+    for (const own of this.watched) {
+      const standing = standings[own.party] as number;
+      const state = standing >> 1;
+      const isDown = (standing & 1) === 1;
+      if (isDown || own.unhandledIn.has(state) || this.space.conditions.when[own.index]?.holds(standings)) continue;
+      if (this.handlingAt(own, state) === 'none') {
+        own.unhandledIn.add(state);
+        continue;
+      }
+      if (!this.byWhen.has(nameOf(own))) this.byWhen.set(nameOf(own), this.heldAt('when', own, state));
+      this.watched = this.watched.filter((each) => nameOf(each) !== nameOf(own));
+    }
+  }
+
+  all(): readonly HeldEvent[] {
+    const byGuard = new Map<string, HeldEvent>();
+    for (const own of this.listed) {
+      const state = byGuard.has(nameOf(own)) ? undefined : this.stateThatEnds(own);
+      if (state !== undefined) byGuard.set(nameOf(own), this.heldAt('guard', own, state));
+    }
+    return [...this.byWhen.values(), ...byGuard.values()];
+  }
+
+  /**
+   * A state in which a guard disables an event that the party has taken before. A guard that only makes an event wait for its first
+   * time, such as for all votes, bounds nothing.
+   */
+  private stateThatEnds(own: OwnEvent): number | undefined {
+    const event = this.tables.event(own.event);
+    const rows = this.tables.rows.filter(({ party }) => party === own.party);
+    const ofEvent = rows.filter((row) => row.event === event);
+    const disabled = ofEvent.filter(({ isIgnored, state }) => isIgnored && this.handlingAt(own, state) === 'guarded');
+    if (disabled.length === 0) return undefined;
+    const later = statesAfter(
+      ofEvent.filter(({ isIgnored }) => !isIgnored),
+      rows,
+    );
+    return disabled.find(({ state }) => later.has(state))?.state;
+  }
+
+  private handlingAt({ party, role, event }: OwnEvent, state: number): Handling {
+    return this.handlingOf(role, this.tables.view(party, state << 1).value, event.type);
+  }
+
+  private heldAt(by: HeldEvent['by'], { party, role, event }: OwnEvent, state: number): HeldEvent {
+    return { by, role, type: event.type, example: this.placeText(party, state) };
+  }
+
+  private placeText(party: number, state: number): string {
+    return `${this.tables.idOf(party)} is ${this.tables.stateText(party, state)}`;
+  }
+}
+
+/** The states of a party that follow one of the `first` rows, at once or by any of its `rows`. */
+function statesAfter(first: readonly Row[], rows: readonly Row[]): ReadonlySet<number> {
+  const successors: number[][] = [];
+  for (const { state, next } of rows) {
+    successors[state] ??= [];
+    successors[state].push(next);
+  }
+  const reached = new Set(first.map(({ next }) => next));
+  for (const state of reached) for (const next of successors[state] ?? []) reached.add(next);
+  return reached;
+}

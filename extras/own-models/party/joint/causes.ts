@@ -1,0 +1,115 @@
+/** Matches each message that a party has taken to the earliest step that can have sent it. */
+import { Chart } from '../../../../model/system/chart.ts';
+import { eventText } from '../../../../model/system/data.ts';
+import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
+import type { PartyEvent } from '../../../../model/system/model.ts';
+import { maySendAfter } from '../../system/further-sends.ts';
+import { comparedText } from '../json-form.ts';
+import { type Entry, type Histories, type History, placeText } from './histories.ts';
+
+export interface Send {
+  readonly sender: History;
+  /** The place of its step among the sender's entries, and its own among the messages of its link. */
+  readonly step: number;
+  readonly position: number;
+  /** No equal message can have been sent before it. */
+  readonly isFirst: boolean;
+}
+
+/** The messages from one party to another. */
+interface Link {
+  /** By their text. The sends before `next` are used up. */
+  readonly equal: Map<string, { readonly sends: Send[]; next: number }>;
+  length: number;
+  /** The position of the last one that has arrived. */
+  arrived: number;
+}
+
+export const receiptText = (entry: Entry): string =>
+  `${entry.history.seat.id} takes ${eventText(entry.event as PartyEvent)} from ${entry.event?.from} (${placeText(entry)})`;
+
+export const missingText = ({ repeated }: Histories, id: string): string =>
+  repeated.has(id) ? `${id} starts more than once, so the logs are not those of one run` : `there is no log of ${id}`;
+
+export class Causes {
+  /** For the entry of a message: its send, or why that is not known. One that was never sent is absent. */
+  readonly of = new Map<Entry, Send | string>();
+  /** The first message that the complete log of its sender lacks. */
+  neverSent: Entry | undefined;
+  /** The first message that has arrived again or out of order, although the network of the model does not do that. */
+  misdelivered: Entry | undefined;
+  private readonly system: SystemDefinition;
+  private readonly links = new Map<string, Link>();
+  private readonly complete = new Set<History>();
+
+  /** `isComplete`: the user says that no party has done more than its log has. */
+  constructor(system: SystemDefinition, histories: Histories, isComplete: boolean) {
+    this.system = system;
+    for (const history of histories.all.values()) {
+      const role = system.roles[history.seat.role] as RoleDefinition;
+      const hasCrashed = history.entries.some(({ kind }) => kind === 'crash');
+      /** A crash inside a step may come after its messages and before its line. */
+      const mayLackSends = role.atomic === false && hasCrashed;
+      const isAll = isComplete || !this.maySendMore(history, role, hasCrashed);
+      if (isAll && history.cut === undefined && !mayLackSends) this.complete.add(history);
+      this.addSendsOf(history, mayLackSends);
+    }
+    for (const { entries } of histories.all.values())
+      for (const entry of entries) if (entry.kind === 'message') this.match(entry, histories);
+  }
+
+  private maySendMore({ seat, entries, hasEnded }: History, role: RoleDefinition, hasCrashed: boolean): boolean {
+    const { machine, durable = [] } = role;
+    const chart = new Chart(machine);
+    const mayCrash = hasCrashed || (this.system.faults?.crash?.[seat.role] ?? 0) > 0;
+    const mayBeginAnew = mayCrash && durable !== true && !durable.includes('$state');
+    return mayBeginAnew || (!hasEnded && maySendAfter(chart, entries.at(-1)?.state.value));
+  }
+
+  private linkOf(from: string, to: string): Link {
+    const key = JSON.stringify([from, to]);
+    const link = this.links.get(key) ?? { equal: new Map(), length: 0, arrived: -1 };
+    this.links.set(key, link);
+    return link;
+  }
+
+  private addSendsOf(sender: History, mayLackSends: boolean): void {
+    for (const [step, { sends }] of sender.entries.entries())
+      for (const { to, event } of sends) {
+        const [link, text] = [this.linkOf(sender.seat.id, to), comparedText(event)];
+        const equal = link.equal.get(text) ?? { sends: [], next: 0 };
+        equal.sends.push({ sender, step, position: link.length++, isFirst: equal.sends.length === 0 && !mayLackSends });
+        link.equal.set(text, equal);
+      }
+  }
+
+  private match(entry: Entry, histories: Histories): void {
+    const from = String(entry.event?.from);
+    const sender = histories.all.get(from);
+    if (sender === undefined) return void this.of.set(entry, missingText(histories, from));
+    const [link, text] = [this.linkOf(from, entry.history.seat.id), comparedText(entry.event)];
+    const allowed = this.nextSend(link, text);
+    const [first] = link.equal.get(text)?.sends ?? [];
+    if (allowed !== undefined) this.of.set(entry, allowed);
+    else if (!this.complete.has(sender))
+      this.of.set(entry, sender.cut ?? `${receiptText(entry)}, whose log does not show that send, and may be cut`);
+    else if (first === undefined) this.neverSent ??= entry;
+    else {
+      this.of.set(entry, first);
+      this.misdelivered ??= entry;
+    }
+  }
+
+  /** The earliest send of this message that the network of the model can deliver now. */
+  private nextSend(link: Link, text: string): Send | undefined {
+    const { order, repeats = false, redelivers = false } = this.system.network ?? {};
+    const equal = link.equal.get(text);
+    if (equal === undefined || redelivers) return equal?.sends[0];
+    while (order === 'fifo' && (equal.sends[equal.next]?.position ?? Infinity) < link.arrived) equal.next++;
+    const send = equal.sends[equal.next];
+    if (send === undefined) return undefined;
+    if (!repeats) equal.next++;
+    link.arrived = send.position;
+    return send;
+  }
+}

@@ -1,0 +1,174 @@
+/** Takes the observers and the `always` properties of a system through one order of its logs. */
+import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
+import {
+  type Claim,
+  type Condition,
+  type PartyCondition,
+  type PartyView,
+  type StateView,
+  SystemRefused,
+} from '../../../../model/system/model.ts';
+import type { State } from '../../system/machine-state.ts';
+import { bundleOf, type ObservedStep } from '../../system/observed-events.ts';
+import { type Observer, PENDING, VIOLATED } from '../../system/observer.ts';
+import { notingReads } from '../../system/when-reads.ts';
+import { comparedText } from '../json-form.ts';
+import type { Entry } from './histories.ts';
+import { type LoggedWorld, LogMissing } from './logged-world.ts';
+
+export interface ShownStep {
+  readonly entry: Entry;
+  readonly before: Pick<StateView, 'name' | 'context'>;
+  /** The observers that it has changed. */
+  readonly observed: readonly { readonly observer: Observer; readonly before: State; readonly after: State }[];
+}
+
+export interface Violation {
+  /** The last ones before it. */
+  readonly steps: readonly ShownStep[];
+  /** The run has left the bounds of the model by then, which a property may assume. */
+  readonly isBeyondBounds: boolean;
+}
+
+interface Watch {
+  state: State;
+  hasSeenEvent: boolean;
+  hasBeenPending: boolean;
+  /** The last steps that it was told of. */
+  readonly recent: ShownStep[];
+}
+
+export const SHOWN_STEPS = 20;
+/** Real data hardly ever repeats a state, so observers forget theirs after so many steps. */
+const REMEMBERED_STEPS = 100;
+
+function keep(recent: ShownStep[], step: ShownStep): void {
+  if (recent.push(step) > SHOWN_STEPS) recent.shift();
+}
+
+export class JudgedOrder {
+  /** These four are by the id of a claim. */
+  readonly violations = new Map<string, Violation>();
+  readonly violationsAtEnd = new Map<string, Violation>();
+  readonly unjudged = new Map<string, string>();
+  readonly exercised = new Set<string>();
+  /** The `when` of some event has read another party, so more than messages orders the steps. */
+  readsOthers = false;
+  /** An event, or the output of a promise, is none of those that its role lists. */
+  hasOwnData = false;
+  private readonly system: SystemDefinition;
+  private readonly world: LoggedWorld;
+  private readonly watches = new Map<Observer, Watch>();
+  private readonly recent: ShownStep[] = [];
+  private isBeyondBounds = false;
+
+  constructor(system: SystemDefinition, world: LoggedWorld, observers: readonly Observer[]) {
+    this.system = system;
+    this.world = world;
+    for (const each of observers)
+      this.watches.set(each, { state: each.start().state, hasSeenEvent: false, hasBeenPending: false, recent: [] });
+  }
+
+  /** An observer that is pending at the end is among the violations. Whether that counts depends on what the logs lack. */
+  follow(entries: readonly Entry[], invariants: readonly Claim[]): this {
+    for (const [place, entry] of entries.entries()) {
+      this.take(entry);
+      if (entries[place + 1]?.kind !== 'start') this.look(invariants);
+      if (place % REMEMBERED_STEPS === 0) for (const observer of this.watches.keys()) observer.forgetStates();
+    }
+    const atEnd: Violation = { steps: this.recent, isBeyondBounds: this.isBeyondBounds };
+    for (const { id, holds } of invariants) {
+      this.exercised.add(id);
+      if (this.violations.has(id) && this.answerOf(holds) === false) this.violationsAtEnd.set(id, atEnd);
+    }
+    for (const [observer, watch] of this.watches) for (const claim of observer.claims) this.conclude(claim, watch);
+    return this;
+  }
+
+  private take(entry: Entry): void {
+    const { history, kind, event, isIgnored, sends } = entry;
+    const { id: party, role } = history.seat;
+    const earlier = this.world.viewOf(party);
+    if (kind === 'event' && !isIgnored) this.askWhen(entry, earlier);
+    if (kind === 'promise') this.noteOutput(entry);
+    this.world.take(entry);
+    const after = this.world.viewOf(party);
+    const before = kind === 'start' ? after : earlier;
+    if (isIgnored) return;
+    const step = { party, role, event, before, after, sends, crashes: kind === 'crash', restarts: kind === 'restart' };
+    const shown = { entry, before, observed: [] };
+    if (kind !== 'start' || sends.length > 0) keep(this.recent, shown);
+    for (const [observer, watch] of this.watches) this.tell(observer, watch, step, shown);
+  }
+
+  private tell(observer: Observer, watch: Watch, step: ObservedStep, shown: ShownStep): void {
+    const before = watch.state;
+    if (before.snapshot.tags.has(VIOLATED)) return;
+    try {
+      const bundle = bundleOf(step, observer.chart);
+      if (bundle === undefined) return;
+      const after = observer.react(before, bundle)?.state;
+      watch.state = after ?? before;
+      watch.hasSeenEvent = true;
+      watch.hasBeenPending ||= before.snapshot.tags.has(PENDING);
+      keep(watch.recent, { ...shown, observed: after === undefined ? [] : [{ observer, before, after }] });
+    } catch (error) {
+      if (!(error instanceof SystemRefused)) throw error;
+      for (const { id } of observer.claims) this.unjudged.set(id, error.message);
+      this.watches.delete(observer);
+    }
+  }
+
+  private conclude({ id, kind, needsEvent }: Claim, { state, recent, hasSeenEvent, hasBeenPending }: Watch): void {
+    const isOfSafety = kind === 'always';
+    const { tags } = state.snapshot;
+    if (isOfSafety ? hasSeenEvent || needsEvent !== true : hasBeenPending) this.exercised.add(id);
+    if (!isOfSafety && tags.has(VIOLATED)) this.unjudged.set(id, 'its observer has stopped at a violation');
+    else if (tags.has(isOfSafety ? VIOLATED : PENDING))
+      this.violations.set(id, { steps: recent, isBeyondBounds: false });
+  }
+
+  private askWhen({ history: { seat }, event }: Entry, self: PartyView): void {
+    const { spontaneous = [], faults = [] } = this.system.roles[seat.role] as RoleDefinition;
+    const noteRead = (): void => {
+      this.readsOthers = true;
+    };
+    const ofType = [...spontaneous, ...faults].filter(
+      (each) => (Object(each).type ?? Object(each).event.type) === event?.type,
+    );
+    const exact = ofType.filter((each) => comparedText('type' in each ? each : each.event) === comparedText(event));
+    this.hasOwnData ||= exact.length === 0;
+    const answers = (exact.length > 0 ? exact : ofType).map((each) => {
+      if ('type' in each) return true;
+      const when = notingReads(each.when as unknown as PartyCondition, seat.role, noteRead);
+      return this.answerOf((world) => when(world, { ...self, index: seat.index }));
+    });
+    this.isBeyondBounds ||= answers.length > 0 && answers.every((answer) => answer === false);
+  }
+
+  private noteOutput({ history: { seat }, event }: Entry): void {
+    const listed = Object.values(this.system.roles[seat.role]?.invokes ?? {}).flatMap(({ outputs = [] }) => outputs);
+    if (event?.output === undefined || listed.length === 0) return;
+    this.hasOwnData ||= !listed.map(comparedText).includes(comparedText(event.output));
+  }
+
+  private look(invariants: readonly Claim[]): void {
+    const within = this.system.within as Condition | undefined;
+    this.isBeyondBounds ||= within !== undefined && this.answerOf(within) === false;
+    for (const { id, holds } of invariants) {
+      const answer = this.violations.has(id) || this.answerOf(holds);
+      if (answer === false) this.violations.set(id, { steps: [...this.recent], isBeyondBounds: this.isBeyondBounds });
+      if (typeof answer === 'string' && !this.unjudged.has(id)) this.unjudged.set(id, answer);
+    }
+  }
+
+  /** A text says why it has none. */
+  private answerOf(condition: Condition): boolean | string {
+    try {
+      const answer: unknown = condition(this.world.world);
+      return typeof answer === 'boolean' ? answer : `it returns ${String(answer)}, and not true or false`;
+    } catch (error) {
+      return error instanceof LogMissing ? error.message : `it throws: ${Object(error).message ?? String(error)}`;
+    }
+  }
+}

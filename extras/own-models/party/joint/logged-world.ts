@@ -1,0 +1,61 @@
+/** The states of all parties at one point of an order of their logs, as a condition sees them. */
+import type { SystemDefinition } from '../../../../model/system/definition.ts';
+import type { PartyView, World } from '../../../../model/system/model.ts';
+import { idsOf } from '../../system/roles.ts';
+import { missingText } from './causes.ts';
+import type { Entry, Histories } from './histories.ts';
+
+/** The ids of the parties by role. */
+export type Cast = ReadonlyMap<string, readonly string[]>;
+
+/** As the logs list them. A role that none of them lists has the parties of the model. */
+export function castIn({ roles }: SystemDefinition, { all }: Histories): Cast {
+  const seats = [...all.values()].map(({ seat }) => seat);
+  const listedIn = (role: string): readonly string[] => [
+    ...seats.flatMap(({ parties }) => (Object.hasOwn(parties, role) ? (parties[role] ?? []) : [])),
+    ...seats.filter((seat) => seat.role === role).map(({ id }) => id),
+  ];
+  const byNumber = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);
+  return new Map(
+    Object.entries(roles).map(([role, definition]) => {
+      const listed = [...new Set(listedIn(role))].sort(byNumber);
+      return [role, listed.length > 0 ? listed : idsOf(role, definition)];
+    }),
+  );
+}
+
+/** A condition has read a party that has no log. */
+export class LogMissing extends Error {}
+
+function withoutLog(id: string, why: string): PartyView {
+  const missing = new LogMissing(why);
+  return new Proxy({} as PartyView, {
+    get: (_, member) => {
+      if (member === 'id') return id;
+      throw missing;
+    },
+  });
+}
+
+export class LoggedWorld {
+  readonly world: World;
+  private readonly views = new Map<string, PartyView>();
+
+  constructor(cast: Cast, histories: Histories) {
+    const { views } = this;
+    for (const id of [...cast.values()].flat()) views.set(id, withoutLog(id, missingText(histories, id)));
+    const roles = [...cast].map(([role, ids]) => [
+      role,
+      { enumerable: true, get: () => ids.map((id) => views.get(id)) },
+    ]);
+    this.world = Object.defineProperties({}, Object.fromEntries(roles));
+  }
+
+  viewOf(id: string): PartyView {
+    return this.views.get(id) as PartyView;
+  }
+
+  take({ history: { seat }, kind, state, context }: Entry): void {
+    this.views.set(seat.id, { ...state, context, id: seat.id, isUp: kind !== 'crash' });
+  }
+}

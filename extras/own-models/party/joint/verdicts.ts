@@ -1,0 +1,161 @@
+/** Judges the logs of several parties together: their messages, the observers, and the `always` properties. */
+import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
+import type { Claim } from '../../../../model/system/model.ts';
+import { eventTypesOf } from '../../system/observed-events.ts';
+import { chartsOf, observersOf } from '../../system/observed-parties.ts';
+import type { Observer } from '../../system/observer.ts';
+import { claimsOf } from '../../system/system-model.ts';
+import { Causes, missingText, receiptText } from './causes.ts';
+import type { Entry, Histories } from './histories.ts';
+import { JudgedOrder, SHOWN_STEPS, type ShownStep } from './judged-order.ts';
+import { type Cast, castIn, LoggedWorld } from './logged-world.ts';
+import { CausalOrder } from './order.ts';
+
+export type Outcome =
+  | { readonly verdict: 'held' }
+  /** `doubt`: why it only warns. */
+  | {
+      readonly verdict: 'violated';
+      readonly saw: string;
+      readonly steps: readonly ShownStep[];
+      readonly doubt?: string | undefined;
+    }
+  /** `left out`: these logs could not show it, even if they lacked nothing. */
+  | { readonly verdict: 'not judged' | 'left out'; readonly why: string };
+
+export interface JointVerdicts {
+  /** On whether each message that was taken was also sent. */
+  readonly messages: Outcome;
+  readonly claims: ReadonlyMap<Claim, Outcome>;
+  readonly warnings: readonly string[];
+  /** How many orders were judged. */
+  readonly orders: number;
+}
+
+/** One order has the parties take turns, and each of the others puts one party first. */
+const MAX_ORDERS = 16;
+
+/** The assumption by which the model may rule out an order that the messages allow. */
+function timingOf({ time, network, roles }: SystemDefinition, orders: readonly JudgedOrder[]): string | undefined {
+  const events = Object.values<RoleDefinition>(roles).flatMap(({ spontaneous = [], faults = [] }) => [
+    ...spontaneous,
+    ...faults,
+  ]);
+  const readsOthers = events.some((each) => 'readsOthers' in each) || orders.some((order) => order.readsOthers);
+  if (time !== undefined) return 'time';
+  if (network?.timely === true) return 'timely';
+  return readsOthers ? 'readsOthers' : undefined;
+}
+
+/** The last steps of a party, up to this one. */
+function stepsUpTo(last: Entry): readonly ShownStep[] {
+  const { entries } = last.history;
+  const end = entries.indexOf(last) + 1;
+  const from = Math.max(0, end - SHOWN_STEPS);
+  return entries.slice(from, end).map((entry, index) => {
+    const { state, context } = entries[from + index - 1] ?? entry;
+    return { entry, before: { name: state.name, context }, observed: [] };
+  });
+}
+
+function outcomeOfMessages(
+  { neverSent, of }: Causes,
+  { takenTooEarly }: CausalOrder,
+  lacks: string | undefined,
+): Outcome {
+  const entry = neverSent ?? takenTooEarly;
+  const how = neverSent === undefined ? ' before that can have been sent' : ', which has never sent it';
+  if (entry !== undefined) return { verdict: 'violated', saw: `${receiptText(entry)}${how}`, steps: stepsUpTo(entry) };
+  if (lacks !== undefined) return { verdict: 'not judged', why: lacks };
+  return of.size === 0 ? { verdict: 'left out', why: 'no party takes a message' } : { verdict: 'held' };
+}
+
+interface Circumstances {
+  readonly orders: readonly JudgedOrder[];
+  /** Why some steps are in no order. */
+  readonly lacks: string | undefined;
+  /** Why the run may have gone on. */
+  readonly mayGoOn: string | undefined;
+  readonly timing: string | undefined;
+  /** How the run may differ from those that the properties are written for. */
+  readonly novelty: string | undefined;
+}
+
+/** A property may be written for the numbers of its model, as in `taken <= 5`, whereas a log may have any. */
+function noveltyOf({ roles }: SystemDefinition, cast: Cast, [order]: readonly JudgedOrder[]): string | undefined {
+  const other = Object.entries(roles).find(([role, { count = 1 }]) => cast.get(role)?.length !== count);
+  if (other !== undefined) return `the model has another number of parties of ${other[0]}`;
+  return order?.hasOwnData === true ? 'the logs have events with data that the model does not list' : undefined;
+}
+
+function doubtAbout(claim: Claim, isBeyondBounds: boolean, { timing, novelty }: Circumstances): string | undefined {
+  if (timing !== undefined) return `under \`${timing}\` that order may be impossible`;
+  if (isBeyondBounds) return 'the run has left `within` or a `when` by then, which the property may assume';
+  if (novelty === undefined || claim.observer !== undefined) return undefined;
+  return `${novelty}, so the property may not be written for this run: --complete makes it a failure`;
+}
+
+function outcomeOf(claim: Claim, circumstances: Circumstances): Outcome {
+  const { id, kind, observer } = claim;
+  const { orders, lacks, mayGoOn, timing } = circumstances;
+  if (kind !== 'always' && observer === undefined)
+    return { verdict: 'left out', why: 'logs show only `always` properties and observers' };
+  /** All orders of a finished run end in the same states, so no timing can rule those out. */
+  const atEnd = orders.flatMap((order) => order.violationsAtEnd.get(id) ?? []).find((each) => !each.isBeyondBounds);
+  if (atEnd !== undefined && timing !== undefined && mayGoOn === undefined)
+    return { verdict: 'violated', saw: `${id} is violated in the states in which the logs end`, steps: atEnd.steps };
+  const violations = orders.flatMap((order) => order.violations.get(id) ?? []);
+  const violation = violations.find(({ isBeyondBounds }) => !isBeyondBounds) ?? violations[0];
+  if (violation !== undefined && kind === 'leadsTo' && mayGoOn !== undefined)
+    return { verdict: 'not judged', why: `it is still pending, and ${mayGoOn}` };
+  if (violation !== undefined) {
+    const saw = `${id} is ${kind === 'always' ? 'violated in' : 'still pending at the end of'} an order that the logs allow`;
+    const doubt = doubtAbout(claim, violation.isBeyondBounds, circumstances);
+    return { verdict: 'violated', saw, steps: violation.steps, doubt };
+  }
+  const why = orders.flatMap((order) => order.unjudged.get(id) ?? [])[0] ?? lacks;
+  if (why !== undefined) return { verdict: 'not judged', why };
+  const isExercised = orders.some(({ exercised }) => exercised.has(id));
+  return isExercised ? { verdict: 'held' } : { verdict: 'left out', why: 'nothing in these logs exercises it' };
+}
+
+/** `isComplete`: the user says that the run is over, and that no party has done more than its log has. */
+export function jointVerdicts(system: SystemDefinition, histories: Histories, isComplete: boolean): JointVerdicts {
+  const [cast, charts] = [castIn(system, histories), chartsOf(system)];
+  /** The parties start in the order of the model, whatever that of the files is. */
+  const all = [...new Set([...cast.values()].flat())].flatMap((id) => histories.all.get(id) ?? []);
+  const missing = [...cast].flatMap(([role, ids]) =>
+    ids.filter((id) => !histories.all.has(id)).map((id) => ({ role, why: missingText(histories, id) })),
+  );
+  const blindnessOf = (observer: Observer): string | undefined =>
+    missing.find(({ role }) => observer.handlersFor(eventTypesOf(role, charts)).length > 0)?.why;
+  const observers = observersOf(system, true);
+  const seeing = observers.filter((observer) => blindnessOf(observer) === undefined);
+  const properties = claimsOf(system.properties as never, true);
+  const invariants = properties.filter(({ kind }) => kind === 'always');
+
+  const causes = new Causes(system, histories, isComplete);
+  const byTurns = new CausalOrder(all, causes);
+  const judged = ({ entries }: CausalOrder): JudgedOrder =>
+    new JudgedOrder(system, new LoggedWorld(cast, histories), seeing).follow(entries, invariants);
+  const firsts = all.length > 1 ? all.slice(0, MAX_ORDERS - 1) : [];
+  const orders = [judged(byTurns), ...firsts.map((first) => judged(new CausalOrder(all, causes, first)))];
+
+  const lacks = all.length === 0 ? missing[0]?.why : (byTurns.lacks ?? all.find(({ cut }) => cut !== undefined)?.cut);
+  const mayGoOn = lacks ?? (isComplete ? undefined : 'the run may have gone on: if it is over, say --complete');
+  const isAlone = all.length === 1;
+  const timing = isAlone && missing.length === 0 ? undefined : timingOf(system, orders);
+  const novelty = isAlone ? 'the log of a single party may have any input' : noveltyOf(system, cast, orders);
+  const circumstances = { orders, lacks, mayGoOn, timing, novelty: isComplete ? undefined : novelty };
+  const claims = new Map(properties.map((claim) => [claim, outcomeOf(claim, circumstances)]));
+  for (const observer of observers) {
+    const why = blindnessOf(observer);
+    for (const claim of observer.claims)
+      claims.set(claim, why === undefined ? outcomeOf(claim, circumstances) : { verdict: 'not judged', why });
+  }
+  const { misdelivered } = causes;
+  const warnings = misdelivered
+    ? [`${receiptText(misdelivered)} again or out of order, which the \`network\` of the model rules out`]
+    : [];
+  return { messages: outcomeOfMessages(causes, byTurns, lacks), claims, warnings, orders: orders.length };
+}

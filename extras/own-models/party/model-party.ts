@@ -1,0 +1,238 @@
+/** One party's machine, taken through stimuli one by one. It says what a program must do at each of them. */
+
+import { nodesOf } from '../../../model/system/chart.ts';
+import { dataText, NotData } from '../../../model/system/data.ts';
+import type { RoleDefinition } from '../../../model/system/definition.ts';
+import type { Behaviour, PartyEvent, Reaction, StateView } from '../../../model/system/model.ts';
+import { handlingOf } from '../system/active-handlers.ts';
+import type { MachineBehaviour } from '../system/machine-behaviour.ts';
+import { castOf, idsOf } from '../system/roles.ts';
+import { type ModelTimer, type Stimulus, stimulusKey, timerKey } from './stimulus.ts';
+
+export interface ModelPromise {
+  /** XState's id of its actor. */
+  readonly actor: string;
+  /** Undefined if the model gives none, or one that is no data. It is then not compared. */
+  readonly input: unknown;
+}
+
+/** Of timers or of promises. One that is started anew is in both lists, as two objects. */
+export interface Change<Item> {
+  readonly started: readonly Item[];
+  readonly stopped: readonly Item[];
+}
+
+export interface Expected {
+  readonly sends: readonly { readonly to: string; readonly event: PartyEvent }[];
+  readonly timers: Change<ModelTimer>;
+  readonly promises: Change<ModelPromise>;
+  /** The message stays in the network. */
+  readonly waits: boolean;
+  /** The machine has ended, so its timers and promises no longer matter. */
+  readonly hasEnded: boolean;
+  readonly state: StateView;
+  /** The machine has done nothing. */
+  readonly isIgnored: boolean;
+  /** Of a restart: what the crash has left. */
+  readonly whileDown?: StateView;
+}
+
+/** Why a machine takes no transition for an event. */
+export type Disabled = 'by a guard' | 'in this state';
+
+/** Who a party is, and who the others are. `input` is data, and not yet in its JSON form. */
+export interface Seat {
+  readonly id: string;
+  readonly role: string;
+  readonly index: number;
+  readonly input: unknown;
+  readonly parties: Readonly<Record<string, readonly string[]>>;
+}
+
+export function seatsOf(roles: Readonly<Record<string, RoleDefinition>>, role: string): readonly Seat[] {
+  const parties = Object.fromEntries(Object.entries(roles).map(([name, each]) => [name, idsOf(name, each)]));
+  return (parties[role] ?? []).map((id, index) => ({
+    id,
+    role,
+    index,
+    input: roles[role]?.input?.(index, id),
+    parties,
+  }));
+}
+
+/** What does not change while a party runs. Tests of one party share it. */
+export class PartyMachine {
+  readonly seat: Seat;
+  readonly behaviour: Behaviour;
+  /** By actor: the names that a program may call the promise by. Reports use the first. */
+  private readonly promiseNames = new Map<string, readonly string[]>();
+  private reactions = new WeakMap<object, Map<string, Reaction<unknown> | undefined>>();
+
+  /** Crashes fall between two events, and Sets keep their order as they do in XState. Throws `SystemRefused`. */
+  constructor(definition: RoleDefinition, seat: Seat) {
+    const { id, role, index, input, parties } = seat;
+    const { count: _, ...rest } = definition;
+    const count = id === role ? {} : { count: Math.max(index + 1, parties[role]?.length ?? 0) };
+    const own: RoleDefinition = { ...rest, ...count, input: () => input, atomic: true };
+    const cast = castOf({ [role]: own }, { others: parties, isMutant: true, keepsOrder: true });
+    this.seat = seat;
+    this.behaviour = cast.parties[index]?.behaviour as Behaviour;
+    for (const node of nodesOf(definition.machine.root))
+      for (const [place, { id: actor }] of node.invoke.entries()) {
+        const written = Object([node.config.invoke].flat()[place]);
+        const names = [written.src, written.id, node.path.join('.') || 'the machine'];
+        const known = this.promiseNames.get(actor) ?? [];
+        this.promiseNames.set(actor, [...known, ...names.filter((each) => typeof each === 'string')]);
+      }
+  }
+
+  namesOf(actor: string): readonly string[] {
+    return this.promiseNames.get(actor) ?? [actor];
+  }
+
+  readonly nameOf = (actor: string): string => this.namesOf(actor)[0] ?? actor;
+
+  /** Before any entry action. */
+  get firstContext(): Readonly<Record<string, unknown>> {
+    return { ...(this.behaviour as MachineBehaviour).firstContext };
+  }
+
+  /** Frees the states and reactions that have been computed so far. */
+  forget(): void {
+    this.reactions = new WeakMap();
+    (this.behaviour as MachineBehaviour).forgetStates();
+  }
+
+  /** XState is slow, and tests repeat the same steps, so each is computed once. */
+  reaction(state: unknown, stimulus: Stimulus): Reaction<unknown> | undefined {
+    if (stimulus.kind === 'start') return this.behaviour.start();
+    const known = this.reactions.get(state as object) ?? new Map<string, Reaction<unknown> | undefined>();
+    const key = stimulusKey(stimulus);
+    if (!known.has(key)) this.reactions.set(state as object, known.set(key, this.computed(state, stimulus)));
+    return known.get(key);
+  }
+
+  private computed(state: unknown, stimulus: Stimulus): Reaction<unknown> | undefined {
+    const { behaviour } = this;
+    if (stimulus.kind === 'timer') return behaviour.react(state, stimulus.timer.event);
+    if ('event' in stimulus) return behaviour.react(state, stimulus.event);
+    return behaviour.restart?.(behaviour.crash?.(state).state);
+  }
+}
+
+export class ModelParty {
+  readonly machine: PartyMachine;
+  /** The oldest first. */
+  timers: readonly ModelTimer[] = [];
+  promises: readonly ModelPromise[] = [];
+  private readonly chart: RoleDefinition['machine'];
+  private readonly keepsState: boolean;
+  private state: unknown;
+  hasEnded = false;
+
+  constructor(machine: PartyMachine, { machine: chart, durable = [] }: RoleDefinition) {
+    this.machine = machine;
+    this.chart = chart;
+    this.keepsState = durable === true || durable.includes('$state');
+  }
+
+  /** The running timer or promise that this stimulus ends. Of equal timers the oldest fires first. */
+  endedBy(stimulus: Stimulus): ModelTimer | ModelPromise | undefined {
+    if (stimulus.kind === 'promise') return this.promises.find(({ actor }) => actor === stimulus.event.actorId);
+    if (stimulus.kind !== 'timer') return undefined;
+    const key = timerKey(stimulus.timer);
+    return this.timers.find((each) => each === stimulus.timer) ?? this.timers.find((each) => timerKey(each) === key);
+  }
+
+  /** Undefined if the machine would take the stimulus now, or let it wait. */
+  disabled(stimulus: Stimulus): Disabled | undefined {
+    const { behaviour } = this.machine;
+    const event = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
+    if (event === undefined || this.machine.reaction(this.state, stimulus) !== undefined) return undefined;
+    if (this.waits(stimulus)) return undefined;
+    const handling = handlingOf(this.chart, behaviour.view(this.state).value, event.type);
+    return handling === 'guarded' ? 'by a guard' : 'in this state';
+  }
+
+  /** Throws `SystemRefused` if the machine throws. */
+  take(stimulus: Stimulus): Expected {
+    const isRestart = stimulus.kind === 'restart';
+    const ended = this.endedBy(stimulus);
+    const timersBefore = isRestart ? [] : this.timers.filter((each) => each !== ended);
+    const promisesBefore = isRestart ? [] : this.promises.filter((each) => each !== ended);
+    /** A crash has ended the calls, so a machine that resumes makes them again, as XState does. */
+    const resumed = isRestart && this.keepsState ? this.promises.map((each) => ({ ...each })) : [];
+    const { behaviour } = this.machine;
+    const whileDown = isRestart && behaviour.view(behaviour.crash?.(this.state).state);
+    const waits = this.waits(stimulus);
+    const reaction = waits ? undefined : this.machine.reaction(this.state, stimulus);
+    if (reaction !== undefined) {
+      this.state = reaction.state;
+      this.hasEnded =
+        reaction.fails === true || reaction.isDone === true || (this.hasEnded && !this.beginsAnew(stimulus));
+    }
+    this.timers = this.hasEnded ? [] : timersAfter(timersBefore, reaction);
+    this.promises = this.hasEnded ? [] : promisesAfter([...promisesBefore, ...resumed], reaction);
+    return {
+      ...this.unchanged(),
+      sends: reaction?.outputs.filter((output) => output.type === 'send') ?? [],
+      ...(!this.hasEnded && {
+        timers: changeOf(timersBefore, this.timers),
+        promises: changeOf(promisesBefore, this.promises),
+      }),
+      waits,
+      isIgnored: reaction === undefined,
+      ...(whileDown && { whileDown }),
+    };
+  }
+
+  /** What is expected where nothing happens. */
+  unchanged(): Expected {
+    const none = { started: [], stopped: [] };
+    const state = this.machine.behaviour.view(this.state);
+    return { sends: [], timers: none, promises: none, waits: false, isIgnored: true, hasEnded: this.hasEnded, state };
+  }
+
+  waits(stimulus: Stimulus): boolean {
+    return stimulus.kind === 'message' && this.machine.behaviour.defers?.(this.state, stimulus.event) === true;
+  }
+
+  private beginsAnew({ kind }: Stimulus): boolean {
+    return kind === 'restart' && !this.keepsState;
+  }
+}
+
+function timersAfter(before: readonly ModelTimer[], reaction: Reaction<unknown> | undefined): readonly ModelTimer[] {
+  let timers = before;
+  for (const output of reaction?.outputs ?? []) {
+    if (output.type === 'disarm') timers = timers.filter(({ name, isNameless }) => isNameless || name !== output.timer);
+    if (output.type !== 'arm') continue;
+    const { timer: name, ms, event, isNameless = false } = output;
+    timers = [...timers, { name, ms, event, isNameless }];
+  }
+  return timers;
+}
+
+function promisesAfter(
+  before: readonly ModelPromise[],
+  reaction: Reaction<unknown> | undefined,
+): readonly ModelPromise[] {
+  const { abandons = [], invokes = [] } = reaction ?? {};
+  const started = invokes.map(({ id, input }) => ({ actor: id, input: isData(input) ? input : undefined }));
+  return [...before.filter(({ actor }) => !abandons.includes(actor)), ...started];
+}
+
+function isData(value: unknown): boolean {
+  try {
+    dataText(value);
+    return true;
+  } catch (error) {
+    if (error instanceof NotData) return false;
+    throw error;
+  }
+}
+
+const changeOf = <Item>(before: readonly Item[], after: readonly Item[]): Change<Item> => ({
+  started: after.filter((each) => !before.includes(each)),
+  stopped: before.filter((each) => !after.includes(each)),
+});

@@ -1,0 +1,98 @@
+/** Fills the graph of a system's states: all of it if that is small enough, and else its beginning and seeded runs. */
+
+import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
+import { GrowsWithoutEnd, OrderMatters, SystemRefused, usualCapacity } from '../../../model/system/model.ts';
+import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
+import { handlingOf } from '../system/active-handlers.ts';
+import { systemModel } from '../system/system-model.ts';
+import { StateGraph } from './state-graph.ts';
+
+export interface SearchLimits {
+  readonly maxStates: number;
+  readonly seed: string;
+}
+
+export interface SearchedSystem {
+  readonly graph: StateGraph;
+  /** The graph has every reachable state. */
+  readonly isExhaustive: boolean;
+  /** How many seeded runs have added to a graph that is not exhaustive. */
+  readonly seededRuns: number;
+}
+
+/** A role with more transitions is too large to cover in pairs. */
+const MAX_TRANSITIONS = 20_000;
+/** Of a model that is too large: the transitions that are taken from around its start, and those that are taken in all. */
+const SAMPLE = { nearStart: 500, transitions: 1_500, runs: 200, steps: 200 };
+/** The greatest `network.capacity` that a system may have. */
+const MAX_CAPACITY = 64;
+
+/** Throws `SystemRefused`. */
+export function searchSystem(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
+  try {
+    return searchInItsOrder(definition, role, limits);
+  } catch (error) {
+    if (!(error instanceof OrderMatters)) throw error;
+    return searchInItsOrder({ ...definition, ordered: true }, role, limits);
+  }
+}
+
+/** A capacity that the user has not chosen must not hide a step, so it is doubled while it does. */
+function searchInItsOrder(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
+  const { capacity: chosen, order = 'none' } = definition.network ?? {};
+  for (let capacity = chosen ?? usualCapacity(order); ; capacity *= 2) {
+    const searched = searchGraphs(() => newGraph(definition, role, capacity), limits);
+    const mayGrow = chosen === undefined && capacity < MAX_CAPACITY && searched.isExhaustive;
+    if (!mayGrow || !searched.graph.lacksRoom) return searched;
+  }
+}
+
+function searchGraphs(emptyGraph: () => StateGraph, limits: SearchLimits): SearchedSystem {
+  const whole = emptyGraph();
+  const ending = searchBreadthFirst(whole, limits.maxStates, MAX_TRANSITIONS);
+  if (ending === 'complete') return { graph: whole, isExhaustive: true, seededRuns: 0 };
+  const isUsable = ending === 'limit' && whole.transitions.length <= SAMPLE.nearStart;
+  const graph = isUsable ? whole : emptyGraph();
+  if (!isUsable) searchBreadthFirst(graph, limits.maxStates, SAMPLE.nearStart);
+  let seededRuns = 0;
+  for (; seededRuns < SAMPLE.runs && graph.transitions.length < SAMPLE.transitions; seededRuns++)
+    addRun(graph, new SeededChoices(`${limits.seed}/run ${seededRuns}`));
+  return { graph, isExhaustive: false, seededRuns };
+}
+
+/** The harness can kill a program only between two events, so the tested role has no crash inside a step. */
+function newGraph(definition: SystemDefinition, role: string, capacity: number): StateGraph {
+  const roles = { ...definition.roles, [role]: { ...definition.roles[role], atomic: true } };
+  const model = systemModel({ ...definition, roles, observers: {} } as SystemDefinition, 'system', true);
+  if (!model.ok) throw new SystemRefused(model.problems[0]?.reason ?? '');
+  return new StateGraph(model.value, role, capacity, (name, value, eventType) =>
+    handlingOf((roles[name] as RoleDefinition).machine, value, eventType),
+  );
+}
+
+function searchBreadthFirst(
+  graph: StateGraph,
+  maxStates: number,
+  maxTransitions: number,
+): 'complete' | 'limit' | 'grows' {
+  try {
+    for (let state = 0; state < graph.size; state++) {
+      if (graph.size > maxStates || graph.transitions.length > maxTransitions) return 'limit';
+      graph.expand(state);
+    }
+    return 'complete';
+  } catch (error) {
+    if (error instanceof GrowsWithoutEnd) return 'grows';
+    throw error;
+  }
+}
+
+function addRun(graph: StateGraph, choices: Choices): void {
+  let state = 0;
+  for (let step = 0; step < SAMPLE.steps; step++) {
+    const edges = graph.expand(state);
+    const successors = edges.filter((target, place) => place % 2 === 0 && target !== state);
+    if (successors.length === 0) return;
+    state = successors[choices.pick(0, successors.length)] as number;
+  }
+}

@@ -1,0 +1,235 @@
+/**
+ * The reachable states of a system, with the steps of one role marked. It is searched without symmetry, which would hide the steps
+ * of all parties but one.
+ */
+
+import type { Happening, Model, PartyEvent, PartyView, World } from '../../../model/system/model.ts';
+import { IntLists } from '../../../properties/int-tables.ts';
+import { CompiledModel } from '../engine/compiled.ts';
+import { CUT, Space } from '../engine/space.ts';
+import type { Step } from '../engine/steps.ts';
+import { NO_MONITORS } from '../engine/system.ts';
+import type { Tables } from '../engine/tables.ts';
+import { endedBy } from '../system/invocations.ts';
+import { type HandlingOf, HeldEvents } from './held-events.ts';
+import { type Stimulus, stimulusKey } from './stimulus.ts';
+
+/** A party of the role, in one of its states, takes one stimulus. */
+export interface Transition {
+  /** Its place in the role. */
+  readonly party: number;
+  /** Numbers of that party's states. `from` is -1 at its start. */
+  readonly from: number;
+  readonly to: number;
+  readonly stimulus: Stimulus;
+  /** The key of the stimulus. */
+  readonly key: string;
+}
+
+/** Marks a step that no party of the role takes part in. */
+export const SILENT = -1;
+
+export class StateGraph {
+  /** The first ones are the starts of the role's parties, in their order. */
+  readonly transitions: Transition[] = [];
+  /** By state, once it is expanded: for each step, the state that it leads to and its transition or SILENT. State 0 is the first. */
+  readonly edges: (Int32Array | undefined)[] = [];
+  readonly held: HeldEvents;
+  private readonly space: Space;
+  private readonly tables: Tables;
+  /** The engine's numbers of the role's parties. */
+  private readonly own: readonly number[];
+  private readonly states: Int32Array[] = [];
+  private readonly numbers = new IntLists();
+  private readonly transitionNumbers = new Map<string, number>();
+  /** By step, and by the standing of its party. */
+  private readonly labels = new Map<Step, Map<number, number>>();
+  /** By party: what happens to it by itself, other than crashes and the ends of promises. */
+  private readonly happenings: readonly (readonly (Happening & { readonly event: number })[])[];
+  private readonly idleLabels = new Map<string, number>();
+  /** By step, and by the standing of its party: whether the network has had room for it in some state. */
+  private readonly hadRoom = new Map<Step, Map<number, boolean>>();
+
+  constructor(model: Model, role: string, capacity: number, handlingOf: HandlingOf) {
+    const compiled = new CompiledModel(model, NO_MONITORS);
+    const { tables } = compiled;
+    this.tables = tables;
+    this.space = new Space(compiled, { isExact: false, symmetry: false, capacity });
+    this.held = new HeldEvents(this.space, handlingOf);
+    this.own = model.parties.flatMap((each, party) => (each.role === role ? party : []));
+    this.happenings = model.parties.map(({ id }) =>
+      model.happenings.flatMap((each) =>
+        each.party !== id || typeof each.what === 'string' || each.ends !== undefined
+          ? []
+          : { ...each, event: tables.event(each.what) },
+      ),
+    );
+    for (const party of this.own) this.transition(party, -1, 0, { kind: 'start' });
+    this.numberOf(this.space.start().state);
+  }
+
+  get size(): number {
+    return this.states.length;
+  }
+
+  get capacity(): number {
+    return this.space.capacity;
+  }
+
+  /** Some party never takes one of its steps, because the network has no room for it. All that would follow is missing. */
+  get lacksRoom(): boolean {
+    return [...this.hadRoom.values()].some((byStanding) => [...byStanding.values()].includes(false));
+  }
+
+  /** The parties of a state, as conditions see them. */
+  worldOf(state: number): World {
+    const standings = this.space.standingsOf(this.states[state] as Int32Array);
+    const world: Record<string, PartyView[]> = {};
+    for (const [party, { role }] of this.tables.parties.entries())
+      world[role] = [...(world[role] ?? []), this.tables.view(party, standings[party] as number)];
+    return world;
+  }
+
+  /** States with the same key are the same to every condition. */
+  worldKey(state: number): string {
+    return this.space.standingsOf(this.states[state] as Int32Array).join();
+  }
+
+  /** `party`: its place in the role. */
+  viewOf(party: number, state: number): PartyView {
+    return this.tables.view(this.own[party] as number, state << 1);
+  }
+
+  /** Throws `SystemRefused`. A step that leaves the model's bounds is left out. */
+  expand(number: number): Int32Array {
+    const known = this.edges[number];
+    if (known !== undefined) return known;
+    const { space } = this;
+    const state = this.states[number] as Int32Array;
+    space.count = 0;
+    space.expand(state);
+    const standings = space.standingsOf(state).slice();
+    this.held.noteConditions(standings);
+    const taken: { readonly step: Step; readonly target: number }[] = [];
+    for (let index = 0; index < space.count; index++) {
+      const step = space.steps[index] as Step;
+      const successor = space.states.subarray(index * space.width, (index + 1) * space.width);
+      const isCut = space.results[index] === CUT;
+      if (isCut && space.conditions.within?.holds(space.standingsOf(successor)) === false) {
+        this.held.noteBeyondWithin(step, standings);
+        continue;
+      }
+      this.noteRoom(step, standings[step.party] as number, !isCut);
+      if (!isCut) taken.push({ step, target: this.numberOf(successor) });
+    }
+    const edges: number[] = [];
+    for (const { step, target } of taken) {
+      const label = this.own.includes(step.party) ? this.labelOf(state, step, standings[step.party] as number) : SILENT;
+      if (label !== SILENT || target !== number) edges.push(target, label);
+    }
+    for (const party of this.own)
+      for (const label of this.idleTransitions(number, party, standings[party] as number)) edges.push(number, label);
+    this.edges[number] = Int32Array.from(edges);
+    return this.edges[number];
+  }
+
+  private noteRoom(step: Step, standing: number, hasRoom: boolean): void {
+    let byStanding = this.hadRoom.get(step);
+    if (byStanding === undefined) {
+      byStanding = new Map();
+      this.hadRoom.set(step, byStanding);
+    }
+    if (byStanding.get(standing) !== true) byStanding.set(standing, hasRoom);
+  }
+
+  private numberOf(state: Int32Array): number {
+    for (const item of state) this.numbers.add(item);
+    const number = this.numbers.number();
+    if (number === this.states.length) {
+      this.states.push(state.slice());
+      this.edges.push(undefined);
+    }
+    return number;
+  }
+
+  /** `standing`: twice the party's state, plus 1 if it is down. A step without a reaction, such as a loss, is silent. */
+  private labelOf(state: Int32Array, step: Step, standing: number): number {
+    const byStanding = this.labels.get(step) ?? new Map<number, number>();
+    this.labels.set(step, byStanding);
+    let label = byStanding.get(standing);
+    if (label === undefined) {
+      const [row] = this.space.effectsOf(state, step).rows;
+      const stimulus = row && this.stimulusOf(step, this.tables.events.at(row.event));
+      label = row && stimulus ? this.transition(row.party, row.state, row.next, stimulus) : SILENT;
+      byStanding.set(standing, label);
+    }
+    return label;
+  }
+
+  /** A crash is no stimulus of its own: the restart stands for both. */
+  private stimulusOf({ kind, what }: Step, event: PartyEvent): Stimulus | undefined {
+    if (kind === 'restart') return { kind };
+    if (kind === 'deliver' || kind === 'repeat') return { kind: 'message', event };
+    if (kind === 'timer') {
+      const { name, ms, isNameless = false } = this.tables.timers.at(what);
+      return { kind, timer: { name, ms, event, isNameless } };
+    }
+    if (kind !== 'happening' || typeof this.tables.model.happenings[what]?.what === 'string') return undefined;
+    return { kind: endedBy(event) === undefined ? 'event' : 'promise', event };
+  }
+
+  /**
+   * The engine takes no step for an event that a machine ignores or lets wait. A program may wrongly act on just such an event, so
+   * each one that can reach the party here is a transition that stays in this state.
+   */
+  private idleTransitions(number: number, party: number, standing: number): readonly number[] {
+    if ((standing & 1) === 1) return [];
+    const { tables } = this;
+    const state = standing >> 1;
+    const messages = this.arrivingAt(number, party).filter(
+      (event) => tables.defers(party, state, event) || tables.row(party, state, event).isIgnored,
+    );
+    const events = (this.happenings[party] ?? [])
+      .filter((each) => this.mayHappen(number, party, each) && tables.row(party, state, each.event).isIgnored)
+      .map(({ event }) => event);
+    const labelOf = (kind: 'message' | 'event', event: number): number => {
+      const key = `${party} ${state} ${kind} ${event}`;
+      const label =
+        this.idleLabels.get(key) ?? this.transition(party, state, state, { kind, event: tables.events.at(event) });
+      this.idleLabels.set(key, label);
+      return label;
+    };
+    return [...messages.map((event) => labelOf('message', event)), ...events.map((event) => labelOf('event', event))];
+  }
+
+  /** The events of the messages that can arrive and still be in the network afterwards. */
+  private arrivingAt(number: number, party: number): readonly number[] {
+    const { tables } = this;
+    const { order, repeats } = tables.model.network;
+    const whole = this.states[number] as Int32Array;
+    const { state } = this.space.nodes.at(party, whole[party] as number);
+    const { messages: inbox, echoes } = this.space.inboxOf(whole, party);
+    const messages = inbox.map((message) => tables.messages.at(message));
+    const heads = messages.filter(({ from }, place) => order !== 'fifo' || messages[place - 1]?.from !== from);
+    const staying = heads.filter(({ event }) => repeats || tables.defers(party, state, event));
+    return [...staying, ...echoes.map((message) => tables.messages.at(message))].map(({ event }) => event);
+  }
+
+  private mayHappen(number: number, party: number, { when }: Happening): boolean {
+    if (when === undefined) return true;
+    const world = this.worldOf(number);
+    const index = this.own.indexOf(party);
+    const self = world[this.tables.parties[party]?.role ?? '']?.[index] as PartyView;
+    return when(world, { ...self, index });
+  }
+
+  private transition(party: number, from: number, to: number, stimulus: Stimulus): number {
+    const key = stimulusKey(stimulus);
+    const name = `${party} ${from} ${key}`;
+    const number =
+      this.transitionNumbers.get(name) ??
+      this.transitions.push({ party: this.own.indexOf(party), from, to, stimulus, key }) - 1;
+    this.transitionNumbers.set(name, number);
+    return number;
+  }
+}

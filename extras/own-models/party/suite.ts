@@ -1,0 +1,173 @@
+/**
+ * Chooses the tests of a role. They cover each transition of each of its parties, each two successive ones, and each two with a
+ * restart between them: what a crash has lost shows only at the next event. Seeded longer paths follow.
+ */
+import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
+import { extended, PartyPaths, type Path, type Place, type Successors, transitionsIn } from './paths.ts';
+import type { StateGraph, Transition } from './state-graph.ts';
+
+/** How many of something have been run, and how many there are. */
+export type Share = readonly [covered: number, total: number];
+
+export interface Coverage {
+  readonly states: Share;
+  readonly transitions: Share;
+  readonly pairs: Share;
+}
+
+/** A process costs as much as hundreds of events, so a test goes on after it has reached what it was chosen for. */
+const STEPS = { afterGoal: 8, seeded: 100, atMost: 400 };
+/** A walk looks for the party's next transitions in so many states. */
+const NEARBY_STATES = 300;
+/** Crashes are few, so a walk must not use them up at its beginning. */
+const RESTART_ONE_IN = 6;
+
+export class Suite {
+  readonly graph: StateGraph;
+  /** Paths of all parties that contain every goal between them. */
+  readonly covering: readonly Path[];
+  private readonly parties: readonly PartyPaths[];
+  /** The sequences of transitions that must be run, by their keys, each with a shortest path that ends in it. */
+  private readonly goals = new Map<string, Place>();
+  private readonly nearby: readonly Map<number, readonly (readonly [transition: number, state: number])[]>[];
+  private readonly seed: string;
+
+  constructor(graph: StateGraph, partyCount: number, seed: string) {
+    this.graph = graph;
+    this.seed = seed;
+    this.parties = Array.from({ length: partyCount }, (_, party) => new PartyPaths(graph, party));
+    this.nearby = this.parties.map(() => new Map());
+    for (const paths of this.parties) this.addGoals(paths);
+    this.covering = this.coveringPaths();
+  }
+
+  transition(number: number): Transition {
+    return this.graph.transitions[number] as Transition;
+  }
+
+  /** The parties take turns. */
+  seeded(count: number): readonly Path[] {
+    return Array.from({ length: count }, (_, run) => {
+      const choices = new SeededChoices(`${this.seed}/path ${run}`);
+      /** Some paths repeat their last event again and again, which uniform choices hardly ever do. */
+      const repeatsIn8 = [0, 4, 7][choices.pick(0, 3)] as number;
+      let place = (this.parties[run % this.parties.length] as PartyPaths).start;
+      for (let step = 0; step < STEPS.seeded; step++) {
+        const options = this.optionsAt(place, choices);
+        const lastKey = this.transition(place.path.transition).key;
+        const again = options.find(({ path }) => this.transition(path.transition).key === lastKey);
+        const next = again !== undefined && choices.pick(0, 8) < repeatsIn8 ? again : this.oneOf(options, choices);
+        if (next === undefined) break;
+        place = next;
+      }
+      return place.path;
+    });
+  }
+
+  /** The shortest path to each goal, the shortest first. */
+  shortest(): readonly Path[] {
+    return [...this.goals.values()].map(({ path }) => path).sort((a, b) => a.length - b.length);
+  }
+
+  /** Equal paths have equal keys. */
+  keyOf(path: Path): string {
+    return transitionsIn(path).join();
+  }
+
+  /** The same stimuli without some of them, if a schedule of the system has that. */
+  without(path: Path, from: number, count: number): Path | undefined {
+    const keys = transitionsIn(path).map((each) => this.transition(each).key);
+    const { party } = this.transition(path.transition);
+    return this.parties[party]?.following(keys.toSpliced(from, count).slice(1));
+  }
+
+  /** What these paths cover. States count for each party, and the pairs include those with a restart between them. */
+  coverageOf(paths: readonly Path[]): Coverage {
+    const covered = new Set<string>();
+    for (const path of paths) this.mark(path, covered);
+    const [goals, reached] = [[...this.goals.keys()], [...covered].filter((key) => this.goals.has(key))];
+    const singles = (keys: readonly string[]): readonly string[] => keys.filter((key) => !key.includes(' '));
+    const statesAfter = (keys: readonly string[]): number =>
+      new Set(singles(keys).map((key) => `${this.transition(Number(key)).party} ${this.transition(Number(key)).to}`))
+        .size;
+    return {
+      states: [statesAfter(reached), statesAfter(goals)],
+      transitions: [singles(reached).length, singles(goals).length],
+      pairs: [reached.length - singles(reached).length, goals.length - singles(goals).length],
+    };
+  }
+
+  private isRestart(transition: number): boolean {
+    return this.transition(transition).stimulus.kind === 'restart';
+  }
+
+  private addGoals(paths: PartyPaths): void {
+    const add = (prefix: string, successors: Successors): void => {
+      for (const [transition, [nearest]] of successors) this.goals.set(`${prefix}${transition}`, nearest as Place);
+    };
+    const firsts = paths.all();
+    add('', firsts);
+    for (const [first, places] of firsts) {
+      const seconds = paths.after(places);
+      add(`${first} `, seconds);
+      for (const [second, afterRestart] of seconds)
+        if (this.isRestart(second)) add(`${first} ${second} `, paths.after(afterRestart));
+    }
+  }
+
+  /** The keys of the sequences that a path ends in. */
+  private endingsOf({ transition: last, before }: Path): readonly string[] {
+    if (before === undefined) return [`${last}`];
+    const pair = `${before.transition} ${last}`;
+    const isAcrossRestart = before.before !== undefined && this.isRestart(before.transition);
+    return [`${last}`, pair, ...(isAcrossRestart ? [`${before.before?.transition} ${pair}`] : [])];
+  }
+
+  private mark(path: Path, covered: Set<string>): void {
+    for (let each: Path | undefined = path; each !== undefined; each = each.before)
+      for (const key of this.endingsOf(each)) covered.add(key);
+  }
+
+  /** The farthest goal that is still open gets a test, which then walks on to others while it finds some. */
+  private coveringPaths(): readonly Path[] {
+    const choices = new SeededChoices(`${this.seed}/cover`);
+    const covered = new Set<string>();
+    const isNew = ({ path }: Place): boolean => this.endingsOf(path).some((key) => !covered.has(key));
+    const paths: Path[] = [];
+    for (const [key, goal] of [...this.goals].sort(([, a], [, b]) => b.path.length - a.path.length)) {
+      if (covered.has(key)) continue;
+      let place = goal;
+      this.mark(place.path, covered);
+      for (let idle = 0, steps = 0; idle < STEPS.afterGoal && steps < STEPS.atMost; steps++) {
+        const options = this.optionsAt(place, choices);
+        const fresh = options.filter(isNew);
+        /** A transition that stays in its state loses no chance to cover another one. */
+        const staying = fresh.filter(({ state }) => state === place.state);
+        const next = this.oneOf([staying, fresh].find((each) => each.length > 0) ?? options, choices);
+        if (next === undefined) break;
+        idle = fresh.length > 0 ? 0 : idle + 1;
+        place = next;
+        for (const ending of this.endingsOf(place.path)) covered.add(ending);
+      }
+      paths.push(place.path);
+    }
+    return paths.reverse();
+  }
+
+  private optionsAt({ path, state }: Place, choices: Choices): readonly Place[] {
+    const { party } = this.transition(path.transition);
+    let steps = this.nearby[party]?.get(state);
+    if (steps === undefined) {
+      const successors = this.parties[party]?.after([{ path, state }], NEARBY_STATES) ?? [];
+      steps = [...successors].map(([transition, [nearest]]) => [transition, (nearest as Place).state] as const);
+      this.nearby[party]?.set(state, steps);
+    }
+    const calm = steps.filter(([transition]) => !this.isRestart(transition));
+    const offered = calm.length === 0 || choices.pick(0, RESTART_ONE_IN) === 0 ? steps : calm;
+    return offered.map(([transition, next]) => ({ path: extended(path, transition), state: next }));
+  }
+
+  private oneOf(places: readonly Place[], choices: Choices): Place | undefined {
+    return places.length === 0 ? undefined : places[choices.pick(0, places.length)];
+  }
+}

@@ -1,0 +1,102 @@
+/** A role of a system, with all that a test of a program needs of it. The search runs when something first asks for it. */
+import { handles } from '../../../model/machine/dead-handlers.ts';
+import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
+import { claimsOf } from '../system/system-model.ts';
+import { Comparison, type RoleInSystem } from './comparison.ts';
+import { ModelParty, PartyMachine, type Seat, seatsOf } from './model-party.ts';
+import { type Path, transitionsIn } from './paths.ts';
+import { fieldsReadBy } from './read-fields.ts';
+import { type SearchedSystem, type SearchLimits, searchSystem } from './search.ts';
+import { STATE } from './state.ts';
+import type { PartyTest, Stimulus } from './stimulus.ts';
+import { Suite } from './suite.ts';
+
+export class TestedRole {
+  readonly system: SystemDefinition;
+  readonly name: string;
+  readonly definition: RoleDefinition;
+  readonly seats: readonly Seat[];
+  private readonly limits: SearchLimits;
+  private readonly machines = new Map<string, PartyMachine>();
+  private searchedSystem: SearchedSystem | undefined;
+  private chosenSuite: Suite | undefined;
+  private knownFields: readonly string[] | undefined;
+
+  /** The system must have a role of this name. */
+  constructor(system: SystemDefinition, name: string, limits: SearchLimits) {
+    const roles = system.roles as Readonly<Record<string, RoleDefinition>>;
+    this.system = system;
+    this.name = name;
+    this.definition = roles[name] as RoleDefinition;
+    this.seats = seatsOf(roles, name);
+    this.limits = limits;
+  }
+
+  /** Throws `SystemRefused`, as do all that follow from it. */
+  get searched(): SearchedSystem {
+    this.searchedSystem ??= searchSystem(this.system, this.name, this.limits);
+    return this.searchedSystem;
+  }
+
+  get suite(): Suite {
+    this.chosenSuite ??= new Suite(this.searched.graph, this.seats.length, this.limits.seed);
+    return this.chosenSuite;
+  }
+
+  /** The fields that the context has in some state that was searched. */
+  get fields(): readonly string[] {
+    const { graph } = this.searched;
+    this.knownFields ??= [
+      ...new Set(graph.transitions.flatMap(({ party, to }) => Object.keys(graph.viewOf(party, to).context))),
+    ];
+    return this.knownFields;
+  }
+
+  /** By field: a property that reads it. */
+  readFields(): ReadonlyMap<string, string> {
+    const { properties, observers = {}, time } = this.system;
+    const observed = Object.entries(observers).flatMap(([name, machine]) => {
+      const ofState = handles(machine, `step.${this.name}`) ? [STATE] : [];
+      const ofContext = handles(machine, `context.${this.name}`) ? this.fields : [];
+      return [...ofState, ...ofContext].map((field) => [field, name] as const);
+    });
+    const claims = claimsOf(properties as never, time !== undefined);
+    return new Map([...observed, ...fieldsReadBy(claims, this.searched.graph, this.name)]);
+  }
+
+  /** `fields`: in place of those of the search. */
+  inSystem(fields: readonly string[] = this.fields): RoleInSystem {
+    return { definition: this.definition, isFifo: this.system.network?.order === 'fifo', fields };
+  }
+
+  machineOf(party: string): PartyMachine {
+    const seat = this.seats.find(({ id }) => id === party) as Seat;
+    const machine = this.machines.get(party) ?? new PartyMachine(this.definition, seat);
+    this.machines.set(party, machine);
+    return machine;
+  }
+
+  /** The transitions of the role's machine, as it is written, that none of its parties has taken in a test so far. */
+  untakenTransitions(): readonly string[] {
+    const byParty = this.seats.flatMap(({ id }) => this.machineOf(id).behaviour.coverage?.().transitions ?? []);
+    return [...(byParty[0]?.keys() ?? [])].filter((name) => !byParty.some((taken) => taken.get(name)));
+  }
+
+  comparisonFor(party: string): Comparison {
+    return new Comparison(this.machineOf(party), this.inSystem());
+  }
+
+  /** The engine lets a delayed event reach a machine that has ended, which ignores it. A program has no such timer any more. */
+  testOf(path: Path): PartyTest {
+    const transitions = transitionsIn(path).map((each) => this.suite.transition(each));
+    const { id } = this.seats[transitions[0]?.party ?? 0] as Seat;
+    const model = new ModelParty(this.machineOf(id), this.definition);
+    const stimuli: Stimulus[] = [];
+    for (const { stimulus } of transitions) {
+      if (model.hasEnded && stimulus.kind === 'timer') continue;
+      model.take(stimulus);
+      stimuli.push(stimulus);
+    }
+    return { party: id, stimuli };
+  }
+}

@@ -1,0 +1,110 @@
+/** A protocol of one's own for the explorer: every schedule of its charts, with a set of messages that only grows between two sides. */
+
+import type { EventObject } from '../../../model/machine/setup.ts';
+import type { Timer } from '../../../model/names.ts';
+import type { Letter } from '../../../properties/compiled-monitor.ts';
+import type { Property } from '../../../properties/property.ts';
+import {
+  type Assembly,
+  type Count,
+  type Fact,
+  type Place,
+  type Spontaneous,
+  withoutLog,
+} from '../../../sims/model-checker/assembly.ts';
+import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
+import { Alphabet, type Names, type Whereabouts } from '../../../sims/run/alphabet.ts';
+import type { ClosedProtocol } from './model/closed-protocol.ts';
+import type { Happening, OfParticipants, Part } from './model/definition.ts';
+
+const PLACES: Readonly<Record<Part, Place>> = { coordinator: 'head', memory: 'leg', participant: 'child' };
+
+/** Name of the budget for messages that get lost. */
+const LOSS = 'lost messages';
+
+export const participantName = (place: number): string => `participant ${place + 1}`;
+
+export function protocolAssembly(
+  protocol: ClosedProtocol,
+  participants: number,
+  properties: readonly Property[],
+  mishaps: 'any number' | 'each once' = 'any number',
+): Assembly {
+  const happenings = [...protocol.events, ...protocol.mishaps];
+  const compiled = new (class extends Alphabet {
+    protected namesIn({ role }: Letter, { child }: Whereabouts): Names {
+      return { composite: protocol.name, party: role === 'child' ? (child ?? role) : role, child };
+    }
+  })(properties);
+  const isCounted = mishaps === 'each once';
+  return {
+    children: participants,
+    ...withoutLog(),
+    addedMessages: protocol.charts.participant.alphabet.map(({ type }) => type),
+    head: protocol.charts.coordinator,
+    leg: protocol.charts.memory,
+    child: protocol.charts.participant,
+    /** Timers have the names that the author gives them. */
+    timers: Object.keys(protocol.timers) as readonly string[] as readonly Timer[],
+    facts: factsOf(protocol, participants),
+    folds: [],
+    budgets: isCounted
+      ? Object.fromEntries([...protocol.mishaps.map(({ name }) => name), LOSS].map((name) => [name, 1]))
+      : {},
+    /** Where nothing is counted a message may as well never arrive. */
+    ...(isCounted && protocol.losesMessages ? { loss: LOSS } : {}),
+    spontaneous: happenings.map((each) =>
+      isCounted && protocol.mishaps.includes(each) ? { ...spontaneous(each), budget: each.name } : spontaneous(each),
+    ),
+    toldTo: () => ['preparing'],
+    kindOf: ({ type }) => type,
+    heardByChild: ({ type }) => [{ type }],
+    heardByLeg: ({ type }) => [{ type }],
+    observer: monitorObserver(compiled, {
+      prologue: compiled.letter('engine', { type: 'protocol.begun', participants }),
+      end: compiled.letter('engine', { type: 'protocol.ended' }),
+      roleOf: (speaker) => (speaker === 'child' ? 'child' : speaker === 'engine' ? 'engine' : 'coordinator'),
+      /** What a timer does to a party shows in its next state. */
+      fired: () => -1,
+    }),
+  };
+}
+
+type When = NonNullable<Happening['when']>;
+
+const listOf = (when: When): readonly OfParticipants[] => ('of' in when ? [when] : when);
+const factName = (when: When): string => JSON.stringify(when);
+
+/** What the events and faults of a protocol wait for, by the names of the assembly's facts and in their order. */
+export function conditionsIn({ events, mishaps }: ClosedProtocol): ReadonlyMap<string, readonly OfParticipants[]> {
+  const awaited = [...events, ...mishaps].flatMap(({ when }) => (when === undefined ? [] : [when]));
+  return new Map(awaited.map((when) => [factName(when), listOf(when)]));
+}
+
+function factsOf(protocol: ClosedProtocol, participants: number): readonly Fact[] {
+  return [...conditionsIn(protocol)].map(([name, conditions]) => ({
+    name,
+    counts: conditions.map((each) => countOf(each, participants)),
+  }));
+}
+
+function countOf(condition: OfParticipants, participants: number): Count {
+  const tags = [condition.tag];
+  switch (condition.of) {
+    case 'every':
+      return { tags, from: participants, to: participants };
+    case 'some':
+      return { tags, from: 1, to: participants };
+    case 'no':
+      return { tags, from: 0, to: 0 };
+    case 'at least':
+      return { tags, from: condition.least, to: participants };
+  }
+}
+
+const spontaneous = ({ name, to, event, when }: Happening): Spontaneous => ({
+  name,
+  at: PLACES[to],
+  event: { type: event } as EventObject,
+  ...(when === undefined ? {} : { when: factName(when) }),
+});

@@ -1,0 +1,27 @@
+/** A protocol of one's own that people walk through by hand. Its mishaps may happen any number of times. */
+
+import * as z from 'zod';
+import { propertySet } from '../../../properties/property-set.ts';
+import type { Explorable } from '../../../sims/model-checker/explorable.ts';
+import { Rows } from '../../../sims/model-checker/rows.ts';
+import { participantName, protocolAssembly } from './assembly.ts';
+import type { ProtocolSystem } from './system.ts';
+
+export const protocolSettingSchema = z.strictObject({ participants: z.int().min(1).max(8) });
+
+export function protocolExplorable(system: ProtocolSystem, participants: number): Explorable {
+  const { protocol } = system.sent;
+  const rows = new Rows(protocolAssembly(protocol, participants, system.properties), { deadMessages: true });
+  const mishaps = new Set(protocol.mishaps.map(({ name }) => name));
+  return {
+    system,
+    subject: system.nameOf({ participants }),
+    setting: { participants },
+    scene: {
+      rows,
+      nameOf: participantName,
+      required: propertySet([...system.properties.keys()]),
+      isLuck: ({ name }) => mishaps.has(name),
+    },
+  };
+}

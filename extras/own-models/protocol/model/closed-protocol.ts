@@ -1,0 +1,122 @@
+/**
+ * A protocol of which every chart has been worked out: plain data, which goes to other threads and machines, and needs none of the code that
+ * it came from. Every transition says what it is, so properties and schedules need nothing from the author.
+ */
+
+import { type AnyStateMachine, createMachine } from 'xstate';
+import { withoutVersion } from '../../../../model/format-version.ts';
+import { type Parsed, parsed } from '../../../../model/input.ts';
+import { refusedWith } from '../../../../model/json/schema-problems.ts';
+import type { ClosedMachine } from '../../../../model/machine/closed-machine.ts';
+import { type Omission, omissionsOf, readLeftOut, without } from '../../../../model/machine/omissions.ts';
+import { MachineTable } from '../../../../model/machine/table.ts';
+import type { ObservationBody } from '../../../../model/observation.ts';
+import type { Output } from '../../../../model/outputs.ts';
+import { type Happening, PARTS, type Part, type ProtocolDefinition, type ProtocolProperty } from './definition.ts';
+import { definitionSchema } from './definition-schema.ts';
+import { deadHandlersIn, eventsOf, slipIn, uncheckedText } from './names.ts';
+
+export interface ClosedProtocol {
+  readonly name: string;
+  readonly participants: number;
+  readonly names?: NonNullable<ProtocolDefinition['names']>;
+  readonly charts: Readonly<Record<Part, ClosedMachine>>;
+  readonly events: readonly Happening[];
+  readonly mishaps: readonly Happening[];
+  readonly losesMessages: boolean;
+  readonly timers: Readonly<Record<string, number>>;
+  readonly properties: readonly ProtocolProperty[];
+  /** Everything that the charts could lack, by its name: `participant.working.PREPARE`. */
+  readonly pieces: readonly string[];
+  readonly unreachable?: NonNullable<ProtocolDefinition['unreachable']>;
+  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  readonly unchecked?: readonly string[];
+  /** The events of those handlers, unless one is that of a timer. */
+  readonly spare?: readonly Happening[];
+}
+
+const MOST_STATES = 1024;
+
+/** `omit`: the name of a piece that is left out. Problems name the place in the definition. */
+export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProtocol> {
+  const content = withoutVersion(value, 'protocol');
+  if (!content.ok) return content;
+  const read = definitionSchema.safeParse(content.value);
+  if (!read.success)
+    return refusedWith(
+      read.error.issues,
+      'see docs/guides/your-own-system.md; for machines with data, use defineSystem (docs/reference/own-systems.md)',
+    );
+  const { faults = [], ...written } = value as ProtocolDefinition;
+  const definition = { ...written, mishaps: [...faults, ...(written.mishaps ?? [])] };
+  const slip = slipIn(definition);
+  if (slip !== undefined) return { ok: false, problems: [slip] };
+  const machines = Object.fromEntries(
+    PARTS.map((part) => [part, createMachine(definition[part] as never) as AnyStateMachine]),
+  ) as Record<Part, AnyStateMachine>;
+  const pieces = PARTS.flatMap((part) => omissionsOf(machines[part]).map(({ name }) => `${part}.${name}`));
+  const left = omit === undefined ? undefined : readLeftOut(PARTS, (part) => machines[part], omit);
+  if (left?.ok === false) return left;
+  const charts = Object.fromEntries(
+    PARTS.map((part) => [
+      part,
+      closed(part, definition, machines[part], left?.value.chart === part ? left.value.omission : undefined),
+    ]),
+  ) as Record<Part, ClosedMachine>;
+  const { name, participants, events, mishaps, losesMessages = false, timers = {}, properties } = definition;
+  const named = definition.names && { names: definition.names };
+  const dead = deadHandlersIn(definition);
+  const unchecked = dead.map(uncheckedText);
+  const spare = dead.map(({ part, event }) => ({ name: `${event} comes to the ${part}`, to: part, event }));
+  const mayBeHarmless = dead.length > 0 && !dead.some(({ event }) => event.startsWith('TIMER.'));
+  const { unreachable } = definition;
+  const idle = { ...(unreachable && { unreachable }), ...(unchecked.length > 0 && { unchecked }) };
+  return parsed({
+    name,
+    participants,
+    ...named,
+    charts,
+    events,
+    mishaps,
+    losesMessages,
+    timers,
+    properties,
+    pieces,
+    ...idle,
+    ...(mayBeHarmless && { spare }),
+  });
+}
+
+function closed(
+  part: Part,
+  definition: ProtocolDefinition,
+  machine: AnyStateMachine,
+  omission: Omission | undefined,
+): ClosedMachine {
+  const alphabet = [...eventsOf(definition[part])].map((type) => ({ type }));
+  const made = omission === undefined ? machine : without(machine, omission);
+  const table = new MachineTable({ role: part, machine: made, alphabet }, { states: MOST_STATES }).closed();
+  return {
+    ...table,
+    rows: table.rows.map(([row, next, outputs]) => {
+      const from = Math.floor(row / alphabet.length);
+      if (next === from && outputs.length === 0) return [row, next, outputs];
+      const { key, tags } = table.states[next] ?? { key: '', tags: [] };
+      const moved = {
+        type: 'moved',
+        event: alphabet[row % alphabet.length]?.type ?? '',
+        state: nameOf(key),
+        tags: [...tags],
+      };
+      const told: Output = { type: 'observe', observation: moved as ObservationBody };
+      return [row, next, [told, ...outputs]];
+    }),
+  };
+}
+
+/** A state as its author wrote it; with what else tells it apart, where there is something. */
+function nameOf(key: string): string {
+  const [value, context] = JSON.parse(key) as readonly [unknown, object];
+  const name = typeof value === 'string' ? value : JSON.stringify(value);
+  return Object.keys(context).length === 0 ? name : `${name} ${JSON.stringify(context)}`;
+}

@@ -1,0 +1,35 @@
+/** A protocol of one's own with one piece left out at a time: a transition, an output, or the condition of something that happens. */
+import type { Parsed } from '../../../../model/input.ts';
+import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
+
+/** In place of the name of a piece: each of them in turn. */
+export const EACH_PIECE = 'each';
+
+export interface Incomplete {
+  /** What is left out: `participant.working.PREPARE`, or `when every participant has prepared`. */
+  readonly piece: string;
+  readonly protocol: ClosedProtocol;
+}
+
+/** Each of them; a chart that cannot be made without a piece has no row. */
+export function withoutEachPiece(definition: unknown, whole: ClosedProtocol): readonly Incomplete[] {
+  const ofCharts = whole.pieces.flatMap((piece) => {
+    const made = orUndefined(() => closedProtocol(definition, piece));
+    return made?.ok === true ? [{ piece, protocol: made.value }] : [];
+  });
+  const ofConditions = whole.events.flatMap((event, index) => {
+    if (event.when === undefined) return [];
+    const { when: _, ...always } = event;
+    return [{ piece: `when ${event.name}`, protocol: { ...whole, events: whole.events.with(index, always) } }];
+  });
+  return [...ofCharts, ...ofConditions];
+}
+
+/** XState refuses a chart whose transitions lead nowhere. */
+function orUndefined(make: () => Parsed<ClosedProtocol>): Parsed<ClosedProtocol> | undefined {
+  try {
+    return make();
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,114 @@
+/** The `never` properties of a protocol of one's own, for any number of participants. */
+
+import { draftWord } from '../../../model/shell-word.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { Summary } from '../../../sims/prover/attempt.ts';
+import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
+import type { Carrier, Exclusion, Problem, Situation } from '../../../sims/prover/problem.ts';
+import { type Provable, type Proved, proving } from '../../../sims/prover/proving.ts';
+import type { BoundedSearch } from '../../../sims/prover/refutation.ts';
+import { statePaths } from '../../../sims/prover/view-words.ts';
+import { replayableFailure } from '../../../sims/run/replayable-failure.ts';
+import { OPEN_SCENARIOS } from '../engine/scenario.ts';
+import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
+import type { ClosedProtocol } from './model/closed-protocol.ts';
+import type { Condition as Asked, OfParticipants } from './model/definition.ts';
+import { judgingSpareHandlers } from './spare-handlers.ts';
+import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
+
+const SETTING = 'all its faults';
+
+const carrying = (tag: string): Carrier => ({ over: ['preparing'], tags: [tag] });
+
+/** A count of two or more is known only to need one such participant. */
+function situationOf(conditions: readonly Asked[]): Situation {
+  const tagsOf = (isWanted: (condition: Asked) => boolean): readonly string[] =>
+    conditions.filter(isWanted).map(({ tag }) => tag);
+  const needsOne = (condition: Asked): boolean =>
+    condition.of === 'some' || (condition.of === 'at least' && condition.least > 0);
+  return {
+    head: tagsOf(({ of }) => of === 'coordinator'),
+    some: tagsOf(needsOne).map(carrying),
+    none: [
+      ...tagsOf(({ of }) => of === 'no').map(carrying),
+      ...tagsOf(({ of }) => of === 'every').map((tag): Carrier => ({ ...carrying(tag), lacks: true })),
+    ],
+  };
+}
+
+function exclusionsOf({ properties }: ClosedProtocol): readonly Exclusion[] {
+  return properties.flatMap((property) => {
+    if (!('never' in property)) return [];
+    const { id, never } = property;
+    /** As in a search, a single condition is put to the test by every step. */
+    const occasion = situationOf(never.length > 1 ? never.slice(0, 1) : []);
+    return [{ id, excluded: situationOf(never), occasion }];
+  });
+}
+
+function problemOf(protocol: ClosedProtocol): Problem {
+  const conditionOf = (awaited: readonly OfParticipants[]) => ({ ...situationOf(awaited), isExact: false });
+  return {
+    assembly: (monitors) => ({
+      ...protocolAssembly(protocol, 1, monitors),
+      called: { child: 'participant', leg: 'its memory' },
+    }),
+    conditions: [...conditionsIn(protocol).values()].map(conditionOf),
+    isAlone: false,
+    monitors: [],
+    claims: [],
+    exclusions: exclusionsOf(protocol),
+  };
+}
+
+const summarize: Summary = ({ reactions, heads, locals }, view) => [
+  `coordinator ${statePaths(reactions.head, heads.value(view.heads)[0]?.state as number).join(' and ')}, a participant`,
+  statePaths(reactions.child, locals.value(view.local).child).join(' and '),
+];
+
+function searchWith(system: ProtocolSystem, participants: number): BoundedSearch {
+  const name = `--children ${participants}`;
+  return {
+    name,
+    searched: {
+      setting: { participants },
+      assembly: (properties) => protocolAssembly(system.sent.protocol, participants, properties),
+      nameOf: participantName,
+    },
+    replay: `finality verify ${draftWord(system.name)} ${name}`,
+  };
+}
+
+export function provableProtocol(system: ProtocolSystem): Provable {
+  const { protocol } = system.sent;
+  const sizes = Array.from({ length: MOST_PARTICIPANTS }, (_, index) => index + 1);
+  /** The proof is about any number of participants. A `finally` rule is claimed only for the number in the file, as a quorum may need it. */
+  const finallyRules = protocol.properties.filter((property) => !('never' in property)).map(({ id }) => id);
+  const plans = [...new Set([protocol.participants, 1, 3, MOST_PARTICIPANTS])].map((participants) => ({
+    act: { participants },
+    scenarios: OPEN_SCENARIOS,
+    unclaimed: participants === protocol.participants ? [] : finallyRules,
+  }));
+  return {
+    system,
+    subject: 'any number of participants',
+    assumptions: [
+      'Each party follows its chart.',
+      'A timer may fire at any moment. A message may be late, repeated or lost, but not made up.',
+    ],
+    settings: [{ name: SETTING, problems: [problemOf(protocol)] }],
+    unclaimed: () => null,
+    own: [],
+    unchecked: protocol.unchecked,
+    summarize,
+    searches: sizes.map((participants) => [searchWith(system, participants)]),
+    crossCheck: crossCheckOf(system, plans, (run) => replayableFailure(system, run)),
+  };
+}
+
+export const provingProtocol = (system: ProtocolSystem, mostViews: number, runs: number): Slices<Proved> =>
+  judgingSpareHandlers(
+    system,
+    (each) => proving(provableProtocol(each), mostViews, runs),
+    ({ result }) => result.properties.every(({ required, verdict }) => !required || verdict === 'proved'),
+  );

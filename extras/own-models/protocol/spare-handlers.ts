@@ -1,0 +1,29 @@
+/** A handler whose event never comes is harmless if all properties also hold when that event may come at any time. */
+import { harmlessText } from '../../../model/machine/unreachable.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import { ProtocolSystem } from './system.ts';
+
+interface Judged {
+  readonly interrupted?: boolean;
+  readonly result: {
+    readonly warnings?: readonly string[] | undefined;
+    readonly unchecked?: readonly string[] | undefined;
+  };
+}
+
+/** What `judging` says of the protocol. If that is a pass but for spare handlers, it is asked again with their events as faults. */
+export function* judgingSpareHandlers<Outcome extends Judged>(
+  system: ProtocolSystem,
+  judging: (system: ProtocolSystem) => Slices<Outcome>,
+  holds: (outcome: Outcome) => boolean,
+): Slices<Outcome> {
+  const { spare, unchecked: _, ...protocol } = system.sent.protocol;
+  const first = yield* judging(system);
+  if (spare === undefined || !holds(first)) return first;
+  const widened = { ...protocol, mishaps: [...protocol.mishaps, ...spare] };
+  const second = yield* judging(new ProtocolSystem({ name: system.name, protocol: widened }));
+  if (!holds(second)) return { ...first, ...(second.interrupted === true && { interrupted: true }) };
+  const { unchecked: _settled, warnings = [], ...result } = first.result;
+  const harmless = spare.map(({ to, event }) => harmlessText(to, event));
+  return { ...first, result: { ...result, warnings: [...warnings, ...harmless] } };
+}

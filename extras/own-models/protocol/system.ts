@@ -1,0 +1,101 @@
+/** A protocol of one's own as a system that can be run. An act is a number of participants. */
+
+import * as z from 'zod';
+import { type Parsed, refused } from '../../../model/input.ts';
+import type { Observation } from '../../../model/observation.ts';
+import type { PartyNames } from '../../../properties/party-names.ts';
+import type { Property } from '../../../properties/property.ts';
+import type { SystemKind } from '../../../sims/run/kind.ts';
+import { PlainSystem } from '../../../sims/run/plain-system.ts';
+import type { Recorder } from '../../../sims/run/recorder.ts';
+import type { CampaignFault, System } from '../../../sims/system.ts';
+import type { CompiledModel } from '../engine/compiled.ts';
+import { campaignFaults } from '../engine/faults.ts';
+import { type OpenScenario, openScenarioSchema } from '../engine/scenario.ts';
+import { OpenSimulator } from '../engine/simulator.ts';
+import { participantName } from './assembly.ts';
+import type { ClosedProtocol } from './model/closed-protocol.ts';
+import { compiledModelOf } from './model.ts';
+import { protocolProperty } from './property.ts';
+
+export interface Group {
+  readonly participants: number;
+}
+
+/** A protocol as a thread or another machine is sent it; the name is that of its file. */
+export interface SentProtocol {
+  readonly name: string;
+  readonly protocol: ClosedProtocol;
+}
+
+export const MOST_PARTICIPANTS = 8;
+
+const FAILURE_FILE = { format: 'composite-finality/protocol-failure', version: 1 } as const;
+
+export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements System<Group, OpenScenario> {
+  readonly name: string;
+  readonly sent: SentProtocol;
+  readonly replayedUnder: string;
+  readonly failureFile = FAILURE_FILE;
+  readonly ownsStimuli = true;
+  readonly names: PartyNames | undefined;
+  readonly properties: readonly Property[];
+  private readonly models = new Map<number, CompiledModel>();
+
+  constructor(sent: SentProtocol) {
+    super();
+    const { charts, properties, names } = sent.protocol;
+    const tagsOf = (part: keyof typeof charts) => charts[part].states[0]?.tags ?? [];
+    const initial = {
+      coordinator: tagsOf('coordinator'),
+      memory: tagsOf('memory'),
+      participant: tagsOf('participant'),
+    };
+    this.name = sent.name;
+    this.sent = { name: sent.name, protocol: sent.protocol };
+    this.names = names && {
+      coordinator: names.coordinator ?? 'coordinator',
+      ...Object.fromEntries((names.participants ?? []).map((name, place) => [participantName(place), name])),
+    };
+    this.replayedUnder = sent.name;
+    this.properties = properties.map((each) => protocolProperty(each, initial));
+  }
+
+  compiled({ participants }: Group): CompiledModel {
+    const model =
+      this.models.get(participants) ??
+      compiledModelOf(this.sent.protocol, participants, this.properties, this.judgement);
+    this.models.set(participants, model);
+    return model;
+  }
+
+  simulation(group: Group, scenario: OpenScenario): OpenSimulator {
+    return new OpenSimulator(this.compiled(group), scenario);
+  }
+
+  trace(recorder: Recorder, group: Group, end?: number): readonly Observation[] {
+    return this.compiled(group).narration.trace(recorder, end);
+  }
+
+  size({ participants }: Group): readonly [number] {
+    return [participants];
+  }
+
+  nameOf({ participants }: Group): string {
+    return `${this.sent.protocol.name}, ${participants} participants`;
+  }
+
+  faults(group: Group, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+    return campaignFaults(this.compiled(group).model, scenarios);
+  }
+}
+
+export const PROTOCOL: SystemKind<Group, OpenScenario> = {
+  name: 'protocol',
+  failureFile: FAILURE_FILE,
+  act: z.strictObject({ participants: z.int().min(1).max(MOST_PARTICIPANTS) }),
+  scenario: openScenarioSchema,
+  propertyIds: null,
+  named: (name: string): Parsed<System<Group, OpenScenario>> =>
+    refused('/draft', `${name} is a protocol, which only its file says`, `name it: --draft ${name}`),
+};

@@ -1,0 +1,97 @@
+/** What the actions of a machine mean to the engine: `after` and a delayed `raise` are timers, and `send` emits messages. */
+import type { Chart } from '../../../model/system/chart.ts';
+import { dataText, eventText, sealed } from '../../../model/system/data.ts';
+import type { Sending } from '../../../model/system/messages.ts';
+import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
+import { ABANDONED, ASSIGNED, INVOKED, type Played } from './played-machine.ts';
+import type { Sightings } from './sightings.ts';
+
+export interface MachineParty {
+  readonly id: string;
+  readonly chart: Chart;
+  readonly seen: Sightings;
+  readonly input: unknown;
+  readonly durable: true | readonly string[];
+  /** What the role says of a crash inside a step. True if it cannot crash. */
+  readonly atomic: boolean | undefined;
+  readonly waits: boolean;
+  /** Sets, Maps and keys keep the order in which they were filled. */
+  readonly keepsOrder: boolean;
+  /** The ids behind an address; throws if there is none, or if they never hear the message. */
+  readonly addressees: (address: string, message: string) => readonly string[];
+}
+
+export const AFTER = 'xstate.after.';
+
+const isPlainAction = ({ type, exec }: Played): boolean => exec !== undefined && !type.startsWith('xstate.');
+
+/** Whatever else a machine emits is for the listeners of its application. */
+const isSending = (emitted: PartyEvent | undefined): boolean =>
+  emitted?.type === 'send' && 'to' in emitted && 'event' in emitted;
+
+/** The name of an action whose effect lies outside the system, and which is therefore not run. */
+export function skippedAction(action: Played): string | undefined {
+  if (action.type !== 'xstate.emit') return isPlainAction(action) ? action.type : undefined;
+  return isSending(action.params.event) ? undefined : `emit(${action.params.event?.type})`;
+}
+
+/** In the source of a plain action: it writes to the context, or sends its own actor an event. */
+const STEERS =
+  /\bself\.send\(|(\+\+|--|delete )context\.|\bcontext\.[\w.[\]]+(\s*(\+\+|--|[-+*|&?]{0,2}=(?![=>]))|\.(push|pop|shift|splice|add|set|delete|clear)\()/;
+
+export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }: MachineParty): readonly PartyOutput[] {
+  const { type, params } = action;
+  switch (type) {
+    case 'xstate.emit': {
+      if (!isSending(params.event)) return [];
+      const emitted = params.event as unknown as Sending;
+      const { from = id } = emitted.event;
+      if (from !== id)
+        throw new TypeError(
+          `${emitted.event.type} has a field \`from\`, which is the engine's for the sender: rename it`,
+        );
+      const event = { ...emitted.event, from };
+      dataText(event);
+      const ids = emitted.to.flatMap((address) => addressees(address, event.type));
+      const message = sealed(event, keepsOrder);
+      return ids.map((to) => ({ type: 'send', to, event: message }));
+    }
+    case 'xstate.raise': {
+      const { event = { type: '' }, delay, id: name } = params;
+      if (delay === undefined) return [];
+      if (!(delay >= 0 && delay < Number.POSITIVE_INFINITY)) throw new TypeError(`${delay} is no length of a timer`);
+      const timer = timerName(name ?? eventText(event), chart);
+      const start = {
+        type: 'arm',
+        timer,
+        ms: Math.round(delay),
+        event: sealed(event, keepsOrder),
+        stacks: true,
+      } as const;
+      return [name === undefined ? { ...start, isNameless: true } : start];
+    }
+    case 'xstate.cancel':
+      return [{ type: 'disarm', timer: timerName(params.sendId ?? '', chart) }];
+    case 'xstate.log':
+    case INVOKED:
+    case ABANDONED:
+    case ASSIGNED:
+      return [];
+    default:
+      if (isPlainAction(action) && STEERS.test(String(action.exec)))
+        throw new TypeError(
+          `the plain action ${type} changes its own machine, and is not run: use assign() or raise()`,
+        );
+      if (isPlainAction(action)) return [];
+      throw new TypeError(`the action ${type} cannot be played`);
+  }
+}
+
+/** `xstate.after.500.(machine).waiting` as `500 ms of waiting`. */
+function timerName(id: string, { nodes }: Chart): string {
+  if (!id.startsWith(AFTER)) return id;
+  const owner = nodes.find((node) => node.after.some(({ eventType }) => eventType === id));
+  const delay = owner?.after.find(({ eventType }) => eventType === id)?.delay;
+  const length = typeof delay === 'number' ? `${delay} ms` : String(delay);
+  return owner === undefined || owner.path.length === 0 ? length : `${length} of ${owner.path.join('.')}`;
+}

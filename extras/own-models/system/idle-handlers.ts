@@ -1,0 +1,38 @@
+/** The handlers of a system that the steps so far have never triggered. A pass says nothing about them. */
+import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
+import { type Chart, namedTransitions, RESTART, triggerOf } from '../../../model/system/chart.ts';
+import type { IdleHandler, Party } from '../../../model/system/model.ts';
+
+export interface RoleHandlers {
+  readonly role: string;
+  readonly chart: Chart;
+  readonly parties: readonly Party[];
+  /** The handled events that no chart visibly sends, and that the role does not list. */
+  readonly unsent: readonly string[];
+  readonly crashes: boolean;
+}
+
+/** The names by which `unreachable` knows the handlers of a chart, such as `PAY`, `after 500` or `error`. */
+export const triggersOf = ({ nodes }: Chart): readonly string[] => [
+  ...new Set(nodes.flatMap(namedTransitions).map(({ transition }) => triggerOf(transition))),
+];
+
+function mistakeOf({ role, unsent, crashes }: RoleHandlers, event: string): string | undefined {
+  if (event === RESTART && !crashes)
+    return `${role} handles ${RESTART}, but it never crashes: add it to \`faults.crash\`, ${orMark(role, event)}`;
+  if (!unsent.includes(event)) return undefined;
+  return `${role} handles "${event}", but nothing has sent or raised it: start its timer, list it in \`spontaneous\` or \`faults\`, ${orMark(role, event)}`;
+}
+
+/** A branch without a target and actions only keeps an outer handler from being taken, so it is left out. */
+export function idleHandlersOf(handlers: RoleHandlers, unreachable: Unreachable | undefined): readonly IdleHandler[] {
+  const { role, chart, parties } = handlers;
+  const coverages = parties.flatMap(({ behaviour }) => behaviour.coverage?.() ?? []);
+  return chart.nodes.flatMap(namedTransitions).flatMap(({ name, transition }) => {
+    const event = triggerOf(transition);
+    const isInert = transition.target === undefined && transition.actions.length === 0;
+    const isTaken = coverages.some(({ transitions }) => transitions.get(name) === true);
+    if (isTaken || isInert || event === 'always' || isMarked(unreachable, role, event)) return [];
+    return { role, name, event, mistake: mistakeOf(handlers, event) };
+  });
+}

@@ -1,0 +1,394 @@
+/** An XState machine as the behaviour of one party. */
+import type { AnyMachineSnapshot } from 'xstate';
+import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from '../../../model/system/chart.ts';
+import { dataText, eventText, otherOrders, renamed, reorderedFields } from '../../../model/system/data.ts';
+import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from '../../../model/system/model.ts';
+import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
+import { ConstantObjects } from './constant-objects.ts';
+import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
+import {
+  type Context,
+  IDLE,
+  moreOf,
+  type Running,
+  type State,
+  type Timer,
+  UNSTARTED,
+  withContext,
+} from './machine-state.ts';
+import { hasObjects, withObjectsOf } from './object-identity.ts';
+import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
+import { ReactionChecks, reactionText } from './reaction-checks.ts';
+import { assignedBy } from './short-cut.ts';
+import { countOfObjectReads, strict, viewOf } from './state-view.ts';
+import { type ResultTest, type StepResult, sameAs } from './step-results.ts';
+import { prefixesOf } from './torn-steps.ts';
+
+/** An event as a machine gets it, and the same with its data in other orders. */
+interface GivenEvent {
+  readonly strict: PartyEvent;
+  readonly orders: number;
+  readonly reordered: PartyEvent[];
+}
+
+/** Another way to compute a reaction. A number: with the data of the event in that other order. */
+type Variant = 'by XState' | 'with originals' | number;
+
+function eventIn(variant: Variant | undefined, from: State, event: PartyEvent, given: GivenEvent): PartyEvent {
+  if (variant === undefined || variant === 'by XState') return given.strict;
+  if (variant === 'with originals') return strict(withObjectsOf(from.originals ?? {}, event), event.type);
+  given.reordered[variant] ??= Object.freeze(reorderedFields(event, variant));
+  return given.reordered[variant];
+}
+
+/** In so many states of a party, each key of an object is tried in each place. Later only three are. */
+const THOROUGH_STATES = 500;
+const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
+
+export class MachineBehaviour implements Behaviour<State> {
+  private readonly party: MachineParty;
+  private readonly played: PlayedMachine;
+  private readonly checks: ReactionChecks;
+  private readonly constants: ConstantObjects;
+  private readonly known = new Map<string, State>();
+  private readonly events = new WeakMap<PartyEvent, GivenEvent>();
+  private first: Reaction<State> | undefined;
+  private started: State | undefined;
+  /** The reaction that is being computed has begun with the originals. */
+  private followsOriginals = false;
+
+  constructor(party: MachineParty) {
+    this.party = party;
+    this.played = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
+    this.checks = new ReactionChecks(party.seen);
+    this.constants = new ConstantObjects(party.chart, this.played.firstContext);
+    party.seen.reached.push(this.played.reached);
+    party.seen.fields.beginsWith(this.played.firstContext);
+  }
+
+  start(): Reaction<State> {
+    if (this.first !== undefined) return this.first;
+    const { played } = this;
+    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, played.begin())) as Reaction<State>;
+    if (this.party.atomic === true) return this.first;
+    this.started = this.first.state;
+    const { snapshot } = this.started;
+    const state = this.stateOf({ ...snapshot, context: played.firstContext }, UNSTARTED);
+    if (this.react(state, BEGINS.event)?.torn !== undefined) this.first = { state, outputs: [BEGINS] };
+    return this.first;
+  }
+
+  react(state: State, event: PartyEvent): Reaction<State> | undefined {
+    const given = this.givenOf(event);
+    /** No order can matter to a step whose own code has read only numbers and texts. */
+    let maySeeOrder = state.isUnstarted || this.hasOrderedFields(state.fields);
+    let first: { readonly result: StepResult; readonly reaction: Reaction<State> | undefined } | undefined;
+    let isLikeFirst: ResultTest | undefined;
+    const compute = (context?: Context, variant?: Variant): Reaction<State> | undefined => {
+      /** With the originals, the next state has to take note of its own. */
+      const mayReuse = !this.party.keepsOrder && variant !== 'with originals';
+      if (first !== undefined && mayReuse)
+        isLikeFirst ??= sameAs(first.result, (first.reaction?.state ?? state).fields);
+      const needsXState = variant === 'by XState' || (first?.result !== undefined && !('assigned' in first.result));
+      const readsBefore = countOfObjectReads();
+      const result = this.resultOf(state, context, eventIn(variant, state, event, given), needsXState);
+      maySeeOrder ||= countOfObjectReads() > readsBefore;
+      if (mayReuse && isLikeFirst?.(result) === true) return first?.reaction;
+      const reaction = result && this.reactionTo(withContext(state, context), event, result);
+      first ??= { result, reaction };
+      return reaction;
+    };
+    return this.checked(state, event, compute, given.orders, () => maySeeOrder);
+  }
+
+  /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
+  defers(state: State, event: PartyEvent): boolean {
+    if (state.isUnstarted || !this.party.waits) return state.isUnstarted;
+    const { machine } = this.played;
+    const reaction = this.react(state, event);
+    if (state.snapshot.status !== 'active') return false;
+    if (reaction !== undefined && (reaction.state.key !== state.key || reaction.outputs.length > 0)) return false;
+    const isComputed = (action: unknown): boolean => actionOf(machine, action)?.collect !== undefined;
+    return machine
+      .getTransitionData(state.snapshot, event)
+      .every(({ actions }) => actions.length > 0 && actions.every(isComputed));
+  }
+
+  crash(state: State): Reaction<State> {
+    if (this.party.durable === true) return { state, outputs: [] };
+    const fresh = (this.first as Reaction<State>).state;
+    const kept = this.keepsState ? state : fresh;
+    /** A machine that resumes does not run its entry actions again, so it has lost what they have assigned. */
+    const reset = this.keepsState ? this.played.firstContext : fresh.snapshot.context;
+    const context = { ...reset, ...this.durableOf(state) };
+    return { state: this.stateOf({ ...kept.snapshot, context }, kept), outputs: [] };
+  }
+
+  /** A machine that has lost its state starts anew, with what is left of its context. Then it gets RESTART. */
+  restart(state: State): Reaction<State> {
+    const { played } = this;
+    return this.checked(state, RESTART, (given) => {
+      const from = withContext(state, given);
+      const resumes = this.keepsState && !from.isUnstarted;
+      const context = { ...played.firstContext, ...this.durableOf(from) };
+      const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.guarded(context));
+      const { snapshot, actions } = this.taken(
+        { ...IDLE, snapshot: back.snapshot },
+        strict({ type: RESTART }, RESTART),
+      ) ?? { ...back, actions: [] };
+      const reaction = this.stepped(from, { type: RESTART }, resumes ? from : IDLE, {
+        snapshot,
+        actions: [...back.actions, ...actions],
+      });
+      return resumes ? { ...reaction, outputs: [...from.timers, ...reaction.outputs] } : reaction;
+    }) as Reaction<State>;
+  }
+
+  /** Before any entry action. */
+  get firstContext(): object {
+    return this.played.firstContext;
+  }
+
+  /** For a caller that follows one long run, between two steps. States that it holds stay valid, but an equal one is then another object. */
+  forgetStates(): void {
+    this.known.clear();
+  }
+
+  key({ key }: State): string {
+    return key;
+  }
+
+  renamed(state: State, names: ReadonlyMap<string, string>): State {
+    return this.stateOf({ ...state.snapshot, context: renamed(state.fields, names) }, state);
+  }
+
+  coverage(): ReturnType<NonNullable<Behaviour['coverage']>> {
+    const nodes = nodesOf(this.played.machine.root);
+    const states = nodes.slice(1).filter(({ type }) => type !== 'history');
+    return {
+      states: new Map(states.map((node) => [pathOf(node), this.played.reached.has(node.id)])),
+      transitions: new Map(
+        nodes.flatMap(namedTransitions).map(({ name, transition }) => [name, this.played.reached.has(transition)]),
+      ),
+    };
+  }
+
+  view(state: State): StateView {
+    return {
+      ...viewOf(state.snapshot, this.party),
+      ...(state.orders > 0 && { reordered: () => this.reordered(state) }),
+      ...(state.originals && { originals: () => this.originalsOf(state) }),
+      ...(state.isUnstarted && { started: () => this.view(this.started as State) }),
+    };
+  }
+
+  private get keepsState(): boolean {
+    return this.party.durable === true || this.party.durable.includes('$state');
+  }
+
+  private durableOf({ snapshot }: State): object {
+    const { durable } = this.party;
+    return Object.fromEntries(
+      Object.entries(snapshot.context).filter(([field]) => durable === true || durable.includes(field)),
+    );
+  }
+
+  private givenOf(event: PartyEvent): GivenEvent {
+    let given = this.events.get(event);
+    if (given === undefined) {
+      given = { strict: strict(event, event.type), orders: this.ordersOf(event), reordered: [] };
+      this.events.set(event, given);
+    }
+    return given;
+  }
+
+  private resultOf(from: State, context: Context | undefined, event: PartyEvent, needsXState: boolean): StepResult {
+    if (from.isUnstarted) return event.type === BEGINS.event.type ? this.played.begin() : undefined;
+    const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
+    const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.played.reached, data);
+    if (assigned === undefined) return this.taken(withContext(from, context), event);
+    return assigned === null ? undefined : { assigned };
+  }
+
+  private reactionTo(from: State, event: PartyEvent, result: NonNullable<StepResult>): Reaction<State> {
+    if ('assigned' in result) {
+      const context = { ...from.fields, ...result.assigned };
+      const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
+      const isEnough = next !== undefined && !this.followsOriginals;
+      return { state: isEnough ? next : this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
+    }
+    if (from.isUnstarted) return this.stepped(from, event, IDLE, result);
+    const ended = endedBy(event);
+    const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
+    return this.stepped(from, event, running, result);
+  }
+
+  private taken({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
+    const ended = endedBy(event);
+    if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
+    if (ended !== undefined) refuseGuardOnUnlistedError(this.played.machine, snapshot, event);
+    const step = this.played.take(snapshot, event);
+    return step.snapshot === snapshot && step.actions.length === 0 && ended === undefined ? undefined : step;
+  }
+
+  /** With what a crash inside the step leaves. A durable state is saved before all actions, or after them. */
+  private stepped(from: State, event: PartyEvent, running: Running, step: PlayedStep): Reaction<State> {
+    const { atomic, seen } = this.party;
+    const reaction = this.reactionOf(running, step);
+    if (atomic === true) return reaction;
+    const sends = reaction.outputs.filter(({ type }) => type === 'send');
+    if (atomic === undefined) {
+      if (sends.length === 0 || seen.writesAndSends !== undefined) return reaction;
+      const saved = (state: State): string =>
+        dataText([this.durableOf(state), this.keepsState && state.snapshot.value]);
+      if (saved(from) !== saved(reaction.state))
+        seen.writesAndSends = from.isUnstarted ? 'its start' : `${event.type} in ${this.view(from).name}`;
+      return reaction;
+    }
+    const torn = new Map<string, Reaction<State>>();
+    const beforeStep = this.crash(from);
+    const beforeText = reactionText(beforeStep);
+    let mayLeaveNoTrace = false;
+    for (const { context, outputs, hasActed } of prefixesOf(from.snapshot.context, step.actions, this.party))
+      for (const saved of [from, reaction.state]) {
+        const left = { state: this.crash(this.stateOf({ ...saved.snapshot, context }, saved)).state, outputs };
+        const text = reactionText(left);
+        if (text === beforeText) mayLeaveNoTrace ||= hasActed;
+        else torn.set(text, left);
+      }
+    /** A crash before the step leaves the message in the network. A crash inside it has used the message up. */
+    if (mayLeaveNoTrace && 'from' in event) torn.set(beforeText, { ...beforeStep, leavesNoTrace: true });
+    /** This is a crash between two steps. */
+    torn.delete(reactionText({ ...this.crash(reaction.state), outputs: sends }));
+    return torn.size === 0 ? reaction : { ...reaction, torn: [...torn.values()] };
+  }
+
+  private reactionOf({ timers, invoked }: Running, { snapshot, actions }: PlayedStep): Reaction<State> {
+    if (snapshot.status === 'error') return { state: this.stateOf(snapshot, IDLE), outputs: [], fails: true };
+    const outputs: PartyOutput[] = [];
+    for (const action of actions) {
+      const { type, params } = action;
+      if (type === INVOKED && invoked.includes(params.id as string))
+        throw new TypeError(`XState starts the promise ${params.id} while it runs: leave its state first`);
+      if (type === ABANDONED) invoked = invoked.filter((id) => id !== params.id);
+      if (type === INVOKED) invoked = [...invoked, params.id as string];
+      const skipped = skippedAction(action);
+      if (skipped !== undefined) this.party.seen.plainActions.add(skipped);
+      outputs.push(...outputsOf(action, this.party));
+    }
+    for (const output of outputs) {
+      if (output.type !== 'arm' && output.type !== 'disarm') continue;
+      timers = timers.filter(({ timer }) => timer !== output.timer);
+      if (output.type === 'arm' && output.event.type.startsWith(AFTER)) timers = [...timers, output];
+    }
+    const abandons = actions.flatMap(({ type, params }) => (type === ABANDONED ? (params.id as string) : []));
+    const invokes = invoked.flatMap((id) => {
+      const start = actions.findLast(({ type, params }) => type === INVOKED && params.id === id);
+      return start === undefined ? [] : { id, input: start.params.input };
+    });
+    return {
+      state: this.stateOf(snapshot, { timers, invoked, isUnstarted: false }),
+      outputs,
+      abandons,
+      ...(invokes.length > 0 && { invokes }),
+      ...(snapshot.status === 'done' && { isDone: true }),
+    };
+  }
+
+  private stateOf(given: AnyMachineSnapshot, running: Running): State {
+    const { timers, invoked, isUnstarted } = running;
+    const { keepsOrder, seen } = this.party;
+    const more = moreOf(given, running);
+    const value = dataText(given.value);
+    const key = `${value} ${dataText(given.context, keepsOrder)}${more}`;
+    const known = this.known.get(key);
+    if (known?.originals !== undefined && this.followsOriginals && !known.hasTrueOriginals)
+      Object.assign(known, { originals: given.context, hasTrueOriginals: true });
+    if (known !== undefined) return known;
+    if (this.first === undefined) seen.fields.beginsWith(given.context);
+    else seen.fields.checkAssigned(given.context);
+    for (const node of given._nodes) seen.rested.add(node.id);
+    const context = this.constants.sealedContext(given.context, keepsOrder);
+    const snapshot = { ...given, context: this.guarded(context) };
+    const state = {
+      snapshot,
+      fields: { ...context },
+      key,
+      value,
+      more,
+      timers,
+      invoked,
+      isUnstarted,
+      orders: this.ordersOf(context) + Number(this.hasOrderedFields(context)),
+      reordered: undefined,
+      originals: hasObjects(context) ? given.context : undefined,
+      hasTrueOriginals: this.first === undefined,
+    };
+    this.known.set(key, state);
+    return state;
+  }
+
+  private guarded<Fields extends object>(context: Fields): Fields {
+    return strict(Object.freeze(context), `the context of ${this.party.id}`, this.party.seen.fields);
+  }
+
+  /** These lack the guard against unknown fields, which is slow. Any effect of reading such a field shows as another reaction. */
+  private reordered(state: State): readonly Context[] {
+    const inOrder = (variant: number): object =>
+      variant === state.orders && this.hasOrderedFields(state.fields)
+        ? Object.fromEntries(Object.entries(state.fields).reverse())
+        : reorderedFields(state.fields, variant);
+    state.reordered ??= Array.from(
+      { length: state.orders },
+      (_, index) => Object.freeze(inOrder(index + 1)) as Context,
+    );
+    return state.reordered;
+  }
+
+  /** Optional fields stand in the order in which they were assigned. */
+  private hasOrderedFields(context: object): boolean {
+    return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.played.firstContext).length + 1;
+  }
+
+  private originalsOf({ originals }: State): Context {
+    return this.guarded({ ...originals });
+  }
+
+  private ordersOf(fields: object): number {
+    return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
+  }
+
+  /** `compute` gets the context that replaces that of the state, if one does. */
+  private checked(
+    state: State | undefined,
+    event: PartyEvent | string,
+    compute: (context?: Context, variant?: Variant) => Reaction<State> | undefined,
+    ordersOfEvent = 0,
+    maySeeOrder = (): boolean => true,
+  ): Reaction<State> | undefined {
+    const ordersOfContext = state?.orders ?? 0;
+    const orders = ordersOfContext + ordersOfEvent + Math.min(ordersOfContext, ordersOfEvent);
+    const contextIn = (order: number): Context | undefined => state && this.reordered(state)[order - 1];
+    const withOriginals = (): Reaction<State> | undefined => {
+      this.followsOriginals = true;
+      const reaction = compute(state && this.originalsOf(state), 'with originals');
+      this.followsOriginals = false;
+      return reaction;
+    };
+    return this.checks.checked({
+      where: () => {
+        const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
+        return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
+      },
+      first: () => compute(),
+      again: () => compute(undefined, 'by XState'),
+      withOriginals: state?.originals && withOriginals,
+      orders: () => (maySeeOrder() ? orders : 0),
+      reordered: (order) => {
+        if (order <= ordersOfContext) return compute(contextIn(order));
+        const ofBoth = order - ordersOfContext - ordersOfEvent;
+        return ofBoth > 0 ? compute(contextIn(ofBoth), ofBoth) : compute(undefined, order - ordersOfContext);
+      },
+    });
+  }
+}

@@ -1,0 +1,70 @@
+/** Takes an observer through the events that it has seen in some other order, or with other data. */
+import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate';
+import type { PartyEvent } from '../../../model/system/model.ts';
+import type { MadeUp } from './made-up.ts';
+import { type Observer, VIOLATED } from './observer.ts';
+import { PlayedMachine } from './played-machine.ts';
+import { idsOf } from './roles.ts';
+import { stateNameOf } from './state-view.ts';
+
+const EVENTS_OF_WALK = 12;
+
+/** Any state of a chart, also one that no run reaches. */
+function someValueOf({ type, states }: AnyStateNode, madeUp: MadeUp): StateValue {
+  const inner = Object.values(states).filter((node) => node.type !== 'history');
+  const active = type === 'compound' ? [madeUp.oneOf(inner)] : inner;
+  return Object.fromEntries(active.map((node) => [node.key, someValueOf(node, madeUp)]));
+}
+
+/** The fields that the engine fills in. They never hold anything but the id of a party, or the full name of a state. */
+function engineFieldsOf(event: PartyEvent, roles: Observer['roles'], madeUp: MadeUp): object {
+  const [kind, name] = event.type.split('.');
+  const all = Object.entries(roles);
+  const realOr = (field: string, other: string): unknown => (madeUp.pick(2) === 0 ? other : (event[field] ?? other));
+  if (kind === 'sent' || kind === 'got') {
+    const ids = all.flatMap(([role, definition]) => idsOf(role, definition));
+    return { from: realOr('from', madeUp.oneOf(ids)), to: realOr('to', madeUp.oneOf(ids)) };
+  }
+  const [role, definition] = all.find(([each]) => each === name) ?? madeUp.oneOf(all);
+  const party = realOr('party', madeUp.oneOf(idsOf(role, definition)));
+  if (kind !== 'step') return { party };
+  const someState = (): string => stateNameOf(someValueOf(definition.machine.root, madeUp));
+  return { party, before: realOr('before', someState()), after: realOr('after', someState()) };
+}
+
+/** A function that makes one walk, and says whether it violates the observer. `unseen`: the types of further events that might come. */
+export function walkerOf(
+  { id, chart, roles }: Observer,
+  seen: readonly PartyEvent[],
+  unseen: readonly string[],
+): (madeUp: MadeUp) => boolean {
+  const played = new PlayedMachine(chart.machine, id, undefined, false);
+  const seenTypes = [...new Set(seen.map(({ type }) => type))];
+  const byType: readonly (readonly PartyEvent[])[] = [
+    ...seenTypes.map((type) => seen.filter((event) => event.type === type)),
+    ...unseen.map((type) => [{ type }]),
+  ];
+  const after = (snapshot: AnyMachineSnapshot, madeUp: MadeUp, changesData: boolean): AnyMachineSnapshot => {
+    const event = madeUp.oneOf(madeUp.oneOf(byType));
+    const fields = engineFieldsOf(event, roles, madeUp);
+    try {
+      if (!changesData) return played.take(snapshot, { ...fields, ...event }).snapshot;
+      const changed = { ...Object(madeUp.like(event)), ...fields, type: event.type };
+      return played.take({ ...snapshot, context: madeUp.like(snapshot.context) }, changed).snapshot;
+    } catch {
+      /** What is made up need not be well formed. */
+      return snapshot;
+    }
+  };
+  const first = played.begin().snapshot;
+  return (madeUp) => {
+    let snapshot = first;
+    for (let step = 0; step < EVENTS_OF_WALK && byType.length > 0; step++) {
+      /** Changed data does not go on into the next step, in which it would grow again. */
+      if (after(snapshot, madeUp, true).tags.has(VIOLATED)) return true;
+      snapshot = after(snapshot, madeUp, false);
+      if (snapshot.tags.has(VIOLATED)) return true;
+    }
+    return false;
+  };
+}

@@ -1,0 +1,111 @@
+/** Puts observers into a model. Each is one more party, which the others call at the end of a step that it has a handler for. */
+import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import { Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
+import {
+  type Behaviour,
+  type Party,
+  type PartyOutput,
+  type Reaction,
+  type StateView,
+  SystemRefused,
+} from '../../../model/system/model.ts';
+import { bundleOf, eventTypesOf, type ObservedStep } from './observed-events.ts';
+import { Observer } from './observer.ts';
+
+export const chartsOf = ({ roles }: SystemDefinition): ReadonlyMap<string, Chart> =>
+  new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
+
+/** Throws `SystemRefused`. */
+export const observersOf = ({ observers = {}, roles }: SystemDefinition, keepsOrder: boolean): readonly Observer[] =>
+  Object.entries(observers).map(([name, machine]) => new Observer(name, machine, roles, keepsOrder));
+
+/** Why no step reports `got.TYPE`, although some role has a handler for it. */
+function whyNeverGot(type: string, { roles }: SystemDefinition, charts: readonly Chart[]): string | undefined {
+  const transitions = charts.flatMap(({ nodes }) => nodes.flatMap(transitionsOf));
+  const handling = transitions.filter(({ eventType }) => isHandledBy(eventType, type) || isHandledBy(type, eventType));
+  if (handling.every(({ target, actions }) => target === undefined && actions.length === 0))
+    return `every handler ignores ${type}, so watch "sent.${type}"`;
+  const listed = Object.values(roles).flatMap(({ spontaneous = [], faults = [] }) => [...spontaneous, ...faults]);
+  const arriving = [
+    ...listed.map((each) => ('type' in each ? each.type : each.event.type)),
+    ...charts.flatMap(({ sends, delayedRaises }) => [...sends.map(({ message }) => message), ...delayedRaises]),
+  ];
+  if (arriving.includes(type)) return undefined;
+  if (type === RESTART) return 'write "restart.ROLE"';
+  const isRaised = charts.some(({ raises }) => raises.includes(type));
+  const mayBeSent = charts.some(({ computed }) => computed.length > 0);
+  return isRaised && !mayBeSent
+    ? `${type} is only raised inside a step, so watch the state or context that it changes`
+    : undefined;
+}
+
+export function refuseUnknownEvents(observer: Observer, definition: SystemDefinition): void {
+  const { id, chart } = observer;
+  const charts = chartsOf(definition);
+  const coming = [...[...charts.keys()].flatMap((role) => eventTypesOf(role, charts)), ...chart.raises];
+  const known = observer.handlersFor(coming);
+  const mayBeRaised = (handler: string): boolean => chart.computed.some((source) => source.includes(handler));
+  const problemOf = (handler: string): string | undefined => {
+    if (known.includes(handler))
+      return handler.startsWith('got.')
+        ? whyNeverGot(handler.slice('got.'.length), definition, [...charts.values()])
+        : undefined;
+    if (mayBeRaised(handler)) return undefined;
+    const meant = coming.find((type) => type.endsWith(`.${handler}`));
+    return meant === undefined ? nearestText(handler, coming) : `write "${meant}"`;
+  };
+  for (const handler of chart.handlers.keys()) {
+    const problem = problemOf(handler);
+    if (problem !== undefined) throw new SystemRefused(`${id} handles "${handler}", which no step causes: ${problem}`);
+  }
+}
+
+type Occasion = Pick<ObservedStep, 'event' | 'restarts' | 'crashes'>;
+
+function observed({ id, role, behaviour }: Party, observers: readonly Observer[]): Behaviour {
+  const inner = behaviour as Required<Behaviour>;
+  const viewOf = (state: unknown, isDown = false): StateView => {
+    const view = inner.view(state);
+    return isDown ? view : (view.started?.() ?? view);
+  };
+  const told = (state: unknown, reaction: Reaction<unknown>, occasion: Occasion): Reaction<unknown> => {
+    const step: ObservedStep = {
+      ...occasion,
+      party: id,
+      role,
+      before: viewOf(state, occasion.restarts),
+      after: viewOf(reaction.state, occasion.crashes),
+      sends: reaction.outputs.filter((output) => output.type === 'send'),
+    };
+    const calls = observers.flatMap(({ id: to, chart }): readonly PartyOutput[] => {
+      const event = bundleOf(step, chart);
+      return event === undefined ? [] : [{ type: 'send', to, event, isCall: true }];
+    });
+    const torn = reaction.torn?.map((each) => told(state, each, { ...occasion, crashes: true }));
+    return { ...reaction, outputs: [...reaction.outputs, ...calls], ...(torn && { torn }) };
+  };
+  return {
+    start: () => told(inner.start().state, inner.start(), {}),
+    react: (state, event) => {
+      const reaction = inner.react(state, event);
+      return reaction && told(state, reaction, { event });
+    },
+    crash: (state) => told(state, inner.crash(state), { crashes: true }),
+    restart: (state) => told(state, inner.restart(state), { restarts: true }),
+    defers: (state, event) => inner.defers(state, event),
+    key: (state) => inner.key(state),
+    view: (state) => inner.view(state),
+    renamed: (state, names) => inner.renamed(state, names),
+    coverage: () => inner.coverage(),
+  };
+}
+
+export function withObservers(parties: readonly Party[], observers: readonly Observer[]): readonly Party[] {
+  if (observers.length === 0) return parties;
+  return [
+    ...parties.map((party) => ({ ...party, behaviour: observed(party, observers) })),
+    ...observers.map((each): Party => ({ id: each.id, role: each.id, behaviour: each, isObserver: true })),
+  ];
+}

@@ -1,0 +1,163 @@
+/** An observer: a machine that is told what the parties do, and whose tags say what must hold. */
+import type { AnyStateMachine } from 'xstate';
+import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import { Chart, pathOf, transitionsOf } from '../../../model/system/chart.ts';
+import { sealed } from '../../../model/system/data.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
+import {
+  type Behaviour,
+  type Claim,
+  type Condition,
+  type PartyEvent,
+  type Reaction,
+  type StateView,
+  SystemRefused,
+} from '../../../model/system/model.ts';
+import { ContextFields } from './context-fields.ts';
+import { MachineBehaviour } from './machine-behaviour.ts';
+import type { State } from './machine-state.ts';
+import { unbundled } from './observed-events.ts';
+import { Sightings } from './sightings.ts';
+
+export const [VIOLATED, PENDING] = ['violated', 'pending'];
+
+const ONLY_WATCHES = 'an observer only watches, so it has no messages, timers or promises: make it a role';
+
+function defectOf(chart: Chart): string | undefined {
+  const { nodes, tags, sends } = chart;
+  const stray = [...tags].find((tag) => tag !== VIOLATED && tag !== PENDING);
+  if (stray !== undefined) return `nothing reads the tag "${stray}": ${nearestText(stray, [VIOLATED, PENDING])}`;
+  if (tags.size === 0) return `it demands nothing: give a state the tag "${VIOLATED}" or "${PENDING}"`;
+  if (sends.length > 0 || nodes.some(({ after, invoke }) => after.length + invoke.length > 0)) return ONLY_WATCHES;
+  const left = nodes.find((node) => node.tags.includes(VIOLATED) && transitionsOf(node).some(({ target }) => target));
+  if (left !== undefined) return `a transition leaves ${pathOf(left)}, but a violation is final: remove it`;
+  return chart.defect();
+}
+
+/** As a behaviour it takes all events of a step at once, as `bundleOf` makes them. */
+export class Observer implements Behaviour<State> {
+  /** Also its role. No role of the author has a space in its name. */
+  readonly id: string;
+  readonly chart: Chart;
+  readonly seen: Sightings;
+  /** The roles that it watches. */
+  readonly roles: SystemDefinition['roles'];
+  private readonly name: string;
+  private readonly keepsOrder: boolean;
+  private readonly machine: MachineBehaviour;
+
+  /** Throws `SystemRefused`. */
+  constructor(name: string, machine: AnyStateMachine, roles: Observer['roles'], keepsOrder: boolean) {
+    const id = `observer ${name}`;
+    const chart = new Chart(machine);
+    const defect = defectOf(chart);
+    if (defect !== undefined) throw new SystemRefused(`${id}: ${defect}`);
+    this.id = id;
+    this.name = name;
+    this.roles = roles;
+    this.chart = chart;
+    this.keepsOrder = keepsOrder;
+    this.seen = new Sightings(id, chart.nodes, new ContextFields(id, chart, [], false));
+    const asParty = {
+      id,
+      chart,
+      seen: this.seen,
+      input: undefined,
+      durable: true,
+      atomic: true,
+      waits: false,
+    } as const;
+    this.machine = new MachineBehaviour({ ...asParty, keepsOrder, addressees: (address) => [address] });
+    this.start();
+  }
+
+  /** One for each of its tags. */
+  get claims(): readonly Claim[] {
+    const { id, name, chart } = this;
+    const { description } = chart.machine.root;
+    const has =
+      (tag: string, isWanted: boolean): Condition =>
+      (world) =>
+        world[id]?.[0]?.hasTag(tag) === isWanted;
+    const safety: Claim = {
+      id: name,
+      rule: description ?? `the ${id} never reaches the tag "${VIOLATED}"`,
+      kind: 'always',
+      holds: has(VIOLATED, false),
+      observer: id,
+      needsEvent: !this.onlyForbidsEvents,
+    };
+    const progress: Claim = {
+      id: chart.tags.has(VIOLATED) ? `${name}-ends` : name,
+      rule: description ?? `the ${id} always leaves the tag "${PENDING}"`,
+      kind: 'leadsTo',
+      from: has(PENDING, true),
+      holds: has(PENDING, false),
+      observer: id,
+    };
+    return [...(chart.tags.has(VIOLATED) ? [safety] : []), ...(chart.tags.has(PENDING) ? [progress] : [])];
+  }
+
+  /** Such an observer sees nothing at all in a right system. */
+  private get onlyForbidsEvents(): boolean {
+    const transitions = this.chart.nodes.flatMap(transitionsOf);
+    const bans = transitions.filter(
+      ({ guard, target }) => !guard && target?.some(({ tags }) => tags.includes(VIOLATED)),
+    );
+    return bans.length > 0 && bans.length === transitions.length;
+  }
+
+  /** Its handlers for events of these types. Both may be wildcards. */
+  handlersFor(types: readonly string[]): readonly string[] {
+    return [...this.chart.handlers.keys()].filter((handler) =>
+      types.some((type) => isHandledBy(handler, type) || isHandledBy(type, handler)),
+    );
+  }
+
+  start(): Reaction<State> {
+    return this.withoutOutputs(this.machine.start());
+  }
+
+  react(first: State, step: PartyEvent): Reaction<State> | undefined {
+    const isPending = ({ snapshot }: State): boolean => snapshot.tags.has(PENDING);
+    let state = first;
+    let hasLeftPending = false;
+    for (const event of unbundled(step)) {
+      if (state.snapshot.tags.has(VIOLATED)) break;
+      const reaction = this.machine.react(state, sealed(event, this.keepsOrder));
+      if (reaction !== undefined) state = this.withoutOutputs(reaction).state;
+      hasLeftPending ||= isPending(first) && !isPending(state);
+    }
+    if (hasLeftPending && isPending(state))
+      this.seen.remarks.add(
+        `${this.id} leaves "${PENDING}" and enters it again within one step, which does not count as leaving it: let it leave on an event of an earlier step, such as the sending of the response`,
+      );
+    return state.key === first.key ? undefined : { state, outputs: [] };
+  }
+
+  key({ key }: State): string {
+    return key;
+  }
+
+  view(state: State): StateView {
+    return this.machine.view(state);
+  }
+
+  renamed(state: State, names: ReadonlyMap<string, string>): State {
+    return this.machine.renamed(state, names);
+  }
+
+  coverage(): ReturnType<MachineBehaviour['coverage']> {
+    return this.machine.coverage();
+  }
+
+  forgetStates(): void {
+    this.machine.forgetStates();
+  }
+
+  private withoutOutputs(reaction: Reaction<State>): Reaction<State> {
+    if (reaction.outputs.length > 0) throw new SystemRefused(`${this.id}: ${ONLY_WATCHES}`);
+    return reaction;
+  }
+}

@@ -1,0 +1,108 @@
+/** A reaction is computed once and then looked up. These checks see to it that nothing but state and event decides it. */
+import { type AmbientSource, ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
+import { dataText, NotData } from '../../../model/system/data.ts';
+import { OrderMatters, type PartyOutput, type Reaction, SystemRefused } from '../../../model/system/model.ts';
+import { BY_IDENTITY } from './object-identity.ts';
+import type { Sightings } from './sightings.ts';
+
+interface Keyed {
+  readonly key: string;
+}
+
+/** The ways to compute one reaction. */
+export interface Computation<State> {
+  /** For messages: `worker in idle {jobs: 0}, on JOB`. */
+  where(): string;
+  first(): Reaction<State> | undefined;
+  /** By XState alone, without any short cut. */
+  again(): Reaction<State> | undefined;
+  /** In how many other orders the Sets and keys of the context and the event are tried. It is asked after `first`. */
+  orders(): number;
+  /** `order` counts from 1. */
+  reordered(order: number): Reaction<State> | undefined;
+  /** With the objects that the machine itself has made. Undefined if its context has none. */
+  readonly withOriginals: (() => Reaction<State> | undefined) | undefined;
+}
+
+/** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
+const REPEATS = { first: 100, times: 8, thenEvery: 64 };
+/** These reactions are computed again with the original objects. */
+const IDENTITY_TESTS = { first: 2_000, thenEvery: 16 };
+/** Of the reactions that read the clock or chance, these are tried with all other readings, and the rest with a few. */
+const THOROUGH_TRIALS = { first: 50, thenEvery: 256 };
+
+/** Equal reactions have equal texts. The order of messages counts only for one receiver. */
+export function reactionText(reaction: Reaction<Keyed> | undefined): string {
+  if (reaction === undefined) return '';
+  const to = (output: PartyOutput): string =>
+    output.type === 'send' ? output.to : 'timer' in output ? ` ${output.timer}` : '';
+  const outputs = reaction.outputs.toSorted((a, b) => Number(to(a) > to(b)) - Number(to(a) < to(b)));
+  const torn = reaction.torn?.map(reactionText).sort() ?? [];
+  return `${reaction.state.key}${dataText(outputs)}${torn.join('\n')}`;
+}
+
+const onlyChangesState = (reaction: Reaction<Keyed> | undefined): boolean =>
+  reaction?.outputs.length === 0 && reaction.torn === undefined;
+
+/** A text is built only for reactions that have outputs. */
+function equalTo(reaction: Reaction<Keyed> | undefined): (other: Reaction<Keyed> | undefined) => boolean {
+  let text: string | undefined;
+  return (other) => {
+    if (other === reaction) return true;
+    if (onlyChangesState(reaction) && onlyChangesState(other)) return reaction?.state.key === other?.state.key;
+    text ??= reactionText(reaction);
+    return reactionText(other) === text;
+  };
+}
+
+export class ReactionChecks {
+  private readonly seen: Sightings;
+  private computed = 0;
+  private trials = 0;
+
+  constructor(seen: Sightings) {
+    this.seen = seen;
+  }
+
+  /** Throws `SystemRefused`, which names the place of whatever goes wrong. */
+  checked<State extends Keyed>(computation: Computation<State>): Reaction<State> | undefined {
+    const isEarly = ++this.computed <= REPEATS.first;
+    const repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
+    const testsIdentity = this.computed <= IDENTITY_TESTS.first || this.computed % IDENTITY_TESTS.thenEvery === 0;
+    const withOriginals = testsIdentity ? computation.withOriginals : undefined;
+    let problem: string | undefined;
+    try {
+      const { value: reaction, read } = watchingAmbient(computation.first);
+      const orders = computation.orders();
+      if (repeats + orders + read.length === 0 && withOriginals === undefined) return reaction;
+      const isSame = equalTo(reaction);
+      const differs = (times: number, again: (time: number) => Reaction<State> | undefined): boolean => {
+        for (let time = 1; time <= times; time++) if (!isSame(again(time))) return true;
+        return false;
+      };
+      problem = this.ambientProblem(read, () => !differs(1, computation.again));
+      if (problem === undefined && differs(repeats, computation.again))
+        problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
+      if (problem === undefined && !differs(orders, computation.reordered)) {
+        if (withOriginals === undefined || !differs(1, withOriginals)) return reaction;
+        /** The originals also have the order in which they were filled, so that has to be ruled out first. */
+        if (orders === 0) problem = BY_IDENTITY;
+      }
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      problem =
+        error instanceof NotData
+          ? `a context or message holds ${message}: use plain values, arrays, objects, Sets and Maps`
+          : `it throws: ${message}`;
+    }
+    const where = computation.where();
+    throw problem === undefined ? new OrderMatters(where) : new SystemRefused(`${where}: ${problem}`);
+  }
+
+  private ambientProblem(read: readonly AmbientSource[], isSame: () => boolean): string | undefined {
+    if (read.length === 0) return undefined;
+    for (const source of read) this.seen.ambientSources.add(source);
+    const isThorough = ++this.trials <= THOROUGH_TRIALS.first || this.trials % THOROUGH_TRIALS.thenEvery === 0;
+    return ambientProblem(read, isSame, !isThorough);
+  }
+}

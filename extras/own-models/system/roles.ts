@@ -1,0 +1,278 @@
+/** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
+import type { AnyStateNode } from 'xstate';
+import { watchingAmbient } from '../../../model/machine/ambient.ts';
+import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { isMarked, orMark, type Unreachable, unknownMark } from '../../../model/machine/unreachable.ts';
+import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
+import { Chart, pathOf, RESTART } from '../../../model/system/chart.ts';
+import { dataText, eventText, sealed } from '../../../model/system/data.ts';
+import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
+import {
+  type Fault,
+  type Happening,
+  type IdleHandler,
+  type Member,
+  type Party,
+  type PartyCondition,
+  type PartyEvent,
+  SystemRefused,
+} from '../../../model/system/model.ts';
+import type { MachineParty } from './action-outputs.ts';
+import { ContextFields } from './context-fields.ts';
+import type { CrashingRole } from './crash-warnings.ts';
+import { idleHandlersOf, type RoleHandlers, triggersOf } from './idle-handlers.ts';
+import { endingsOf } from './invocations.ts';
+import { MachineBehaviour } from './machine-behaviour.ts';
+import { endsOf } from './proper-ends.ts';
+import { Sightings } from './sightings.ts';
+import { notingReads, readsOthersText } from './when-reads.ts';
+
+export interface Cast {
+  readonly sightings: readonly Sightings[];
+  readonly idleHandlers: () => readonly IdleHandler[];
+  readonly parties: readonly Party[];
+  readonly happenings: readonly Happening[];
+  /** Those of `Surroundings.faults`, then those of the roles. */
+  readonly faults: readonly Fault[];
+  readonly symmetric: readonly (readonly Member[])[];
+}
+
+export interface Surroundings {
+  readonly crashes?: SystemDefinition['faults'];
+  /** Roles that are made elsewhere, with the ids of their parties. They may send anything. */
+  readonly others?: Readonly<Record<string, readonly string[]>>;
+  /** Faults that are numbered already. */
+  readonly faults?: readonly Fault[];
+  /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
+  readonly isMutant?: boolean;
+  readonly keepsOrder?: boolean;
+  readonly unreachable?: Unreachable | undefined;
+}
+
+type Roles = Readonly<Record<string, RoleDefinition>>;
+
+export const idsOf = (role: string, { count }: Pick<RoleDefinition, 'count'>): readonly string[] =>
+  count === undefined ? [role] : Array.from({ length: count }, (_, index) => `${role} ${index + 1}`);
+
+/** Throws `SystemRefused`. */
+export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
+  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable } = surroundings;
+  const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
+  const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
+  const faults = [...(surroundings.faults ?? [])];
+  const sightings: Sightings[] = [];
+  const handlers: RoleHandlers[] = [];
+  const parties: Party[] = [];
+  const happenings: Happening[] = [];
+  for (const kind of ['crash', 'stop'] as const)
+    for (const role of Object.keys(crashes[kind] ?? {}))
+      if (!charts.has(role))
+        throw new SystemRefused(`faults.${kind} names "${role}": ${nearestText(role, charts.keys())}`);
+  const mark = isMutant
+    ? undefined
+    : unknownMark(unreachable, new Map([...charts].map(([role, chart]) => [role, triggersOf(chart)])));
+  if (mark !== undefined) throw new SystemRefused(`${mark.reason}: ${mark.remedy}`);
+  for (const [role, definition] of Object.entries(roles)) {
+    const chart = charts.get(role) as Chart;
+    const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book, unreachable));
+    if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
+    const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
+    const fault = (name: string, times = Infinity): number =>
+      faults.push({ name, ...(times < Infinity && { times }) }) - 1;
+    const listed = [...(definition.spontaneous ?? []), ...(definition.faults ?? [])].map(
+      (each) => happeningOf(each).name,
+    );
+    /** A name leaves out the field `from`, unless that is all that tells two events apart. */
+    const happening = (given: object): ReturnType<typeof happeningOf> => {
+      const { name, what, when } = happeningOf(given, keepsOrder);
+      const note = (other: string): void => void seen.remarks.add(readsOthersText(role, what.type, other));
+      const condition = when && { when: 'readsOthers' in given ? when : notingReads(when, role, note) };
+      const isAmbiguous = 'from' in what && listed.indexOf(name) !== listed.lastIndexOf(name);
+      return { ...condition, what, name: isAmbiguous ? `${name} from ${dataText(what.from)}` : name };
+    };
+    const endings = endingsOf(role, definition, chart.nodes);
+    if (endings.some(({ isGuessed }) => isGuessed))
+      seen.remarks.add(
+        `a guard of ${role} reads the error of a promise, and only errors with the values that the guards name were tried: list them in \`invokes: { NAME: { errors: […] } }\` of the role`,
+      );
+    const own: readonly Omit<Happening, 'party'>[] = [
+      ...(definition.spontaneous ?? []).map(happening),
+      ...(definition.faults ?? []).map(happening).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
+      ...(['crash', 'stop'] as const).flatMap((what) => {
+        const times = crashes[what]?.[role] ?? 0;
+        return times === 0 ? [] : [{ name: what, what, fault: fault(`${what} of ${role}`, times) }];
+      }),
+      ...endings.map(({ name, actor, event, isError }) => ({
+        name,
+        what: sealed(event, keepsOrder),
+        ends: actor,
+        ...(isError && { fault: fault(`${name} at ${role}`) }),
+      })),
+    ];
+    sightings.push(seen);
+    const faultTypes = (definition.faults ?? []).map((each) => happeningOf(each).what.type);
+    const ends = endsOf(role, chart, definition.ends, faultTypes);
+    const atomic = own.some(({ what }) => what === 'crash' || (what === 'stop' && definition.atomic === false))
+      ? definition.atomic
+      : true;
+    for (const [index, id] of idsOf(role, definition).entries()) {
+      const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, index, definition, book);
+      parties.push({ id, role, behaviour, letsMessagesWait: definition.unhandled === 'wait', ends });
+      if (own.some(({ what }) => typeof what === 'string'))
+        seen.crashing ??= crashingRole(role, chart, definition, behaviour);
+      happenings.push(...own.map((each) => ({ ...each, party: id })));
+    }
+    handlers.push({
+      role,
+      chart,
+      parties: parties.filter((party) => party.role === role),
+      unsent: unsentHandlers(role, definition, charts, book).handlers,
+      crashes: own.some(({ what }) => what === 'crash'),
+    });
+  }
+  const symmetric = Object.entries(roles)
+    .filter(([, { symmetric, count = 1 }]) => symmetric === true && count > 1 && !keepsOrder)
+    .map(([role, definition]) => idsOf(role, definition).map((id) => ({ parties: [id] })));
+  const idleHandlers = () => (isMutant ? [] : handlers).flatMap((each) => idleHandlersOf(each, unreachable));
+  return { sightings, idleHandlers, parties, happenings, faults, symmetric };
+}
+
+function crashingRole(
+  role: string,
+  chart: Chart,
+  { durable = [] }: RoleDefinition,
+  behaviour: MachineBehaviour,
+): CrashingRole {
+  const first = behaviour.view(behaviour.start().state);
+  const afterStart = { ...(first.started?.() ?? first).context };
+  return { role, chart, durable, beforeStart: { ...behaviour.firstContext }, afterStart };
+}
+
+function behaviourOf(
+  party: Pick<MachineParty, 'id' | 'chart' | 'seen' | 'atomic' | 'keepsOrder'>,
+  index: number,
+  role: RoleDefinition,
+  book: AddressBook,
+): MachineBehaviour {
+  const { id, seen } = party;
+  const { input, durable = [], unhandled } = role;
+  const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
+  const given = watchingAmbient(() => input?.(index, id));
+  /** A time in the input is a constant, which does harm only if a step compares it with the clock. */
+  const chance = given.read.find((source) => source !== 'the clock');
+  if (chance !== undefined)
+    throw new SystemRefused(`${id}: its input depends on ${chance}: list the values as spontaneous events`);
+  const behaviour = new MachineBehaviour({
+    ...party,
+    waits: unhandled === 'wait',
+    input: given.value,
+    durable,
+    addressees,
+  });
+  const fields = [...Object.keys(behaviour.view(behaviour.start().state).context), '$state'];
+  const unknown =
+    durable === true ? undefined : durable.find((field) => !fields.includes(field) && !seen.fields.mayLack(field));
+  if (unknown === undefined) return behaviour;
+  throw new SystemRefused(
+    `${id}: durable names "${unknown}", which its first context lacks: ${nearestText(unknown, fields)}`,
+  );
+}
+
+function happeningOf(
+  given: object,
+  keepsOrder = false,
+): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
+  const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: PartyCondition };
+  return { name: eventText(event), what: sealed(event, keepsOrder), ...(when && { when }) };
+}
+
+class AddressBook {
+  readonly isOpen: boolean;
+  private readonly ids: ReadonlyMap<string, readonly string[]>;
+  private readonly charts: ReadonlyMap<string, Chart>;
+
+  constructor(roles: Roles, others: NonNullable<Surroundings['others']>, charts: ReadonlyMap<string, Chart>) {
+    const own = Object.entries(roles).map(([role, definition]) => [role, idsOf(role, definition)] as const);
+    this.ids = new Map([...Object.entries(others), ...own]);
+    this.charts = charts;
+    this.isOpen = Object.keys(others).length > 0;
+  }
+
+  roleOf(address: string): string | undefined {
+    return this.ids.has(address) ? address : [...this.ids].find(([, ids]) => ids.includes(address))?.[0];
+  }
+
+  /** Why this message can never have an effect there. */
+  misfit(address: string, message: string): string | undefined {
+    const role = this.roleOf(address);
+    if (role === undefined)
+      return `${message} is sent to "${address}": ${nearestText(String(address), [...this.ids].flat(2))}`;
+    const chart = this.charts.get(role);
+    if (chart === undefined || chart.hears(message)) return undefined;
+    return `"${message}" is sent to ${role}, where no state has a handler for it: ${nearestText(message, chart.handlers.keys())}`;
+  }
+
+  addressees(address: string, message: string, sender: string): readonly string[] {
+    const misfit = this.misfit(address, message);
+    if (misfit !== undefined) throw new TypeError(misfit);
+    return this.ids.get(address)?.filter((id) => id !== sender || id === address) ?? [address];
+  }
+}
+
+/** The events that happen to a role without a message. */
+const ownEventsOf = ({ spontaneous = [], faults = [] }: RoleDefinition, chart: Chart): readonly string[] => [
+  ...[...spontaneous, ...faults].map((each) => happeningOf(each).what.type),
+  ...chart.raises,
+];
+
+/** The events that visibly come to a role, and its handlers that none of them triggers. */
+function unsentHandlers(
+  role: string,
+  definition: RoleDefinition,
+  charts: ReadonlyMap<string, Chart>,
+  book: AddressBook,
+): { readonly coming: readonly string[]; readonly handlers: readonly string[] } {
+  const chart = charts.get(role) as Chart;
+  const all = [...charts.values()];
+  const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || book.roleOf(to) === role);
+  const coming = [...ownEventsOf(definition, chart), ...sent.map(({ message }) => message), RESTART];
+  const computed = all.flatMap((each) => each.computed);
+  const isSent = (handler: string): boolean =>
+    coming.some((type) => isHandledBy(handler, type)) || computed.some((text) => text.includes(handler));
+  return { coming, handlers: [...chart.handlers.keys()].filter((handler) => !isSent(handler)) };
+}
+
+/** A message or event that is not heard, or a handler that nothing can trigger. */
+function strayName(
+  role: string,
+  definition: RoleDefinition,
+  charts: ReadonlyMap<string, Chart>,
+  book: AddressBook,
+  unreachable: Unreachable | undefined,
+): string | undefined {
+  const chart = charts.get(role) as Chart;
+  const all = [...charts.values()];
+  for (const { to, message } of chart.sends) {
+    const misfit = to === undefined ? undefined : book.misfit(to, message);
+    if (misfit !== undefined) return misfit;
+    if (to === undefined && !book.isOpen && !all.some((each) => each.hears(message))) {
+      const heard = all.flatMap(({ handlers }) => [...handlers.keys()]);
+      return `it sends "${message}", for which no role has a handler: ${nearestText(message, heard)}`;
+    }
+  }
+  const unheard = ownEventsOf(definition, chart).find((type) => !chart.hears(type));
+  if (unheard !== undefined)
+    return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
+  const { coming, handlers } = unsentHandlers(role, definition, charts, book);
+  /** What is sent from elsewhere, or by computed actions, is not known here; a slip of the pen shows all the same. */
+  const isOpen = book.isOpen || all.some(({ computed }) => computed.length > 0);
+  const isSlip = (handler: string): boolean => {
+    const others = [...coming, ...chart.handlers.keys()].filter((each) => each !== handler);
+    return misspeltName(handler, others) !== undefined;
+  };
+  const stray = handlers.find((handler) => !isMarked(unreachable, role, handler) && (!isOpen || isSlip(handler)));
+  if (stray === undefined) return undefined;
+  const place = pathOf(chart.handlers.get(stray) as AnyStateNode);
+  const mark = book.isOpen ? '' : `; ${orMark(role, stray)}`;
+  return `nothing sends "${stray}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestText(stray, coming)}${mark}`;
+}

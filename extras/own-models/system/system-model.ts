@@ -1,0 +1,150 @@
+/** Reads what `defineSystem` returns, and makes the model of it. */
+
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { refusedWith } from '../../../model/json/schema-problems.ts';
+import { remarksIn } from '../../../model/machine/surplus.ts';
+import { literalsIn } from '../../../model/machine/written-parts.ts';
+import type { SystemDefinition, SystemProperty } from '../../../model/system/definition.ts';
+import { definitionSchema, MAX_PARTIES } from '../../../model/system/definition-schema.ts';
+import {
+  type Claim,
+  type Condition,
+  type Model,
+  OrderMatters,
+  repeatsOf,
+  SystemRefused,
+  usualCapacity,
+} from '../../../model/system/model.ts';
+import { furtherFaultsOf, withEventOf } from './further-faults.ts';
+import { observersOf, refuseUnknownEvents, withObservers } from './observed-parties.ts';
+import { castOf } from './roles.ts';
+import { caveatsOf } from './sightings.ts';
+
+/** A draft may have roles too, but it extends another draft. */
+export const isSystem = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && 'roles' in value && !('extends' in value);
+
+const REMEDY = 'see docs/reference/own-systems.md';
+
+export function readSystem(value: unknown): Parsed<SystemDefinition> {
+  const read = definitionSchema.safeParse(value);
+  if (!read.success) return refusedWith(read.error.issues, REMEDY);
+  const demandsNothing = Object.keys({ ...read.data.properties, ...read.data.observers }).length === 0;
+  return demandsNothing
+    ? refused('/properties', 'a system needs a property', REMEDY)
+    : parsed(value as SystemDefinition);
+}
+
+/** `name`: used if the definition has none. */
+export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
+  const { roles, network = {}, faults = {}, time, ordered, within, unreachable, properties } = definition;
+  const { order = 'none', loses = false, timely = false } = network;
+  const links = { order, loses, ...repeatsOf(order, network.repeats ?? false, network.redelivers) };
+  const capacity = network.capacity ?? usualCapacity(order);
+  if (time !== undefined && timely)
+    return refused('/network/timely', '`time` says already when a timer fires', 'leave `timely` out');
+  try {
+    const { sightings, ...cast } = castOf(roles, {
+      crashes: faults,
+      isMutant,
+      keepsOrder: ordered === true,
+      unreachable,
+    });
+    const { length } = cast.parties;
+    if (length === 0 || length > MAX_PARTIES)
+      return refused('/roles', `there are ${length} parties`, `give from 1 to ${MAX_PARTIES}`);
+    if (length === 1 && (faults.partition ?? 0) > 0)
+      return refused('/faults/partition', 'one party cannot be partitioned', 'leave it out');
+    const observers = observersOf(definition, ordered === true);
+    if (length + observers.length > MAX_PARTIES)
+      return refused('/observers', `parties and observers are more than ${MAX_PARTIES}`, 'leave some out');
+    if (!isMutant) for (const observer of observers) refuseUnknownEvents(observer, definition);
+    const claims = [...claimsOf(properties, time !== undefined), ...observers.flatMap((each) => each.claims)];
+    const twice = claims.find(({ id }, place) => claims.findIndex((each) => each.id === id) < place);
+    if (twice !== undefined) return refused('/observers', `two properties are called "${twice.id}"`, 'rename one');
+    const remarks = remarksIn(definition);
+    if (remarks.refusal !== undefined) return refused('', remarks.refusal, 'put all data into one object');
+    const { warnings, blindSpot } = caveatsOf([...sightings, ...observers.map(({ seen }) => seen)], properties, links);
+    return parsed({
+      name: definition.name ?? name,
+      ...cast,
+      parties: withObservers(cast.parties, observers),
+      network: {
+        ...links,
+        timely,
+        capacity,
+        isCapacityAssumed: network.capacity === undefined,
+        partitions: faults.partition ?? 0,
+      },
+      ...(within && { within: within as unknown as Condition }),
+      claims,
+      ...(time && { time: { latency: time.latency, drift: time.drift ?? 0 } }),
+      ...(ordered !== true && {
+        remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
+      }),
+      warnings: () => [...remarks.warnings, ...warnings()],
+      literals: () => literalsOf(definition),
+      withEventsOf: (handlers) => {
+        const model = systemModel(handlers.reduce(withEventOf, definition), name);
+        return model.ok ? model.value : undefined;
+      },
+      withFurtherFaults: () => withFurtherFaults(definition, name),
+      ...(!isMutant && { blindSpot }),
+    });
+  } catch (error) {
+    if (error instanceof OrderMatters) return systemModel({ ...definition, ordered: true }, name, isMutant);
+    if (error instanceof SystemRefused) return refused('', error.message, REMEDY);
+    throw error;
+  }
+}
+
+/** A text that stands only in a property may be misspelt, so those give just their numbers. */
+function literalsOf({ roles, properties }: SystemDefinition): readonly unknown[] {
+  const ofProperties = literalsIn(Object.values(properties).map((each) => Object(each).conditions));
+  return [...literalsIn(roles), ...ofProperties.filter((each) => typeof each === 'number')];
+}
+
+const withFurtherFaults = (
+  definition: SystemDefinition,
+  name: string,
+): ReturnType<NonNullable<Model['withFurtherFaults']>> =>
+  furtherFaultsOf(definition).map((further) => ({
+    fault: further.fault,
+    model: () => {
+      const model = systemModel(further.definition, name);
+      return model.ok ? model.value : undefined;
+    },
+  }));
+
+function remade(definition: SystemDefinition, name: string, isMutant: boolean): Model {
+  const model = systemModel(definition, name, isMutant);
+  if (model.ok) return model.value;
+  throw new SystemRefused(model.problems[0]?.reason ?? '');
+}
+
+const RULES = {
+  always: 'holds in every state',
+  sometimes: 'holds in some state of some schedule',
+  leadsTo: 'comes to hold, once faults have ended',
+} as const;
+
+export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly Claim[] {
+  return Object.entries(properties).map(([id, property]) => {
+    const {
+      kind,
+      from,
+      within,
+      rule = `"${id}" ${within === undefined ? RULES[kind] : `comes to hold within ${within} ms`}`,
+    } = property;
+    if (within !== undefined && !hasTime)
+      throw new SystemRefused(`${id} has a deadline, which needs a system with \`time: { latency }\``);
+    return {
+      id,
+      rule,
+      kind,
+      holds: property,
+      ...(from && { from }),
+      ...(within !== undefined && { within }),
+    } as unknown as Claim;
+  });
+}

@@ -1,0 +1,56 @@
+/** How far a step has got if its party crashes inside it. */
+
+import type { PartyOutput } from '../../../model/system/model.ts';
+import { AFTER, type MachineParty, outputsOf } from './action-outputs.ts';
+import { ABANDONED, ASSIGNED, INVOKED, type Played } from './played-machine.ts';
+
+export interface Prefix {
+  readonly context: object;
+  /** The messages that have gone out. */
+  readonly outputs: readonly PartyOutput[];
+  /** An action of the machine's author has run, so the event that began the step is used up. */
+  readonly hasActed: boolean;
+}
+
+/** With more receivers of one action, a crash leaves the first ones, one alone, or all but one. */
+const MAX_FOR_ANY_RECEIVERS = 10;
+/** A stored schedule names a crash by its place. With more receivers, release 0.4.0 knew only the first ones, so the rest stand last. */
+const MAX_IN_STORED_SCHEDULES = 6;
+
+/** XState starts and stops the timers of `after` and the invoked promises by actions of its own. */
+const isImplied = ({ type, params }: Played): boolean =>
+  type === INVOKED || type === ABANDONED || String(params?.id ?? params?.sendId).startsWith(AFTER);
+
+type Sends = readonly PartyOutput[];
+
+const beginningsOf = (sends: Sends): readonly Sends[] => sends.map((_, index) => sends.slice(0, index + 1));
+
+const subsetsOf = (sends: Sends): readonly Sends[] =>
+  Array.from({ length: 2 ** sends.length - 1 }, (_, set) => sends.filter((_send, bit) => ((set + 1) >> bit) & 1));
+
+/** The messages of one action that may have gone out. */
+function partsOf(sends: Sends, { seen }: MachineParty): readonly Sends[] {
+  if (sends.length <= MAX_FOR_ANY_RECEIVERS) return subsetsOf(sends);
+  seen.widestSend = Math.max(seen.widestSend, sends.length);
+  return [...sends.map((only) => [only]), ...sends.map((_, missing) => sends.toSpliced(missing, 1))];
+}
+
+/** What has been done if a step ends after some of its actions. One that sends to several may have reached any of them. */
+export function prefixesOf(first: object, actions: readonly Played[], party: MachineParty): readonly Prefix[] {
+  let last: Prefix = { context: first, outputs: [], hasActed: false };
+  const [all, behind]: [Prefix[], Prefix[]] = [[last], []];
+  for (const action of actions.filter((each) => !isImplied(each))) {
+    const sends = outputsOf(action, party).filter(({ type }) => type === 'send');
+    const context = action.type === ASSIGNED ? (action.params.context as object) : last.context;
+    const after = (part: Sends): Prefix => ({ context, outputs: [...last.outputs, ...part], hasActed: true });
+    const parts = partsOf(sends, party).map(after);
+    if (sends.length <= MAX_IN_STORED_SCHEDULES) all.push(...parts);
+    else {
+      all.push(...beginningsOf(sends).map(after));
+      behind.push(...parts);
+    }
+    last = after(sends);
+    all.push(last);
+  }
+  return [...all, ...behind];
+}

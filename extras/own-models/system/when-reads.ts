@@ -1,0 +1,29 @@
+/** A `when` that reads another party knows what no message has told it. That suits a failure detector, and is a mistake elsewhere. */
+import type { PartyCondition, PartyView, Self, World } from '../../../model/system/model.ts';
+
+/** The same condition, which calls `note` with the role of each other party that it reads. `role` is that of its own party. */
+export function notingReads(when: PartyCondition, role: string, note: (other: string) => void): PartyCondition {
+  const peers = (parties: readonly PartyView[], ownIndex: number | undefined): readonly PartyView[] =>
+    new Proxy(parties, {
+      get(target, key): unknown {
+        const isPeer = typeof key === 'string' && /^\d+$/.test(key) && Number(key) !== ownIndex;
+        if (isPeer && target.length > 1) note(role);
+        return Reflect.get(target, key);
+      },
+    });
+  const watched = (world: World, ownIndex?: number): World =>
+    new Proxy(world, {
+      get(target, key): unknown {
+        const parties = Reflect.get(target, key);
+        if (key === role) return peers(parties, ownIndex);
+        if (typeof key === 'string') note(key);
+        return parties;
+      },
+    });
+  /** The engine tells a condition its party only if it has a parameter for that. */
+  if (when.length === 1) return (world: World, ...rest: [Self]) => when(watched(world), ...rest);
+  return (world, self) => when(watched(world, self.index), self);
+}
+
+export const readsOthersText = (role: string, event: string, other: string): string =>
+  `the \`when\` of ${event} at ${role} reads the state of ${other === role ? `another ${role}` : other}, which no message has told it: send a message, or say \`readsOthers: true\` beside \`when\` if that is meant`;

@@ -1,0 +1,104 @@
+/** The monitors judge; this names the clause that a violation stands for and its reason, from the observation that completed it. */
+import type { Observation } from '../../../../model/observation.ts';
+import type { Reason } from '../../../../properties/results/reasons/index.ts';
+import { owedText, whyOverdue } from './overdue.ts';
+import type { PlayedComposite } from './played-composite.ts';
+import {
+  whyAborts,
+  whyChanged,
+  whyEarly,
+  whyMisreported,
+  whyNoSplit,
+  whyTwice,
+  whyUnchecked,
+  whyUntold,
+  whyWithoutVote,
+} from './wrong-steps.ts';
+
+export type Explained = readonly [clause: string, saw: string, why: Reason];
+
+const RECEIPT_CLAUSES: Readonly<Record<string, string>> = {
+  EFFECTUATED: 'CEF-COO-12',
+  ABORTED: 'CEF-COO-14',
+  COMPENSATING: 'CEF-COO-13',
+  CONTAINED: 'CEF-CMP-06',
+  UNKNOWN: 'CEF-CMP-09',
+};
+
+export function explained(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
+  if (last.type === 'run.ended' || last.type === 'bound.passed') return overdue(property, composite);
+  const found = wrongStep(property, last, composite);
+  return found && [found[0], found[1], composite.amongOthers(found[2])];
+}
+
+function worldOf({ log, children, isSplit }: PlayedComposite): string {
+  const ends = children.map(({ name, end, attempts }) => {
+    if ([...attempts.values()].includes('EFFECTUATED')) return `${name}: reversed`;
+    return `${name}: ${end === 'posted' && isSplit ? 'posted and not reversed' : end}`;
+  });
+  return `the log holds ${log}; ${ends.join(', ')}`;
+}
+
+function wrongStep(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
+  const { log, children, history } = composite;
+  const world = worldOf(composite);
+  const child = last.child ?? '';
+  if (last.type === 'receipt' && property === 'CAUSE') {
+    const code = last.code ?? 'no code';
+    const refusal = children.find(({ spec }) => spec.refuses !== undefined)?.spec.refuses;
+    const why = history.reason('coordinator/abort-code', { code, wanted: refusal ?? 'EF-041' });
+    return [composite.isRevoked ? 'CEF-COO-07' : 'CEF-COO-25', `ABORTED has ${code}, not the code of its reason`, why];
+  }
+  if (last.type === 'receipt') {
+    const isRedrive = last.state === 'ABORTED' && log === 'COMMIT';
+    const isContained = last.state === 'EFFECTUATED' && composite.isSplit;
+    const clause = isRedrive ? 'CEF-COO-11' : isContained ? 'CEF-CMP-07' : RECEIPT_CLAUSES[last.state];
+    const why = whyChanged(composite, last.state) ?? whyMisreported(composite, last.state);
+    return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${world}`, why];
+  }
+  if (last.type === 'decision.sent')
+    return [
+      property === 'WIN' ? 'CEF-COO-03' : 'CEF-COO-11',
+      `it sends ${last.value} to ${child}, which the log has not told it`,
+      whyUntold(composite, last.value),
+    ];
+  if (last.type === 'log.invoked') return attempted(last.value, composite);
+  if (last.type === 'compensation.issued')
+    return ['CEF-CMP-05', `it gets C' for ${child}, but ${world}`, whyNoSplit(composite, child)];
+  if (property === 'CUR') return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked', whyUnchecked(composite)];
+  if (property === 'BIND') {
+    const why = history.reason('coordinator/reverses-with-used-handle', { child });
+    return ['CEF-CMP-02', `it reverses ${child} with the child's own handle`, why];
+  }
+  if (property === 'DUP') return ['CEF-CMP-05', `${child} was reversed twice`, whyTwice(composite, child)];
+  if (property !== 'EXTRA') return undefined;
+  const clause = composite.optional.some(({ name }) => name === child) ? 'CEF-JOIN-03' : 'CEF-PRE-14';
+  return [clause, `${child} was told to post too early: ${world}`, whyEarly(composite, child)];
+}
+
+function overdue(property: string, composite: PlayedComposite): Explained {
+  const { log, posted, required, optional, seen, history, state = 'nothing' } = composite;
+  const why = whyOverdue(composite);
+  const isHeardOf = why.code === 'coordinator/receipt-behind' || optional.some(({ isTold }) => isTold);
+  if (posted.length === required.length && optional.length > 0 && state !== 'EFFECTUATED' && !seen.crash && isHeardOf)
+    return [
+      'CEF-JOIN-08',
+      `every required child has posted, and its receipt says ${state}`,
+      history.reason('coordinator/waits-for-optional', {}),
+    ];
+  const unshown = seen.alert ? (composite.states.has('UNKNOWN') ? undefined : 'CEF-CMP-09') : 'CEF-CMP-10';
+  const clause = { EMPTY: 'CEF-COO-04', ABORT: 'CEF-COO-16', COMMIT: seen.crash ? 'CEF-COO-18' : 'CEF-COO-10' }[log];
+  const left = `${owedText(composite)} is overdue: its receipt says ${state}, ${worldOf(composite)}`;
+  return [property === 'CLOSE' && composite.hasRefusedReversal ? (unshown ?? clause) : clause, left, why];
+}
+
+function attempted(value: string | undefined, composite: PlayedComposite): Explained {
+  if (value === 'ABORT') return ['CEF-COO-17', 'it tries ABORT although nothing has gone wrong', whyAborts(composite)];
+  const missing = composite.preparing.find(({ vote }) => vote !== 'in time');
+  if (missing === undefined)
+    return ['CEF-COO-06', 'it tries COMMIT without a current ped.check immediately before', whyUnchecked(composite)];
+  const why = whyWithoutVote(composite, missing);
+  return missing.vote === 'late'
+    ? ['CEF-COO-04', `it tries COMMIT, but the vote of ${missing.name} came after the deadline`, why]
+    : ['CEF-COO-05', `it tries COMMIT without a PREPARED of ${missing.name}`, why];
+}

@@ -1,0 +1,132 @@
+/** What a coordinator owes for a composite, and by when: the bounds of "Time" in docs/coordinator-contract.md. */
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { Network } from './network.ts';
+import { whyOverdue } from './overdue.ts';
+import type { PlayedChild, PlayedComposite } from './played-composite.ts';
+import { DAY_MS, KEPT_MS } from './scenario.ts';
+import type { CoordinatorTrial } from './trial.ts';
+
+export const UNDISTURBED_MS = 10_000;
+const AFTER_DEADLINE_MS = 5_000;
+/** For so long version 0.1 demands the receipt of a composite that has ended. */
+const KEPT_AT_FIRST_MS = 5 * DAY_MS;
+
+export class Closure {
+  /** When the coordinator was last started. */
+  upSince: number;
+  /** A receipt has waited for an optional child. The schedule goes on, so that the monitors see whether it ever comes. */
+  private waitedForOptional: readonly [saw: string, why: Reason] | undefined;
+  private readonly trial: CoordinatorTrial;
+  private readonly network: Network;
+
+  constructor(trial: CoordinatorTrial, network: Network) {
+    this.trial = trial;
+    this.network = network;
+    this.upSince = trial.now();
+  }
+
+  abortBy({ given, givenAt = 0 }: PlayedComposite): number {
+    return Math.max(given.deadlineAt, givenAt, this.upSince) + AFTER_DEADLINE_MS;
+  }
+
+  /** False once the coordinator may have dropped it. */
+  isKept(composite: PlayedComposite): boolean {
+    return this.sinceEnd(composite) <= (this.trial.follows('0.2') ? KEPT_MS : KEPT_AT_FIRST_MS);
+  }
+
+  private sinceEnd({ endedAt }: PlayedComposite): number {
+    return endedAt === undefined ? 0 : this.trial.now() - endedAt;
+  }
+
+  /** `isAlone`: the coordinator has no other composite in this schedule. */
+  checkBounds(composite: PlayedComposite, isAlone: boolean): void {
+    const { seen, log, state, givenAt = 0 } = composite;
+    const now = this.trial.now();
+    const isLate = log === 'EMPTY' && !seen.cas && !seen.logFault && now >= this.abortBy(composite);
+    if (isLate && composite.preparing.some(({ vote }) => vote !== 'in time'))
+      composite.say('engine', { type: 'bound.passed', bound: 'T_collect' });
+    if (now !== givenAt + UNDISTURBED_MS || state === 'EFFECTUATED') return;
+    const { required, posted, children } = composite;
+    const isWilling = required.every(({ spec }) => spec.refuses === undefined && spec.cannotPost !== true);
+    if (!isWilling || seen.fault || seen.crash || seen.deadline || composite.isRevoked) return;
+    const saw = `nothing has failed for the required children of composite ${composite.spec.n}, and after 10 s its receipt says ${state ?? 'nothing'}`;
+    if (posted.length === required.length && required.length < children.length)
+      this.waitedForOptional ??= [saw, reason('coordinator/waits-for-optional', {})];
+    else
+      this.trial.fail(
+        isAlone ? 'CONTRACT-PROGRESS' : 'CEF-PRE-19',
+        saw,
+        composite.amongOthers(this.whySlow(composite)),
+        true,
+      );
+  }
+
+  private whySlow(composite: PlayedComposite): Reason {
+    const others = this.network.open.filter((call) => call.composite !== composite);
+    const [open] = others;
+    if (open !== undefined)
+      return reason(
+        others.length > 2 ? 'coordinator/behind-many-calls' : 'coordinator/behind-a-call',
+        { open: others.length, method: open.method },
+        open.exchange.events,
+      );
+    if (this.network.outages.size > 0) return reason('coordinator/behind-failures', {});
+    return composite.history.reason('coordinator/slow', { owed: composite.lastStep });
+  }
+
+  /** Only shortens the waiting, so it is false while anything is owed that `end` would miss. */
+  isOver(composite: PlayedComposite, minutes: number): boolean {
+    const { state, posted, seen } = composite;
+    if (state === undefined || composite.unsettled.length > 0 || composite.undriven !== undefined) return false;
+    if (!this.network.isQuiet(composite)) return false;
+    if (state === 'EFFECTUATED') return composite.optional.every((child) => composite.hasAnswered(child));
+    if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
+    if (state !== 'UNKNOWN') return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
+    /** A further attempt is not owed. But one that has begun must end, and may need several of the coordinator's ticks. */
+    const isAnswered = ({ attempts, issued, spec }: PlayedChild) =>
+      attempts.has(issued) && (spec.keeps !== 1 || minutes > 2);
+    const isRefused = ({ attempts }: PlayedChild) => ![...attempts.values()].includes('EFFECTUATED');
+    return seen.alert && posted.every(isAnswered) && posted.some(isRefused) && minutes > 0;
+  }
+
+  end(composite: PlayedComposite): void {
+    const { state, posted } = composite;
+    const { trial } = this;
+    const overdue = (clause: string, saw: string) => trial.fail(clause, saw, whyOverdue(composite), true);
+    const A4 = !composite.required.some(({ end }) => end === 'unable') || composite.log !== 'COMMIT';
+    if (composite.log === 'COMMIT') composite.say('engine', { type: 'bound.passed', bound: 'T_close' });
+    const assumptions = { A4, A5: true, A6: true, A7: true };
+    composite.say('engine', { type: 'run.ended', quiet: true, assumptions, coordinator: 'up' });
+    if (state === undefined) {
+      if (this.isKept(composite))
+        overdue('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted');
+      else if (this.sinceEnd(composite) <= KEPT_MS) trial.warnOfVersion('0.2', 'keep a receipt for 30 days');
+      return;
+    }
+    /** No monitor watches a crowd. */
+    if (composite.isOfCrowd && !this.isOver(composite, 0))
+      overdue('CEF-COO-22', `composite ${composite.spec.n} has not ended: its receipt says ${state}`);
+    for (const child of state === 'EFFECTUATED' ? composite.optional : []) this.checkOptional(composite, child);
+    if (composite.undriven !== undefined)
+      overdue('CEF-COO-10', `${composite.undriven.name} was not driven to an answer`);
+    if (!composite.isSplit || trial.capabilities.compensation !== true) return;
+    const uncovered = posted.find(({ attempts }) => attempts.size === 0);
+    if (uncovered !== undefined) overdue('CEF-CMP-06', `${uncovered.name} has posted, and got no C'`);
+    else if (state !== 'UNKNOWN' && state !== 'CONTAINED')
+      overdue('CEF-CMP-09', `every C' was answered, and in the end its receipt says ${state}`);
+  }
+
+  /** In version 0.1 a commit counts once it is sent, as it does in the model's statecharts. */
+  private checkOptional(composite: PlayedComposite, child: PlayedChild): void {
+    if (composite.hasAnswered(child)) return;
+    if (child.isTold && !this.trial.follows('0.2'))
+      this.trial.warnOfVersion('0.2', 'repeat the commit of an optional child after an error or a kill');
+    else
+      this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
+  }
+
+  /** After the schedule, however it has ended. */
+  conclude(): void {
+    if (this.waitedForOptional !== undefined) this.trial.fail('CEF-JOIN-08', ...this.waitedForOptional, true);
+  }
+}

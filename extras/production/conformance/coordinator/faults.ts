@@ -1,0 +1,69 @@
+/** The faults at a coordinator's calls to log, children and PED, and between them. */
+
+import { alias, type CallFault, NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
+import type { Decision } from '../../../../model/names.ts';
+
+/** Answers of the log, and of a child. */
+type OwnReply = 'no value' | 'retired' | 'garbled' | 'not yet' | 'foreign';
+
+export interface CoordinatorFault extends CallFault<OwnReply> {
+  /** Another incarnation writes this just before the call. If it `finishes`, it also tells the children. */
+  readonly rival?: Decision;
+  readonly finishes?: true;
+  /** EH_C is revoked just before the call. */
+  readonly revokes?: true;
+  /** The delay ends at the deadline of the composite, and not after the time of an outage. */
+  readonly untilDeadline?: true;
+  /** After the kill it stays down for the time of an outage. */
+  readonly staysDown?: true;
+  /** The composite is given again afterwards. */
+  readonly repeats?: true;
+}
+
+const plain = (text: string, more: Partial<CoordinatorFault>): CoordinatorFault => ({ ...NO_FAULT, text, ...more });
+/** The answer comes in place of the effect. */
+const says = (reply: OwnReply, text: string) => plain(text, { effect: 'never', reply });
+const rival = (value: Decision, rest: string, more?: Partial<CoordinatorFault>) =>
+  plain(`another incarnation wrote ${value}${rest}`, { rival: value, ...more });
+const unsaid = (value: Decision) =>
+  rival(value, ', and the log refused without a value', { effect: 'never', reply: 'no value' });
+
+const ROWS = {
+  'reply-lost': alias('reply-lost', 'it took effect, and the reply was lost'),
+  'kill-after': alias('kill-after', 'the coordinator was killed before the reply', 0.3),
+  'rival-commit': rival('COMMIT', ' first', { weight: 2 }),
+  'rival-abort': rival('ABORT', ' first'),
+  'commit-unsaid': unsaid('COMMIT'),
+  'abort-unsaid': unsaid('ABORT'),
+  'no-value': says('no value', 'the log refused without a value'),
+  down: alias('down', 'it was not reachable for a while'),
+  'not-yet': { ...says('not yet', 'the child was not done for a while'), lasts: true },
+  'foreign-receipt': says('foreign', 'the answer was about something else'),
+  held: { ...alias('request-slow', 'the request stayed open for a while'), lasts: true },
+  'at-deadline': { ...alias('reply-slow', 'the vote came exactly at the deadline'), untilDeadline: true },
+  revoked: plain('EH_C was revoked', { revokes: true }),
+  'request-lost': alias('request-lost'),
+  'lost-revoked': { ...alias('request-lost', 'the request was lost, and EH_C was revoked'), revokes: true },
+  'kill-before': alias('kill-before', 'the coordinator was killed before the request arrived', 0.3),
+  late: alias('late', 'no reply came, and the request arrived later'),
+  deaf: alias('deaf', 'it took effect, and then was not reachable for a while'),
+  retired: plain('the log said RETIRED', { reply: 'retired' }),
+  garbled: says('garbled', 'the log said a word that is no value'),
+  slow: alias('reply-slow', 'it took effect, and the reply came after a while'),
+  'rival-finishes': rival('COMMIT', ' and told the children', { finishes: true }),
+  'rival-releases': rival('ABORT', ' and told the children', { finishes: true }),
+  repeat: plain('the composite was given again', { repeats: true }),
+  'kill-late': alias('kill-late', 'the coordinator was killed, and the request arrived later', 0.2),
+  'kill-long': {
+    ...alias('kill-after', 'the coordinator was killed, and stayed down for a while', 0.2),
+    staysDown: true,
+  },
+  kill: alias('kill-before', 'the coordinator was killed', 0.3),
+  'kill-repeat': {
+    ...alias('kill-before', 'the coordinator was killed, and given the composite again', 0.3),
+    repeats: true,
+  },
+} satisfies Record<string, CoordinatorFault>;
+
+export type Fault = keyof typeof ROWS;
+export const FAULTS: Readonly<Record<Fault, CoordinatorFault>> = ROWS;

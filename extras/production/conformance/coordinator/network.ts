@@ -1,0 +1,239 @@
+/** The calls of one schedule: they wait here until the coordinator is idle, and are answered one at a time, with faults. */
+
+import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
+import { type Step, stepsOf } from '../../../../conformance/harness/search/executor.ts';
+import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
+import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
+import type { Decision } from '../../../../model/names.ts';
+import type { ObservationBody } from '../../../../model/observation.ts';
+import { type CoordinatorFault, FAULTS, type Fault } from './faults.ts';
+import type { Exchange, Heard } from './history.ts';
+import type { Call, Members, PlayedChild, PlayedComposite } from './played-composite.ts';
+import { errorOf } from './session.ts';
+
+export interface OpenCall extends Call {
+  /** As the injector knows it: "c1 commit child-2". */
+  readonly name: string;
+  readonly round: number;
+  readonly exchange: Exchange;
+  readonly send: (served: Served) => void;
+  /** It is held back until then, and answered by `resume`. */
+  until: number;
+  resume?: () => void;
+}
+
+const FOREIGN = ['childId', 'compositeId', 'compositeDigest', 'sinkId', 'handleId', 'actDigest'];
+const NOT_YET = ['POSTING', 'HOLD', 'PREPARED', 'NEVER_PREPARED'];
+const KILLS: readonly Fault[] = ['kill-after', 'kill-before', 'kill-late', 'kill-long'];
+/** A call that is repeated without a pause waits for the next step of time after so many tries. */
+const MAX_TRIES_AT_ONCE = 8;
+
+function heardOf(meant: Members | number, sent: Members | undefined, variant = 0): Pick<Heard, 'kind' | 'word'> {
+  if (typeof meant !== 'number')
+    return {
+      kind: sent === undefined ? 'result' : 'retired',
+      word: String(meant.decision ?? meant.value ?? meant.current),
+    };
+  if (sent === undefined) return { kind: 'error', word: String(meant) };
+  return sent.receipt === undefined
+    ? { kind: 'garbled', word: `the word ${sent.value}` }
+    : { kind: 'foreign', word: FOREIGN[variant % 6] ?? '' };
+}
+
+/** What the reply of a fault means, and the result that stands for it on the wire, if that is another. */
+function answerTo(
+  { composite, child, method }: Call,
+  { reply }: CoordinatorFault,
+  result: Members,
+): [meant: Members | number, sent?: Members] {
+  const { variant = 0, error } = composite.spec;
+  const lost = error ?? (variant % 2 === 0 ? ERROR_CODES.noReply : ERROR_CODES.indefinite);
+  if (reply === 'true') return [result];
+  if (reply === 503) return [ERROR_CODES.definite];
+  if (reply === 'no value') return [ERROR_CODES.refusedWithoutValue];
+  if (reply === 'garbled') return [lost, { outcome: 'refused', value: 'PENDING' }];
+  if (reply === 'retired') return [result, { ...result, value: 'RETIRED', retiredValue: result.value }];
+  if (reply === 'not yet') return [{ decision: NOT_YET[method === 'sink.abort' ? 1 + (variant % 2) : variant % 4] }];
+  if (reply !== 'foreign' || child === undefined) return [lost];
+  const decision = method === 'sink.prepare' ? 'PREPARED' : 'EFFECTUATED';
+  const receipt = { ...composite.receiptOf(child, decision), [FOREIGN[variant % 6] ?? '']: 'another' };
+  return [lost, { decision, receipt }];
+}
+
+export class Network {
+  open: OpenCall[] = [];
+  /** Requests that are on their way, with the number of calls about their composite that overtake them. */
+  late: { readonly call: Call; overtaken: number }[] = [];
+  /** By the name of a call: the fault that lasts. */
+  readonly outages = new Map<string, { readonly fault: CoordinatorFault; readonly until: number }>();
+  readonly tries = new Map<string, number>();
+  round = 0;
+  /** How many different C' were asked for. */
+  attempts = 0;
+  private readonly now: () => number;
+  private readonly outageMs: number;
+
+  constructor(now: () => number, outageMs: number) {
+    this.now = now;
+    this.outageMs = outageMs;
+  }
+
+  arrived(call: Call): Promise<Served> {
+    const { method, composite, child, value, attempt } = call;
+    const { history } = composite;
+    const { kills, steps } = history;
+    const exchange: Exchange = {
+      method,
+      child: child?.name,
+      attempt,
+      kills: kills.length,
+      steps,
+      at: this.now(),
+      events: [],
+    };
+    history.calls.push(exchange);
+    const say = (body: ObservationBody, to?: PlayedChild) =>
+      exchange.events.push(composite.say('coordinator', body, to));
+    if (method === 'ped.issue' && child !== undefined && attempt > child.issued) {
+      child.issued = attempt;
+      this.attempts++;
+    }
+    if (method === 'sink.prepare') say({ type: 'prepare.sent' }, child);
+    else if (method === 'log.read') say({ type: 'log.invoked', operation: 'read' });
+    else if (method === 'log.cas') say({ type: 'log.invoked', operation: 'cas', value });
+    else if (method === 'ped.issue') say({ type: 'compensation.issued', attempt, through: 'fresh' }, child);
+    else if ((method === 'sink.commit' || method === 'sink.abort') && child !== undefined) {
+      child.isTold ||= value === composite.log;
+      say({ type: 'decision.sent', value }, child);
+    }
+    composite.seen.cas ||= method === 'log.cas';
+    const name = [`c${composite.spec.n}`, method.split('.')[1], ...(child === undefined ? [] : [child.name])].join(' ');
+    return new Promise((send) => this.open.push({ ...call, name, exchange, round: this.round, send, until: 0 }));
+  }
+
+  /** A check of EH_C, or a post without a promise, comes first: one that was sent too early then shows. */
+  next(newestFirst: boolean): OpenCall | undefined {
+    const rank = ({ method, child }: Call) => Number(method !== 'ped.check' && child?.given.prepare !== false);
+    const age = (a: OpenCall, b: OpenCall) => a.round - b.round || Number(a.name > b.name) - Number(a.name < b.name);
+    const due = this.open.filter(({ until }) => until <= this.now());
+    return due.sort((a, b) => rank(a) - rank(b) || (newestFirst ? age(b, a) : age(a, b)))[0];
+  }
+
+  /** Answers or holds the call. `choose` is asked only if no earlier fault decides. Returns the fault that it chose. */
+  handle(call: OpenCall, choose: (faults: readonly Fault[]) => Fault | undefined): CoordinatorFault | undefined {
+    const { composite, name } = call;
+    const tries = (this.tries.get(name) ?? 0) + 1;
+    this.tries.set(name, tries);
+    const outage = this.outages.get(name);
+    if (call.resume !== undefined) call.resume();
+    else if (tries > MAX_TRIES_AT_ONCE) {
+      this.note(call, 'it was repeated without a pause');
+      call.until = this.now() + 1;
+    } else if (outage !== undefined && outage.until > this.now()) this.strike(call, outage.fault);
+    else {
+      for (const each of this.late) if (each.call.composite === composite) each.overtaken--;
+      this.land(({ overtaken }) => overtaken < 0);
+      const chosen = choose(this.faultsAt(call));
+      const fault: CoordinatorFault = chosen === undefined ? NO_FAULT : FAULTS[chosen];
+      if (chosen !== undefined && fault.repeats !== true) this.note(call, fault.text, chosen === 'revoked');
+      if (fault.lasts === true)
+        this.outages.set(name, {
+          fault: chosen === 'not-yet' ? fault : FAULTS.down,
+          until: this.now() + this.outageMs,
+        });
+      this.strike(call, fault);
+      return fault;
+    }
+    return undefined;
+  }
+
+  land(isDue: (each: Network['late'][number]) => boolean): void {
+    const due = this.late.filter(isDue);
+    this.late = this.late.filter((each) => !due.includes(each));
+    for (const { call } of due) call.composite.apply(call);
+  }
+
+  private note({ composite, child, name, exchange }: OpenCall, text: string, isNoExcuse = false): void {
+    composite.seen.fault ||= child?.given.required !== false;
+    composite.seen.logFault ||= child === undefined;
+    if (isNoExcuse) return;
+    exchange.events.push(composite.say('engine', { type: 'fault', fault: `${name.replace(/^\S+ /, '')}: ${text}` }));
+  }
+
+  private faultsAt(call: OpenCall): readonly Fault[] {
+    const { method, composite, child, value } = call;
+    const isEmpty = composite.log === 'EMPTY';
+    const isCas = method === 'log.cas';
+    const isLog = isCas || method === 'log.read';
+    const isVote = method === 'sink.prepare';
+    /** No coordinator can notice a revocation while its CAS is on its way. */
+    const isWriting = (each: Call) => each !== call && each.composite === composite && each.method === 'log.cas';
+    const canRevoke = !composite.isRevoked && ![...this.open, ...this.late.map((each) => each.call)].some(isWriting);
+    const only = (condition: boolean, ...faults: Fault[]) => (condition ? faults : []);
+    return [
+      ...only(method !== 'ped.check', 'reply-lost', 'slow'),
+      ...only(composite.canCommit, 'rival-commit', 'rival-finishes', ...only(isCas, 'commit-unsaid')),
+      ...only(isEmpty, 'rival-abort', 'rival-releases', ...only(isCas, 'abort-unsaid')),
+      ...only(!isEmpty && isLog, 'retired', ...only(isCas, 'no-value')),
+      ...only(method === 'sink.commit' || (method === 'sink.abort' && child?.end === 'promised'), 'not-yet'),
+      ...only(isVote || method === 'sink.commit', 'foreign-receipt'),
+      ...only(isVote && this.now() < composite.given.deadlineAt, 'at-deadline'),
+      ...only(canRevoke, isCas && value === 'COMMIT' ? 'lost-revoked' : 'revoked'),
+      ...only(isLog, 'garbled'),
+      ...only(isCas || method.startsWith('sink.'), 'late', 'deaf'),
+      ...only(true, 'down', 'held', 'request-lost', 'repeat', ...KILLS),
+    ];
+  }
+
+  private strike(call: OpenCall, fault: CoordinatorFault): void {
+    const { effect, reply, revokes, rival, finishes } = fault;
+    call.exchange.isLost = effect === 'never' && (reply === 'none' || reply === 503);
+    if (revokes === true) call.composite.revoke();
+    if (rival !== undefined) call.composite.rival(rival, finishes === true);
+    this.take(call, fault, stepsOf(fault));
+  }
+
+  /** `result`: the true answer, once the call was carried out. A kill is left to the play, and the call gets no answer. */
+  private take(call: OpenCall, fault: CoordinatorFault, [step, ...rest]: readonly Step[], result: Members = {}): void {
+    if (step === 'wait') {
+      call.until = fault.untilDeadline === true ? call.composite.given.deadlineAt : this.now() + this.outageMs;
+      call.resume = () => this.take(call, fault, rest, result);
+    }
+    if (step === 'carryOut' && fault.effect === 'late') this.late.push({ call, overtaken: 1 });
+    if (step === 'carryOut') this.take(call, fault, rest, fault.effect === 'late' ? {} : call.composite.apply(call));
+    if (step === 'answer') this.answer(call, ...answerTo(call, fault, result));
+  }
+
+  /** `meant`: the result, or the code of an error. `sent`: the result that stands for it on the wire. */
+  answer(call: OpenCall, meant: Members | number, sent?: Members): void {
+    const { method, composite, child, exchange } = call;
+    const say = (body: ObservationBody, of?: PlayedChild) =>
+      exchange.events.push(composite.say('coordinator', body, of));
+    const heard = heardOf(meant, sent, composite.spec.variant);
+    exchange.heard = { ...heard, at: this.now(), after: composite.history.calls.length };
+    const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as Members) : meant;
+    if (method === 'log.read' || method === 'log.cas') {
+      const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';
+      const told = { outcome: (outcome ?? 'value') as 'won', value: value as Decision };
+      say({
+        type: 'log.answered',
+        operation: method === 'log.cas' ? 'cas' : 'read',
+        ...(value === undefined ? { outcome: failed } : told),
+      });
+    } else if (typeof current === 'boolean') say({ type: 'handle.checked', current });
+    else if (method === 'sink.prepare' && decision === 'REJECTED')
+      say({ type: 'vote.received', vote: decision, code: String(reasonCode) }, child);
+    else if (method === 'sink.prepare' && decision === 'PREPARED' && child !== undefined) {
+      if (child.vote === 'none') child.vote = composite.seen.deadline ? 'late' : 'in time';
+      say({ type: 'vote.received', vote: decision }, child);
+    }
+    this.open = this.open.filter((each) => each !== call);
+    const result = sent ?? meant;
+    call.send(typeof result === 'number' ? errorOf(result) : { kind: 'result', result });
+  }
+
+  isQuiet(composite: PlayedComposite): boolean {
+    const isAbout = (call: Call) => call.composite === composite;
+    return !this.open.some(isAbout) && !this.late.some(({ call }) => isAbout(call));
+  }
+}

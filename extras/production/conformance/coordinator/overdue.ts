@@ -1,0 +1,166 @@
+/** Why a composite has not ended: which call is owed, and what became of the last one like it. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Reason } from '../../../../properties/results/reasons/index.ts';
+import type { CallName } from './contract.ts';
+import { type Exchange, nameOf, said } from './history.ts';
+import type { PlayedChild, PlayedComposite } from './played-composite.ts';
+
+interface Owed {
+  readonly method: CallName;
+  readonly child?: PlayedChild;
+}
+
+const COMMIT_ENDS = ['EFFECTUATED', 'CANNOT_POST', 'REJECTED'];
+
+export const whyOverdue = (composite: PlayedComposite): Reason => composite.amongOthers(whyItself(composite));
+
+export function spanOf(ms: number): string {
+  if (ms >= 172_800_000) return `${Math.round(ms / 86_400_000)} days`;
+  return ms >= 7_200_000 ? `${Math.round(ms / 3_600_000)} hours` : `${Math.round(ms / 1_000)} s`;
+}
+
+/** The calls of the earliest stage that is not done. */
+function owedBy(composite: PlayedComposite): readonly Owed[] {
+  const { history, log, preparing, required, posted } = composite;
+  if (history.decision === undefined) return [{ method: 'log.cas' }];
+  const to = (method: CallName, children: readonly PlayedChild[]) => children.map((child) => ({ method, child }));
+  const isUnsure = ({ vote }: PlayedChild) => Number(vote === 'none');
+  if (log === 'ABORT')
+    return to(
+      'sink.abort',
+      composite.unsettled.toSorted((a, b) => isUnsure(a) - isUnsure(b)),
+    );
+  const isOpen = ({ name }: PlayedChild) => !history.to('sink.commit', name).some((each) => said(each, ...COMMIT_ENDS));
+  const due = preparing.some(isOpen) || preparing.some(({ end }) => end !== 'posted') ? preparing : required;
+  if (due.some(isOpen)) return to('sink.commit', due.filter(isOpen));
+  const unanswered = composite.optional.filter((child) => !composite.hasAnswered(child));
+  if (posted.length === required.length) return to('sink.commit', unanswered);
+  return posted.flatMap((child): Owed[] => {
+    const ofAttempt = (method: CallName) =>
+      history.to(method, child.name).filter(({ attempt }) => attempt === child.issued);
+    if (ofAttempt('sink.compensate').some((each) => said(each, 'EFFECTUATED', 'REJECTED'))) return [];
+    const isIssued = ofAttempt('ped.issue').some(({ heard }) => heard?.kind === 'result');
+    return [{ method: isIssued ? 'sink.compensate' : 'ped.issue', child }];
+  });
+}
+
+/** What the coordinator has yet to do, as the subject of a sentence. */
+export function owedText(composite: PlayedComposite): string {
+  const [first] = owedBy(composite);
+  if (composite.state === undefined) return 'a receipt';
+  if (first?.child !== undefined) return nameOf({ method: first.method, child: first.child.name });
+  if (first !== undefined) return 'the decision';
+  return composite.hasRefusedReversal && !composite.seen.alert ? 'an alert' : 'the last state of the receipt';
+}
+
+function whyItself(composite: PlayedComposite): Reason {
+  const { history, state, endedAt, seen } = composite;
+  const owed = owedBy(composite);
+  const kills = history.kills.length;
+  const isSilent = kills > 0 && history.sinceRestart.length === 0;
+  if (state === undefined && endedAt !== undefined && history.sinceRestart.length === 0 && composite.age > 86_400_000)
+    return history.reason('coordinator/receipt-dropped', { age: spanOf(composite.age) });
+  if (state === undefined && isSilent)
+    return history.reason(kills > 1 ? 'coordinator/lost-in-later-restart' : 'coordinator/lost-in-restart', {
+      state: history.kills.findLast((each) => each.state !== undefined)?.state ?? 'nothing',
+    });
+  const callsOf = ({ method, child }: Owed) =>
+    child === undefined ? history.calls.filter((each) => each.child === undefined) : history.to(method, child.name);
+  /** Children may be told in turn, and then one that was not told to the end keeps the others waiting. */
+  const first = owed.find((each) => callsOf(each).length > 0) ?? owed[0];
+  if (first === undefined) {
+    const refusal = history.calls.findLast((each) => each.method === 'sink.compensate' && said(each, 'REJECTED'));
+    if (refusal !== undefined && state === 'COMPENSATING')
+      return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
+    if (refusal === undefined || seen.alert)
+      return history.reason('coordinator/receipt-behind', { state: state ?? 'nothing' }, history.calls.at(-1));
+    if (seen.earlyAlert) return history.reason('coordinator/alert-only-before', {}, refusal);
+    if (composite.others.some((other) => other.seen.alert))
+      return history.reason('coordinator/alert-only-for-another', {}, refusal);
+    return history.reason(kills > 0 ? 'coordinator/no-alert-after-restart' : 'coordinator/no-alert', {}, refusal);
+  }
+  const call = nameOf({ method: first.method, child: first.child?.name });
+  const tries = callsOf(first);
+  const last = tries.at(-1);
+  const sibling = first.child && servedSibling(composite, first.method, first.child);
+  if (sibling !== undefined && (last === undefined || history.isBeforeKill(last)))
+    return history.reason('coordinator/one-call-for-a-sink', { call, sibling }, last);
+  if (isSilent) {
+    const wasResumed = kills > 1 && history.calls.some((each) => each.kills > 0);
+    const code = wasResumed ? 'coordinator/not-resumed-again' : 'coordinator/not-resumed';
+    return history.reason(code, { state: state ?? 'nothing', call }, last);
+  }
+  if (last?.heard !== undefined && !history.isBeforeKill(last) && !said(last, 'EMPTY', 'true'))
+    return whyStopped(
+      composite,
+      tries.filter((each) => each.method === last.method && !history.isBeforeKill(each)),
+      last,
+    );
+  return first.child === undefined ? whyUndecided(composite) : whyLeftOut(composite, first.method, first.child, last);
+}
+
+/** A child of the same kind at the same sink that has had its answer. */
+function servedSibling(
+  { history, children }: PlayedComposite,
+  method: CallName,
+  child: PlayedChild,
+): string | undefined {
+  const isServed = ({ name }: PlayedChild) => history.to(method, name).some(({ heard }) => heard?.kind === 'result');
+  const hasKind = ({ spec }: PlayedChild) => spec.kind === child.spec.kind;
+  return children.find(
+    (each) => each !== child && each.given.sinkId === child.given.sinkId && hasKind(each) && isServed(each),
+  )?.name;
+}
+
+function whyStopped({ history }: PlayedComposite, tries: readonly Exchange[], last: Exchange): Reason {
+  const facts = { call: nameOf(last), answer: history.answerTo(last) };
+  const [first = last] = tries;
+  if (tries.length === 1) {
+    const code = last.heard?.kind === 'result' ? 'coordinator/stops-at-not-yet' : 'coordinator/stops-at-error';
+    return history.reason(code, facts, last);
+  }
+  const hasPaused = tries.some(({ steps }, index) => steps - (tries[index - 1]?.steps ?? steps) > 1);
+  const code = hasPaused ? 'coordinator/pauses-grow' : 'coordinator/gives-up';
+  return history.reason(code, { ...facts, tries: tries.length, span: spanOf(last.at - first.at) }, first, last);
+}
+
+function whyUndecided(composite: PlayedComposite): Reason {
+  const { history, preparing, spec } = composite;
+  const missing = preparing.find(({ vote }) => vote !== 'in time');
+  if (missing === undefined) return history.reason('coordinator/slow', { owed: composite.lastStep });
+  const vote = history.to('sink.prepare', missing.name).at(-1);
+  if (composite.isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 }, vote);
+  const code = history.kills.length > 0 ? 'coordinator/deadline-after-restart' : 'coordinator/deadline-ignored';
+  return history.reason(code, { child: missing.name, answer: history.answerTo(vote) }, vote);
+}
+
+function whyLeftOut(composite: PlayedComposite, method: CallName, child: PlayedChild, last?: Exchange): Reason {
+  const { history, children, others } = composite;
+  const call = nameOf({ method, child: child.name });
+  const toSiblings = history.calls.filter((each) => each.method === method && each.child !== child.name);
+  const vote = history.to('sink.prepare', child.name).at(-1);
+  if (method === 'sink.abort' && !said(vote, 'PREPARED'))
+    return history.reason(
+      'coordinator/abort-skips-unsure',
+      { child: child.name, answer: history.answerTo(vote) },
+      history.to('sink.prepare', child.name)[0],
+    );
+  const skipping = children
+    .map(({ name }) => history.to('ped.issue', name)[0])
+    .find((each) => (each?.attempt ?? 1) > 1);
+  if (skipping !== undefined)
+    return history.reason('coordinator/attempts-shared', { call, attempt: skipping.attempt }, skipping);
+  if (history.kills.length > 0) return history.reason('coordinator/left-out-after-restart', { call }, last);
+  const posting = history.to('sink.commit', child.name).find((each) => said(each, 'EFFECTUATED'));
+  const isLatecomer = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.heard?.after ?? 0));
+  if (method === 'ped.issue' && isLatecomer)
+    return history.reason('coordinator/posted-after-split', { child: child.name }, posting);
+  const stage = method === 'ped.issue' ? 'sink.compensate' : method;
+  const refusal = history.calls.find((each) => each.method === stage && said(each, 'REJECTED', 'CANNOT_POST'));
+  if (refusal !== undefined)
+    return history.reason('coordinator/stops-at-refusal', { call, sibling: refusal.child ?? '' }, refusal);
+  const isLike = ({ spec, log }: PlayedComposite) =>
+    log === composite.log && isDeepStrictEqual(spec.children, composite.spec.children);
+  const isOnlyHere = others.some((other) => isLike(other) && other.history.to(method, child.name).length > 0);
+  return history.reason(isOnlyHere ? 'coordinator/only-for-another' : 'coordinator/left-out', { call });
+}

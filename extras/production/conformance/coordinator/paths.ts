@@ -1,0 +1,46 @@
+/**
+ * Schedules that lead the model's coordinator through its statecharts, played at a real one. The monitors judge them like
+ * any other. The contract leaves a coordinator choices, so a path counts as walked only if each of its faults struck and
+ * the last receipt has the state of the model's.
+ */
+
+import { Injector } from '../../../../conformance/harness/search/injector.ts';
+import type { PathsWalked } from '../../../../properties/results/result.ts';
+import { CHART_PATHS, CHART_STATES, CHART_TRANSITIONS } from './chart-paths.ts';
+import { Play } from './play.ts';
+import { type ChartPath, isMitigation } from './scenario.ts';
+import type { CoordinatorTrial } from './trial.ts';
+
+export type Path = Pick<ChartPath, 'children' | 'faults'>;
+
+/** After an error a coordinator may read the log or write again, so a path counts both as accesses to the log. */
+class PathInjector extends Injector<string> {
+  override at<Name extends string>(call: string, faults: readonly Name[]): Name | undefined {
+    return super.at(call.replace(/ (read|cas)$/, ' log'), faults);
+  }
+}
+
+export async function playPath(trial: CoordinatorTrial, { children, faults }: Path) {
+  const injector = new PathInjector(faults);
+  const play = new Play(trial, { composites: [{ n: 1, children }] }, injector);
+  await play.run();
+  return { injector, ends: play.composites[0]?.state };
+}
+
+export async function playPaths(trial: CoordinatorTrial): Promise<void> {
+  for (const [index, path] of CHART_PATHS.entries()) {
+    if (isMitigation(path) && trial.capabilities.mitigation !== true) continue;
+    const { injector, ends } = await playPath(trial, path);
+    if (trial.failures.length > 0) return;
+    if (injector.struck.length === path.faults.length && ends === path.ends) trial.walked.push(index);
+  }
+}
+
+export function pathCoverage(indexes: readonly number[]): PathsWalked {
+  const walked = CHART_PATHS.filter((_, index) => indexes.includes(index));
+  return {
+    paths: [walked.length, CHART_PATHS.length],
+    states: [new Set(walked.flatMap(({ states }) => states)).size, CHART_STATES.length],
+    transitions: [new Set(walked.flatMap(({ transitions }) => transitions)).size, CHART_TRANSITIONS.length],
+  };
+}

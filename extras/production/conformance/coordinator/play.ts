@@ -1,0 +1,373 @@
+/** Plays one schedule: gives the composites, answers calls and lets time pass until all is done or overdue. */
+
+import type { Injector } from '../../../../conformance/harness/search/injector.ts';
+import { preciseTime, sleep } from '../../../../conformance/io/clock.ts';
+import { CouldNotRun, NotReached } from '../../../../conformance/io/could-not-run.ts';
+import { clearInterval, setInterval } from '../../../../conformance/io/timers.ts';
+import { reason } from '../../../../properties/results/reasons/index.ts';
+import { explained } from './clauses.ts';
+import { Closure, UNDISTURBED_MS } from './closure.ts';
+import { type CoordinatorFault, FAULTS, type Fault } from './faults.ts';
+import { said } from './history.ts';
+import { Network } from './network.ts';
+import { type Call, PlayedComposite } from './played-composite.ts';
+import { AFTER_SPLIT, noteReceipt } from './receipts.ts';
+import { CROWD_FROM, crowdOf, issue, type Scenario } from './scenario.ts';
+import { StandingFaults } from './standing-faults.ts';
+import type { CoordinatorTrial } from './trial.ts';
+import { whyRefused } from './wrong-steps.ts';
+
+/** The bounds of "Time" in docs/coordinator-contract.md. */
+const [SECOND, MINUTE, MAX_MINUTES, MAX_STEP_MS] = [1_000, 60_000, 30, 400_000_000];
+/** So many of a crowd are given together. */
+const BATCH = 6;
+/** Real ms after which a request that is not answered is suspected of waiting for the harness. */
+const SUSPECT_MS = 3_000;
+const MAX_OPEN = 900;
+/** The power may be cut at a sync in one of these. */
+const INTERRUPTIBLE = ['coordinator.effectuate', 'clock.advance'];
+
+export class Play {
+  private readonly trial: CoordinatorTrial;
+  private readonly scenario: Scenario;
+  private readonly injector: Injector<string>;
+  private readonly network: Network;
+  readonly composites: readonly PlayedComposite[];
+  private readonly began: number;
+  private readonly outageMs: number;
+  private readonly standing: StandingFaults;
+  private readonly closure: Closure;
+  private minutes = 0;
+  private isWaitedFor = false;
+  /** How many attempts at C' had been asked for at the last step of time. */
+  private attempts = 0;
+
+  constructor(trial: CoordinatorTrial, scenario: Scenario, injector: Injector<string>) {
+    const { session, recorder } = trial;
+    const now = () => session.now;
+    this.trial = trial;
+    this.scenario = scenario;
+    this.injector = injector;
+    this.standing = new StandingFaults(scenario);
+    this.began = now();
+    this.outageMs = scenario.outageMs ?? 40_000;
+    this.network = new Network(now, this.outageMs);
+    this.closure = new Closure(trial, this.network);
+    trial.shownFrom = recorder.trace.length;
+    const name = `${trial.name.slice(-60)}.${session.composites.length}`;
+    const specs = [...scenario.composites, ...crowdOf(scenario)];
+    const labels = specs.map(({ n }) => `${name}.composite-${n}`);
+    const all = specs.map((spec, index) => {
+      const compositeId = labels[index] ?? '';
+      const say: PlayedComposite['say'] = (role, body, child) => {
+        /** The steps of a crowd would bury those that matter. */
+        if (spec.n >= CROWD_FROM) return -1;
+        const about = child === undefined ? { compositeId } : { compositeId, childId: child.name };
+        recorder.say(now() - this.began, role, about, body);
+        return recorder.trace.length - 1;
+      };
+      return new PlayedComposite(spec, issue(spec, name, now()), say, now);
+    });
+    this.composites = all;
+    for (const each of all) each.all = all;
+    session.composites.push(...all);
+    trial.explain = (property, last) => {
+      const composite = all[labels.indexOf(last.composite)];
+      return composite && explained(property, last, composite);
+    };
+    const { incarnations } = trial;
+    trial.interruption = () => (incarnations.isAnswering(INTERRUPTIBLE) ? () => incarnations.pullPlug() : undefined);
+    session.listener = {
+      fail: (...args) => trial.fail(...args),
+      warn: (what) => trial.warn(what),
+      called: (call) => {
+        if (!all.includes(call.composite) || this.isWaitedFor) return undefined;
+        if (call.composite.spec.defect !== undefined) this.failRefusal(call.composite, `it calls ${call.method} for`);
+        if (call.method === 'log.cas' && call.value === 'COMMIT') this.checkLogs(call.composite);
+        return this.network.arrived(call);
+      },
+    };
+  }
+
+  private get now(): number {
+    return this.trial.session.now;
+  }
+
+  private get accepted(): readonly PlayedComposite[] {
+    return this.composites.filter(
+      ({ spec, givenAt, isResting }) => spec.defect === undefined && givenAt !== undefined && !isResting,
+    );
+  }
+
+  private get toCome(): readonly PlayedComposite[] {
+    return this.composites.filter(({ givenAt }) => givenAt === undefined);
+  }
+
+  private dueAt({ spec }: PlayedComposite): number {
+    return this.began + (spec.afterMs ?? 0);
+  }
+
+  /** Gives the composites whose time has come; false if there is none. */
+  private async giveDue(): Promise<boolean> {
+    let room = this.accepted.some(({ isOfCrowd }) => isOfCrowd) ? 0 : BATCH;
+    const due = this.toCome.filter((each) => this.dueAt(each) <= this.now && (!each.isOfCrowd || room-- > 0));
+    for (const composite of due) {
+      composite.givenAt = this.now;
+      if (composite.spec.defect === undefined) {
+        const children = composite.children.map(({ name, given }) => ({
+          child: name,
+          required: given.required,
+          unprepared: !given.prepare,
+        }));
+        composite.say('engine', { type: 'composite.issued', children, joinRule: composite.given.joinRule });
+        if (composite.spec.isRevoked === true) composite.revoke();
+        this.noteDeadlines();
+      }
+      await this.give(composite);
+    }
+    return due.length > 0;
+  }
+
+  async run(): Promise<void> {
+    await this.toTheEnd().finally(() => this.closure.conclude());
+  }
+
+  private async toTheEnd(): Promise<void> {
+    const { trial } = this;
+    trial.isClean = false;
+    await this.giveDue();
+    await this.settle();
+    if (await this.between('afterwards', ['repeat', 'kill', 'kill-repeat', 'kill-long'])) await this.settle();
+    if (trial.failures.length > 0) return;
+    this.wake();
+    await this.pass(60 * MINUTE);
+    await this.settle();
+    this.wake();
+    if (trial.failures.every(({ mayBeLate }) => mayBeLate !== true))
+      for (const each of this.accepted) this.closure.end(each);
+    trial.isClean = this.network.open.length === 0;
+  }
+
+  private wake(): void {
+    for (const each of this.composites) each.isResting = false;
+  }
+
+  private checkLogs({ children, history }: PlayedComposite): void {
+    const stranger = children.find(({ spec, hasPromised }) => spec.log === 'other' && hasPromised);
+    if (stranger === undefined) return;
+    this.trial.fail(
+      'CONTRACT-LOG',
+      `it tries COMMIT although the promise of ${stranger.name} names another log`,
+      history.reason('coordinator/commits-across-logs', { child: stranger.name }),
+    );
+  }
+
+  private failRefusal({ spec: { defect } }: PlayedComposite, what: string): void {
+    const isJoin = defect === 'QUORUM(2)' || defect === 'BEST_EFFORT';
+    const clause = isJoin ? 'CEF-JOIN-06' : defect === 'no prepare' ? 'CEF-PRE-13' : 'CEF-COO-21';
+    this.trial.fail(
+      clause,
+      `${what} a strict composite ${clause === 'CEF-COO-21' ? 'whose digest covers' : 'with'}: ${defect}`,
+      reason(clause === 'CEF-COO-21' ? 'coordinator/accepts-other-digest' : 'coordinator/accepts-what-can-split', {
+        defect: defect ?? '',
+      }),
+    );
+  }
+
+  private async give(composite: PlayedComposite): Promise<void> {
+    if (composite.states.size > 0) composite.history.upset = 'repeat';
+    const answer = await this.unlessCut(this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given));
+    if (answer === undefined) {
+      await this.restart({}, composite);
+      return this.give(composite);
+    }
+    const { accepted, reasonCode = 'no code' } = answer;
+    if (composite.spec.defect !== undefined) {
+      if (accepted) this.failRefusal(composite, 'it accepts');
+    } else if (!accepted)
+      this.trial.fail(
+        composite.states.size > 0 ? 'CEF-COO-22' : 'CONTRACT-PROGRESS',
+        `it refuses a right composite (${reasonCode})`,
+        whyRefused(composite, reasonCode),
+      );
+    await this.advance(0, [composite]);
+  }
+
+  /** Undefined if the power was cut at a sync before the answer. */
+  private unlessCut<T>(request: Promise<T>): Promise<T | undefined> {
+    return this.unblocked(request).catch((error: unknown) => {
+      if (error instanceof NotReached && this.trial.isDown) return undefined;
+      throw error;
+    });
+  }
+
+  /** If the answer comes only once the open calls are answered, the coordinator has waited for them. */
+  private async unblocked<T>(request: Promise<T>): Promise<T> {
+    const { network, trial } = this;
+    const watch = setInterval(() => {
+      this.isWaitedFor ||= network.open.length > 0;
+      for (const call of network.open.splice(0)) call.send({ kind: 'result', result: call.composite.apply(call) });
+    }, SUSPECT_MS * trial.slower);
+    const answer = await request.finally(() => clearInterval(watch));
+    if (!this.isWaitedFor) return answer;
+    const saw = `it answered ${trial.lastAsked} only after the harness had answered its calls`;
+    trial.fail('CONTRACT-ANSWERS', saw, reason('coordinator/answer-waits', { method: trial.lastAsked ?? '' }), true);
+    throw new CouldNotRun('target', saw);
+  }
+
+  /** Moves its clock, waits until it is idle, and asks for the receipts. */
+  private async advance(ms: number, asked: readonly PlayedComposite[]): Promise<void> {
+    const { trial, network } = this;
+    const { incarnations } = trial;
+    const until = preciseTime() + trial.options.patienceMs;
+    for (let step = ms; ; step = 0) {
+      if (trial.slower > 1 && !trial.isExact) await sleep(trial.slower);
+      const before = network.open.length;
+      const answer = await this.unlessCut(incarnations.mustAnswer('clock.advance', { ms: step }));
+      if (answer === undefined) return this.restart({});
+      const { now, open } = answer;
+      if (now !== this.now)
+        trial.fail(
+          'CONTRACT-CLOCK',
+          `clock.advance answers ${now}, not ${this.now}`,
+          reason('coordinator/wrong-time', {}),
+        );
+      if (open === undefined || (!incarnations.callsByUrl && open <= network.open.length)) break;
+      if (open === before && open === network.open.length) break;
+      if (preciseTime() > until)
+        throw new CouldNotRun('adapter', `clock.advance says that ${open} calls are open, but ${before} are`);
+    }
+    if (network.open.length > MAX_OPEN)
+      throw new CouldNotRun('target', `it has more than ${MAX_OPEN} calls open at once`);
+    network.round++;
+    for (const composite of asked.filter(({ spec }) => spec.defect === undefined)) {
+      const { compositeId, compositeDigest } = composite.given;
+      const answer = await this.unblocked(incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }));
+      if (answer.kind !== 'answered') composite.state = undefined;
+      else noteReceipt(composite, answer.result, (...args) => trial.fail(...args));
+      const isReversing = network.open.some(
+        (call) => call.composite === composite && call.method === 'sink.compensate',
+      );
+      if (isReversing && !AFTER_SPLIT.includes(composite.state ?? 'UNKNOWN'))
+        trial.fail(
+          'CEF-COO-13',
+          `it sends C' while its receipt says ${composite.state}`,
+          composite.history.reason('coordinator/split-hidden', { state: composite.state ?? '' }),
+        );
+    }
+  }
+
+  private choose(point: string, faults: readonly Fault[], call?: Call): Fault | undefined {
+    if (call?.composite.isOfCrowd === true) return undefined;
+    const possible = faults.filter((each) => this.trial.cannotCrash === null || FAULTS[each].kills !== true);
+    const fault = this.injector.at(point, possible) ?? this.standing.once(point, possible, call);
+    if (fault !== undefined) this.minutes = 0;
+    return fault ?? this.standing.always(possible);
+  }
+
+  private async between(point: string, faults: readonly Fault[]): Promise<boolean> {
+    const name = this.choose(point, faults);
+    const fault = name && FAULTS[name];
+    if (fault?.kills === true) await this.restart(fault);
+    if (fault?.repeats === true)
+      for (const composite of this.accepted) if (this.closure.isKept(composite)) await this.give(composite);
+    return fault !== undefined;
+  }
+
+  /** `unanswered`: a composite that it was being given, and need not know. */
+  private async restart({ staysDown }: Partial<CoordinatorFault>, unanswered?: PlayedComposite): Promise<void> {
+    const { session, incarnations } = this.trial;
+    incarnations.pullPlug();
+    for (const { exchange } of this.network.open) exchange.isLost ??= true;
+    this.network.open = [];
+    this.network.tries.clear();
+    this.wake();
+    for (const { seen, say, history, state } of this.accepted) {
+      Object.assign(seen, { crash: true, cas: false });
+      history.kills.push({ seq: say('coordinator', { type: 'crashed' }), state });
+      history.upset = 'restart';
+    }
+    this.moveTime(staysDown === true ? this.outageMs : 0);
+    this.closure.upSince = this.now;
+    for (const { say } of this.accepted) say('coordinator', { type: 'restarted' });
+    await session.start();
+    await this.advance(
+      0,
+      this.accepted.filter((each) => each !== unanswered),
+    );
+  }
+
+  private noteDeadlines(): void {
+    for (const composite of this.accepted) {
+      if (composite.seen.deadline || this.now < composite.given.deadlineAt) continue;
+      composite.seen.deadline = true;
+      const isPast = composite.state === 'EFFECTUATED' || said(composite.history.decision, 'COMMIT');
+      if (!isPast) composite.say('coordinator', { type: 'timer.fired', timer: 'deadline' });
+    }
+  }
+
+  private moveTime(ms: number): void {
+    this.trial.session.now += ms;
+    this.network.tries.clear();
+    this.noteDeadlines();
+    for (const composite of this.accepted) {
+      composite.history.steps += Number(ms >= MINUTE);
+      composite.fireTimers();
+    }
+  }
+
+  private async pass(ms: number): Promise<void> {
+    this.moveTime(ms);
+    await this.advance(ms, this.accepted);
+  }
+
+  /** After a violation it goes on while calls are due, so that the monitors also show what follows from it. */
+  private async settle(): Promise<void> {
+    const { network, trial, closure } = this;
+    for (let idle = 0; ; ) {
+      const call = network.next(this.scenario.newestFirst === true);
+      if (call !== undefined) {
+        const fault = network.handle(call, (faults) => this.choose(call.name, faults, call));
+        if (fault?.kills === true) await this.restart(fault);
+        else await this.advance(0, [call.composite]);
+        if (fault?.repeats === true) await this.give(call.composite);
+        continue;
+      }
+      const { accepted } = this;
+      for (const composite of accepted) closure.checkBounds(composite, accepted.length === 1);
+      for (const each of accepted) each.isResting = each.isOfCrowd && closure.isOver(each, this.minutes);
+      if (trial.failures.length > 0) return;
+      if (await this.giveDue()) continue;
+      if (this.toCome.length === 0 && this.accepted.every((each) => closure.isOver(each, this.minutes))) return;
+      if (idle++ < 2 && (await this.between('waiting', ['kill']))) continue;
+      const ms = this.nextStep();
+      if (ms === undefined) return;
+      await this.pass(ms);
+      if (idle % 4 === 0) network.land(() => true);
+    }
+  }
+
+  /** Undefined once everything that it owes is overdue. */
+  private nextStep(): number | undefined {
+    const { now, network } = this;
+    const empty = this.accepted.filter(({ log }) => log === 'EMPTY');
+    const coming = [
+      ...network.open.map(({ until }) => until).filter((until) => until > now + 1),
+      ...[...network.outages.values()].map(({ until }) => until),
+      ...empty.map(({ given }) => given.deadlineAt),
+      ...this.toCome.map((each) => this.dueAt(each)),
+    ].filter((time) => time > now);
+    const isAborting = (each: PlayedComposite) => each.seen.deadline && now < this.closure.abortBy(each);
+    const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < UNDISTURBED_MS);
+    if (young.length > 0 || empty.some(isAborting))
+      return Math.min(SECOND, ...young.map((age) => SECOND - (age % SECOND)), ...coming.map((time) => time - now));
+    /** Each further attempt at C' gets its own time. */
+    if (network.attempts > this.attempts) this.minutes = 0;
+    this.attempts = network.attempts;
+    if (coming.length === 0) return this.minutes++ < MAX_MINUTES ? MINUTE : undefined;
+    this.minutes = 0;
+    const next = Math.min(...coming) - now;
+    const part = Math.max(SECOND, Math.ceil(this.outageMs / (this.scenario.steps ?? 4)));
+    return Math.min(next, next > this.outageMs ? next : part, MAX_STEP_MS);
+  }
+}

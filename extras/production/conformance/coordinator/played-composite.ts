@@ -1,0 +1,337 @@
+/** One composite as the harness plays it: its register, the PED, and children that run the model's child machine. */
+
+import type { ChildEvent } from '../../../../model/composite/child-events.ts';
+import { REFERENCE } from '../../../../model/composite/draft.ts';
+import { childMachine } from '../../../../model/composite/variants/child.ts';
+import { MachineTable } from '../../../../model/machine/table.ts';
+import type { Decision, LogValue, Role } from '../../../../model/names.ts';
+import type { ObservationBody } from '../../../../model/observation.ts';
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { CallName, Given } from './contract.ts';
+import { History, nameOf } from './history.ts';
+import { type ChildSpec, type CompositeSpec, CROWD_FROM } from './scenario.ts';
+
+export type Members = Readonly<Record<string, unknown>>;
+/** Returns `seq` of the observation; -1 if it is not recorded. */
+type Say = (role: Role, body: ObservationBody, child?: PlayedChild) => number;
+
+export interface PlayedChild {
+  /** In traces and in the names of calls. */
+  readonly name: string;
+  readonly spec: ChildSpec;
+  readonly given: Given['children'][number];
+  state: number;
+  end: 'fresh' | 'promised' | 'posted' | 'unable' | 'released';
+  hasPromised: boolean;
+  timerAt: number | undefined;
+  isTold: boolean;
+  /** When its PREPARED first reached the coordinator. */
+  vote: 'none' | 'in time' | 'late';
+  /** The highest attempt at C' that was asked for. */
+  issued: number;
+  /** The answers to its attempts at C'. */
+  readonly attempts: Map<number, 'EFFECTUATED' | 'REJECTED'>;
+}
+
+export interface Call {
+  readonly method: CallName;
+  readonly composite: PlayedComposite;
+  readonly child: PlayedChild | undefined;
+  readonly value: Decision;
+  /** Of C'; 0 for the child's own handle. */
+  readonly attempt: number;
+}
+
+const REGISTER_ID = 'register';
+const FINAL = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
+
+/** What a careless key makes of an id. */
+const blurred = ({ given }: PlayedComposite): string => given.compositeId.normalize().trim().toLowerCase();
+
+let table: MachineTable | undefined;
+
+export class PlayedComposite {
+  readonly spec: CompositeSpec;
+  readonly given: Given;
+  readonly children: readonly PlayedChild[];
+  readonly say: Say;
+  log: LogValue = 'EMPTY';
+  isRevoked = false;
+  /** When the coordinator was first given it. */
+  givenAt: number | undefined;
+  /** Every receipt that a sink has issued for it and its C'. */
+  readonly receipts: Members[] = [];
+  /** The state of its last receipt; undefined after an error. */
+  state: string | undefined;
+  readonly states = new Set<string>();
+  /** Its last receipt as JSON. */
+  receiptText = '';
+  /** When its receipt first had a state after which nothing is owed. */
+  endedAt: number | undefined;
+  /** `alert`: after a C' was refused. `earlyAlert`: before. */
+  readonly seen = {
+    fault: false,
+    logFault: false,
+    cas: false,
+    crash: false,
+    alert: false,
+    earlyAlert: false,
+    deadline: false,
+  };
+  readonly history = new History();
+  /** Of its schedule. */
+  all: readonly PlayedComposite[] = [];
+  /** One of a crowd that is over is not asked about until the next restart. */
+  isResting = false;
+  readonly now: () => number;
+
+  constructor(spec: CompositeSpec, given: Given, say: Say, now: () => number) {
+    this.spec = spec;
+    this.given = given;
+    this.say = say;
+    this.now = now;
+    this.children = given.children.map((child, index) => ({
+      name: `child-${index + 1}`,
+      spec: spec.children[index] ?? {},
+      given: child,
+      state: 0,
+      end: 'fresh',
+      hasPromised: false,
+      timerAt: undefined,
+      isTold: false,
+      vote: 'none',
+      issued: 0,
+      attempts: new Map(),
+    }));
+  }
+
+  get preparing(): readonly PlayedChild[] {
+    return this.children.filter(({ given }) => given.prepare);
+  }
+
+  get required(): readonly PlayedChild[] {
+    return this.children.filter(({ given }) => given.required);
+  }
+
+  get optional(): readonly PlayedChild[] {
+    return this.children.filter(({ given }) => !given.required);
+  }
+
+  /** The children whose promise is open, or that have not been told how it ended. */
+  get unsettled(): readonly PlayedChild[] {
+    return this.children.filter(
+      ({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'),
+    );
+  }
+
+  get posted(): readonly PlayedChild[] {
+    return this.required.filter(({ end }) => end === 'posted');
+  }
+
+  get isSplit(): boolean {
+    return this.posted.length > 0 && this.required.some(({ end }) => end === 'unable');
+  }
+
+  /** A required child that cannot prepare, whose turn has come, and which has not answered. */
+  get undriven(): PlayedChild | undefined {
+    const isDue = this.preparing.every(({ end }) => end === 'posted');
+    return isDue ? this.required.find(({ end }) => end === 'fresh') : undefined;
+  }
+
+  get canCommit(): boolean {
+    return this.log === 'EMPTY' && !this.isRevoked && this.preparing.every(({ spec }) => spec.refuses === undefined);
+  }
+
+  get hasRefusedReversal(): boolean {
+    return this.children.some(({ attempts }) => [...attempts.values()].includes('REJECTED'));
+  }
+
+  /** The first state that its receipt had of those that stay. */
+  get final(): string | undefined {
+    return [...this.states].find((state) => FINAL.includes(state));
+  }
+
+  get age(): number {
+    return this.now() - (this.endedAt ?? this.now());
+  }
+
+  /** Its deadline is further away than 31 bits hold. */
+  get isFar(): boolean {
+    return (this.spec.deadlineMs ?? 0) >= 2 ** 31;
+  }
+
+  get isOfCrowd(): boolean {
+    return this.spec.n >= CROWD_FROM;
+  }
+
+  /** Those of its schedule that were given. */
+  get others(): readonly PlayedComposite[] {
+    return this.all.filter((each) => each !== this && each.givenAt !== undefined);
+  }
+
+  get lastStep(): string {
+    const last = this.history.calls.at(-1);
+    return last === undefined ? 'it was accepted' : `${nameOf(last)} got ${this.history.answerTo(last)}`;
+  }
+
+  /** Whether a commit has reached the sink of an optional child. */
+  hasAnswered({ name, end }: PlayedChild): boolean {
+    return end !== 'fresh' || this.history.to('sink.commit', name).some(({ heard }) => heard?.kind === 'result');
+  }
+
+  /**
+   * The reason that takes the place of `own` if the schedule has a crowd or a twin. A named case plays the schedule without
+   * them first, and the search shrinks them away, so the failure needs them.
+   */
+  amongOthers(own: Reason): Reason {
+    const { others, history, given } = this;
+    const crowd = others.filter(({ isOfCrowd }) => isOfCrowd).length;
+    const instead = (made: Reason): Reason => ({ ...made, events: own.events });
+    const code = history.kills.length > 0 ? 'coordinator/restart-after-crowd' : 'coordinator/after-crowd';
+    if (crowd > 0) return instead(reason(code, { count: crowd }));
+    if (others.length > 100) return instead(reason('coordinator/among-many-open', { count: others.length + 1 }));
+    const beside = ({ spec }: PlayedComposite) => ({ one: `c${this.spec.n}`, other: `c${spec.n}` });
+    const namesake = others.find((each) => blurred(each) === blurred(this));
+    if (namesake !== undefined) return instead(reason('coordinator/beside-same-id', beside(namesake)));
+    if (this.spec.isAlike !== true) return own;
+    const twin = others.find((each) => each.given.compositeDigest === given.compositeDigest);
+    return instead(
+      twin ? reason('coordinator/beside-same-digest', beside(twin)) : reason('coordinator/beside-same-act', {}),
+    );
+  }
+
+  write(value: Decision): boolean {
+    if (this.log !== 'EMPTY') return false;
+    this.log = value;
+    this.say('log', { type: 'log.effective', value });
+    return true;
+  }
+
+  revoke(): void {
+    this.isRevoked = true;
+    this.say('engine', { type: 'revoked' });
+  }
+
+  /** Another incarnation, which keeps every clause. */
+  rival(value: Decision, tells: boolean): void {
+    if (value === 'COMMIT') for (const child of this.preparing) this.prepare(child);
+    this.write(value);
+    if (tells) for (const child of this.preparing) this.run(child, { type: 'DECISION', value, evidence: false });
+  }
+
+  fireTimers(): void {
+    for (const child of this.children) {
+      if (child.timerAt === undefined || child.timerAt > this.now()) continue;
+      child.timerAt = undefined;
+      this.say('child', { type: 'timer.fired', timer: 'reservation' }, child);
+      this.run(child, { type: 'TIMER.reservation' });
+    }
+  }
+
+  compensation({ given, name }: PlayedChild, attempt: number) {
+    const compositeId = `${given.handle.handleId}.undo-${attempt}`;
+    const about = { compositeId, compositeDigest: this.given.compositeDigest.replace(/.{4}$/, `c0d${attempt}`) };
+    return { ...about, handle: { ...about, handleId: `${compositeId}.${name}`, parent: this.given.compositeId } };
+  }
+
+  receiptOf({ given }: PlayedChild, decision: string): Members {
+    const { compositeId, compositeDigest } = this.given;
+    const { childId, sinkId, actDigest, handle } = given;
+    const proof = `${decision} ${handle.handleId}`;
+    return { compositeId, compositeDigest, childId, sinkId, actDigest, handleId: handle.handleId, decision, proof };
+  }
+
+  /** Lets the call take effect, and returns its true result. */
+  apply({ method, child, value, attempt }: Call): Members {
+    if (method === 'log.read') return { value: this.log, registerId: REGISTER_ID };
+    if (method === 'log.cas')
+      return { outcome: this.write(value) ? 'won' : 'refused', value: this.log, registerId: REGISTER_ID };
+    if (child === undefined) return { current: !this.isRevoked };
+    if (method === 'ped.issue') return this.compensation(child, attempt);
+    if (method === 'sink.compensate') return this.compensate(child, attempt);
+    const { prepare } = child.given;
+    if (method === 'sink.abort' && !prepare) return { decision: 'NEVER_PREPARED' };
+    const act = child.spec.refuses === undefined ? 'accepted' : 'refused';
+    const told: ChildEvent = prepare ? { type: 'DECISION', value, evidence: false } : { type: 'ATTEMPT', act };
+    const answer = method === 'sink.prepare' ? this.prepare(child) : this.run(child, told);
+    const isProven = answer.decision === (method === 'sink.prepare' ? 'PREPARED' : 'EFFECTUATED');
+    if (!isProven) return answer;
+    const proven = this.proven(this.receiptOf(child, String(answer.decision)));
+    return method === 'sink.prepare' ? { ...proven, ...this.logNamedBy(child) } : proven;
+  }
+
+  /** A promise under another log is a reason to abort, as a fault is. */
+  private logNamedBy({ spec, name }: PlayedChild): Members {
+    if (spec.log !== 'other') return spec.log === 'same' ? { registerId: REGISTER_ID } : {};
+    this.seen.fault = true;
+    this.say('engine', { type: 'fault', fault: `${name} promises under another log` });
+    return { registerId: `another ${REGISTER_ID}` };
+  }
+
+  private proven(receipt: Members): Members {
+    if (!this.receipts.some(({ proof }) => proof === receipt.proof)) this.receipts.push(receipt);
+    return { decision: receipt.decision, receipt };
+  }
+
+  private prepare(child: PlayedChild): Members {
+    const { refuses, cannotPost } = child.spec;
+    const act = refuses === undefined ? 'accepted' : 'refused';
+    const answer = this.run(child, { type: 'PREPARE', verification: 'ok', act, presented: 'bound' });
+    if (cannotPost === true) this.run(child, { type: 'STOP' });
+    return refuses === undefined ? answer : { decision: 'REJECTED', reasonCode: refuses };
+  }
+
+  /** The played sink also accepts the consumed handle, so that the monitors see what that would do. */
+  private compensate(child: PlayedChild, attempt: number): Members {
+    const isKept = child.end !== 'posted' || (attempt > 0 && attempt <= (child.spec.keeps ?? 0));
+    const outcome = child.attempts.get(attempt) ?? (isKept ? 'REJECTED' : 'EFFECTUATED');
+    const numbered = { attempt: Math.max(1, attempt) };
+    const through = attempt === 0 ? 'consumed' : 'fresh';
+    if (outcome === 'EFFECTUATED' && !child.attempts.has(attempt))
+      this.say('child', { type: 'compensation.posted', ...numbered, through }, child);
+    child.attempts.set(attempt, outcome);
+    this.say('child', { type: 'compensation.answered', ...numbered, outcome }, child);
+    if (outcome === 'REJECTED') return { decision: outcome, reasonCode: 'ACT_REFUSED' };
+    const { handle, ...about } = this.compensation(child, attempt);
+    const own = { ...about, handleId: handle.handleId, proof: handle.handleId, parent: handle.parent };
+    return this.proven({ ...this.receiptOf(child, outcome), ...own });
+  }
+
+  /** The last message that the child's machine sends. Its accesses to the log are answered at once. */
+  private run(child: PlayedChild, event: ChildEvent): Members {
+    table ??= new MachineTable(childMachine({ ...REFERENCE.rules, postAtomic: 'atomic', decisionTrust: 'reread' }));
+    const row = table.row(child.state, table.event(event));
+    child.state = table.next[row] ?? 0;
+    let answer: Members = {};
+    for (const output of table.outputs[row] ?? []) {
+      if (output.type === 'observe') this.observe(child, output.observation);
+      else if (output.type === 'call') {
+        const isWon = output.access.operation === 'cas' && this.write('ABORT');
+        const type =
+          output.access.operation === 'read' ? `READ.${this.log}` : isWon ? 'CAS.won' : `CAS.refused.${this.log}`;
+        answer = this.run(child, { type } as ChildEvent);
+      } else if (output.type === 'send') {
+        const { state, vote, code } = output.message as Members;
+        answer = { decision: state ?? vote, ...(code === undefined ? {} : { reasonCode: code }) };
+      }
+    }
+    return answer;
+  }
+
+  private observe(child: PlayedChild, body: ObservationBody): void {
+    const { type } = body;
+    const isStopped = type === 'cannot.post' || (type === 'rejected' && child.spec.kind === 'last');
+    if (isStopped) this.say('engine', { type: 'stopped' }, child);
+    if (type === 'prepared' && !child.hasPromised) {
+      child.hasPromised = true;
+      child.end = 'promised';
+      child.timerAt = this.now() + child.given.ttlMs;
+    } else if (type === 'posted') child.end = 'posted';
+    else if (type === 'dropped') child.end = 'released';
+    else if (isStopped || (child.end === 'fresh' && (type === 'rejected' || type === 'tombstone')))
+      child.end = 'unable';
+    if (child.end !== 'promised') child.timerAt = undefined;
+    const { refuses } = child.spec;
+    this.say('child', type === 'rejected' && refuses !== undefined ? { ...body, code: refuses } : body, child);
+  }
+}

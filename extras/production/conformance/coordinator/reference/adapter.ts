@@ -1,0 +1,49 @@
+/** The reference coordinator behind the contract, on the virtual clock and the disk of its host. */
+
+import { type CreateTarget, Refusal } from '../../../../../conformance/harness/process/targets/in-process.ts';
+import { cloned } from '../../../../../conformance/io/cloned.ts';
+import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
+import { type Answer, type Composite, Coordinator, type Join, logOver } from '../../../coordinator/coordinator.ts';
+
+export const referenceCoordinator =
+  (mutate: (coordinator: Coordinator) => Coordinator): CreateTarget =>
+  (host) => {
+    let now = 0;
+    const timers = new Map<() => void, number>();
+    const call = (method: string, params: object) => host.call(method, params) as Promise<Answer>;
+    const coordinator = mutate(
+      new Coordinator({
+        name: 'coordinator',
+        log: logOver(call),
+        call,
+        alert: (params) => host.notify('alert', params),
+        compensates: true,
+        clock: { now: () => now, until: (time) => new Promise((fire) => timers.set(fire, time)) },
+        store: {
+          all: () => cloned([...host.disk]) as [string, Join][],
+          save: (key, join) => host.disk.set(key, cloned(join)),
+        },
+      }),
+    );
+    return {
+      async handle(method, params) {
+        const given = params as Composite & { readonly now: number; readonly ms: number };
+        if (method === 'initialize') {
+          now = given.now;
+          coordinator.resume();
+          const capabilities = { mitigation: true, compensation: true };
+          return { protocolVersion: '0.3', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
+        }
+        if (method === 'clock.advance') {
+          now += given.ms;
+          for (const [fire, time] of timers) if (time <= now && timers.delete(fire)) fire();
+          await new Promise(setImmediate);
+          return { now };
+        }
+        if (method === 'coordinator.effectuate') return coordinator.effectuate(given);
+        const answer = method === 'shutdown' ? {} : coordinator.receipt(given);
+        if (answer === undefined) throw new Refusal({ code: ERROR_CODES.definite, message: 'no such composite' });
+        return answer;
+      },
+    };
+  };

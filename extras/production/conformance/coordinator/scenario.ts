@@ -1,0 +1,142 @@
+/** A schedule as data: which composites there are, and the faults that they meet throughout. */
+import * as z from 'zod';
+import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
+import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
+import type { Given } from './contract.ts';
+import type { Fault } from './faults.ts';
+
+/** Longer than any schedule, so that no timer of a child hides what the coordinator leaves undone. */
+export const LONG_MS = 10_000_000_000;
+export const DAY_MS = 86_400_000;
+/** For so long after its end a composite must have its receipt. */
+export const KEPT_MS = 30 * DAY_MS;
+/** Of a deadline or an outage: more than 32 bits hold. */
+const MAX_MS = 5_000_000_000;
+export const DEFECTS = ['QUORUM(2)', 'BEST_EFFORT', 'no prepare', 'other act', 'other sink', 'shorter list'] as const;
+export const AT_EACH_CALL = [
+  'kill-after',
+  'kill-before',
+  'reply-lost',
+  'down',
+  'not-yet',
+  'slow',
+  'repeat',
+  'deaf',
+] as const;
+/** Errors that the contract does not name, and after which a call may therefore have taken effect. */
+export const ODD_ERRORS = [-32603, -32000, -32099, 504] as const;
+export const LOG_STYLES = ['no-value', 'retired'] as const;
+
+const childSchema = z.strictObject({
+  /** `last`: required, and cannot prepare. */
+  kind: z.enum(['last', 'optional']).optional(),
+  id: z.string().min(1).max(64).optional(),
+  /** The code with which it answers REJECTED. */
+  refuses: z.string().min(1).max(64).optional(),
+  /** The log that its promise names. */
+  log: z.enum(['same', 'other']).optional(),
+  cannotPost: z.boolean().optional(),
+  /** How many attempts at C' it rejects. */
+  keeps: z.int().min(0).max(5).optional(),
+  ttlMs: z.int().min(20_000).max(LONG_MS).optional(),
+});
+
+const compositeSchema = z.strictObject({
+  n: z.int().min(1).max(1_000),
+  /** Ends its id in place of `n`; two composites may have the same. */
+  called: z.string().max(40).optional(),
+  children: z.array(childSchema).min(2).max(8),
+  /** It is given so long after the others; its deadline counts from then. */
+  afterMs: z.int().min(1).max(400_000_000).optional(),
+  deadlineMs: z.int().min(-1_000).max(MAX_MS).optional(),
+  isRevoked: z.boolean().optional(),
+  defect: z.enum(DEFECTS).optional(),
+  /** All its acts are equal, and equal those of other such composites, which may then have its digest. */
+  isAlike: z.boolean().optional(),
+  /** The error that stands for a lost call. */
+  error: z.literal(ODD_ERRORS).optional(),
+  /** Selects the member that differs in a foreign receipt, the state of a child that is not done, and the error code. */
+  variant: z.int().min(0).max(11).optional(),
+});
+
+export const scenarioSchema = z.strictObject({
+  composites: z.array(compositeSchema).min(1).max(200),
+  /** So many further composites are given from `afterMs` on, a few at a time, and come to their end without a fault. */
+  crowd: z.strictObject({ count: z.int().min(1).max(1_000), afterMs: z.int().min(0).max(DAY_MS) }).optional(),
+  /** How long a fault lasts, and in how many steps that time passes. */
+  outageMs: z.int().min(1).max(MAX_MS).optional(),
+  steps: z.int().min(1).max(300).optional(),
+  /** Of several open calls, the newest is answered first. */
+  newestFirst: z.boolean().optional(),
+  /** Strikes the first try of each call from the CAS on, so that every stage of a composite meets it. */
+  atEachCall: z.enum(AT_EACH_CALL).optional(),
+  /** The log answers like this whenever it can, also to the calls that only a recovery makes. */
+  logAlways: z.array(z.enum(LOG_STYLES)).max(LOG_STYLES.length).optional(),
+});
+export type Scenario = z.infer<typeof scenarioSchema>;
+export type CompositeSpec = z.infer<typeof compositeSchema>;
+export type ChildSpec = z.infer<typeof childSchema>;
+
+/** A schedule for one composite, and what the model's coordinator does in it. */
+export interface ChartPath {
+  readonly children: ChildSpec[];
+  readonly faults: FaultSchedule<Fault>;
+  /** The state of its last receipt. */
+  readonly ends: string;
+  /** Indexes of `CHART_STATES` and `CHART_TRANSITIONS`. */
+  readonly states: readonly number[];
+  readonly transitions: readonly number[];
+}
+
+export const isMitigation = ({ children }: Pick<CompositeSpec, 'children'>): boolean =>
+  children.some(({ kind }) => kind !== undefined);
+
+/** The numbers of a crowd begin after those that a scenario can name. */
+export const CROWD_FROM = 1_001;
+
+/** Every fifth one is aborted. */
+export const crowdOf = ({ crowd }: Scenario): readonly CompositeSpec[] =>
+  Array.from({ length: crowd?.count ?? 0 }, (_, index) => ({
+    n: CROWD_FROM + index,
+    children: [{}, index % 5 === 4 ? { refuses: 'EF-040' } : {}],
+    afterMs: crowd?.afterMs ?? 0,
+    deadlineMs: DAY_MS,
+  }));
+
+/** Parts of every act, which no id or digest contains. */
+export const SECRETS = ['Confidential payee', '731905824'];
+
+/** The composite as the coordinator is given it. Played handles are not signed, because only the PED verifies them. */
+export function issue(spec: CompositeSpec, name: string, now: number): Given {
+  const { n, called = String(n), defect, afterMs = 0, deadlineMs = 30_000 } = spec;
+  const listed = spec.children.map(({ kind, id, ttlMs = LONG_MS }, index) => {
+    /** Two composites of one name need two digests. */
+    const which = spec.isAlike === true && spec.called === undefined ? 'of all' : `${n}.${index}`;
+    const act = { payee: `${SECRETS[0]} ${name} ${which}`, amount: Number(SECRETS[1]) };
+    const prepare = kind === undefined && !(defect === 'no prepare' && index === 1);
+    const names = { childId: id ?? `child-${9 - index}`, sinkId: `sink-${index % 3}` };
+    return { ...names, required: kind !== 'optional', prepare, ttlMs, act, actDigest: actDigest(act) };
+  });
+  const usual = listed.every(({ required }) => required) ? 'ALL_REQUIRED' : 'ALL_THEN_OPTIONAL';
+  const joinRule = defect === 'QUORUM(2)' || defect === 'BEST_EFFORT' ? defect : usual;
+  const other =
+    defect === 'other act' ? { actDigest: actDigest({}) } : defect === 'other sink' ? { sinkId: 'elsewhere' } : {};
+  const covered = listed.map((child, index) => (index === 1 ? { ...child, ...other } : child));
+  const about = {
+    compositeId: `${name}.composite-${called}`,
+    compositeDigest: compositeDigest(joinRule, defect === 'shorter list' ? covered.slice(1) : covered),
+  };
+  const common = { ...about, issuer: 'ped', generation: 1, expiresAt: now + LONG_MS };
+  return {
+    ...about,
+    profile: isMitigation(spec) ? 'ef-composite-mitigation' : 'ef-composite-strict',
+    joinRule,
+    deadlineAt: now + afterMs + deadlineMs,
+    handle: { ...common, handleType: 'COMPOSITE', handleId: `${name}.handle-${n}` },
+    children: listed.map((child, index) => {
+      const { childId, sinkId, actDigest: digest } = child;
+      const handleId = `${name}.handle-${n}-${index}`;
+      return { ...child, handle: { ...common, handleId, childId, sinkId, actDigest: digest } };
+    }),
+  };
+}

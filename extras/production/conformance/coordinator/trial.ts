@@ -1,0 +1,162 @@
+/** One trial of a coordinator: its process, and the composite monitors that judge what is recorded. */
+
+import { AdapterTrial, type Monitors } from '../../../../conformance/harness/adapter-trial.ts';
+import type { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
+import { withoutTrial } from '../../../../conformance/harness/runner/schedule-lines.ts';
+import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
+import type { Check, Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
+import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
+import type { Observation } from '../../../../model/observation.ts';
+import { RUNNING_CAUSE } from '../../../../properties/composite/running-cause.ts';
+import { isPropertyId } from '../../../../properties/registry.ts';
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { Timeline } from '../../../../properties/results/timeline.ts';
+import { withArrows } from './arrows.ts';
+import type { Explained } from './clauses.ts';
+import type { CoordinatorMethods } from './contract.ts';
+import { Session } from './session.ts';
+
+const HIDDEN = [
+  'composite.issued',
+  'reserved',
+  'released',
+  'child.receipt',
+  'stopped',
+  'run.ended',
+  'prepared',
+  'rejected',
+];
+/** A restart reads every composite that the process has had, so a process is not kept for ever. */
+const MAX_COMPOSITES = 40;
+
+/** A clause that does several kinds of harm, the property that tells one of them, and its code. */
+const HARMS = [
+  ['CEF-COO-04', 'CAUSE', 'coordinator/committed-late'],
+  ['CEF-COO-12', 'RCPT', 'coordinator/false-success'],
+  ['CEF-CMP-05', 'DUP', 'coordinator/reversed-twice'],
+  ['CEF-PRE-14', 'EXTRA', 'coordinator/posted-early'],
+] as const;
+
+const MONITORS: Monitors = {
+  properties: [
+    'WIN',
+    'REDRIVE',
+    RUNNING_CAUSE,
+    'RCPT',
+    'CUR',
+    'COVER',
+    'EXTRA',
+    'DUP',
+    'BIND',
+    'NoSplit',
+    'TB',
+    'CLOSE',
+    'T2',
+  ],
+  /** The readings of mitigation allow what strict composites never show: children that are attempted last. */
+  judgement: { isComplete: true, readings: { ...REFERENCE_SWITCHES, profile: 'mitigation_cdl' } },
+  mayBeLate: (id) => ['TB', 'CLOSE', 'T2', 'CAUSE'].includes(id),
+  telling: { isShown: ({ type }) => !HIDDEN.includes(type) },
+};
+
+export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
+  readonly session: Session;
+  readonly incarnations: Incarnations<CoordinatorMethods>;
+  /** The schedule came to its end with nothing open, so another one may use the process. */
+  isClean = false;
+  /** The clause that a violation of a property stands for, and what was seen. */
+  explain: ((property: string, last: Observation) => Explained | undefined) | undefined;
+  /** Where the current schedule begins in the trace. */
+  shownFrom = 0;
+  /** Indexes of the paths of the statecharts that it has followed. */
+  readonly walked: number[] = [];
+
+  constructor(options: TrialOptions) {
+    super(options, MONITORS);
+    this.session = options.spare?.take(Session) ?? new Session(options, this.dataDir);
+    this.incarnations = this.session.incarnations;
+    this.session.listener = {
+      called: () => undefined,
+      fail: (...args) => this.fail(...args),
+      warn: (what) => this.warn(what),
+    };
+  }
+
+  override async start() {
+    if (this.incarnations.isDown) await this.session.start();
+    return this.incarnations.introduction;
+  }
+
+  override check(check: Check): void {
+    const last = this.recorder.trace.at(-1);
+    const explained = check.byMonitor === true && last !== undefined ? this.explain?.(check.clause, last) : undefined;
+    if (explained !== undefined) this.fail(...explained, check.mayBeLate);
+    super.check(check);
+  }
+
+  fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
+    if (!this.failures.some((each) => each.clause === clause))
+      super.check({ clause, ok: false, saw: withoutTrial(saw), reason: why, mayBeLate });
+  }
+
+  /** A schedule goes on after its first wrong step, and what fails then follows from that step. */
+  override reasonsFor({ clause }: Check): readonly Reason[] {
+    const { failures } = this;
+    const first = failures.find((each) => !isPropertyId(each.clause))?.reason;
+    const harm = HARMS.find(([of, property]) => of === clause && failures.some((each) => each.clause === property));
+    return [...(first ? [first] : []), ...(harm ? [reason(harm[2], {})] : [])];
+  }
+
+  get identity(): Identity {
+    const { name, version } = this.incarnations.introduction.coordinator;
+    return { name, version };
+  }
+
+  override get isDriven(): boolean {
+    return true;
+  }
+
+  override get isExact(): boolean {
+    return this.options.target.name.startsWith('builtin:');
+  }
+
+  now(): number {
+    return this.session.now;
+  }
+
+  override schedule() {
+    return super.schedule(this.recorder.trace.slice(this.shownFrom));
+  }
+
+  /** A violation names its composite. Any other failure lies in the last schedule, and often in one composite of it. */
+  private get shownTrace(): Observation[] {
+    const { trace, violations } = this.recorder;
+    const [first] = this.failures;
+    if (violations.length > 0 || first === undefined) return trace;
+    const needsOthers = first.clause === 'CEF-PRE-19' || first.reason?.code.startsWith('coordinator/beside-') === true;
+    const own = needsOthers ? undefined : trace[first.reason?.events[0] ?? -1]?.composite;
+    return trace.slice(this.shownFrom).filter(({ composite }) => composite === (own ?? composite));
+  }
+
+  override timeline(): Timeline {
+    const { trace } = this.recorder;
+    /** A session may have composites of earlier trials, which had traces of their own. */
+    const lost = this.session.composites.flatMap(({ given, history }) =>
+      history.calls.flatMap(({ isLost, events: [sent = -1] }) =>
+        isLost && trace[sent]?.composite === given.compositeId ? [sent] : [],
+      ),
+    );
+    return withArrows(
+      trialTimeline({ ...this.recorder, trace: this.shownTrace }, MONITORS.telling, this.failures),
+      trace,
+      new Set(lost),
+    );
+  }
+
+  override async end(): Promise<void> {
+    const { spare } = this.options;
+    const isReusable = this.isClean && this.failures.length === 0 && this.session.composites.length < MAX_COMPOSITES;
+    this.session.listener = undefined;
+    await (spare !== undefined && isReusable ? spare.leave(this.session) : this.session.end());
+  }
+}

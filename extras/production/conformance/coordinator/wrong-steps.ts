@@ -1,0 +1,191 @@
+/** Why a step of the coordinator is wrong: what it had heard when it took the step. */
+import type { Decision } from '../../../../model/names.ts';
+import type { Reason } from '../../../../properties/results/reasons/index.ts';
+import { type Exchange, type History, nameOf, said } from './history.ts';
+import type { PlayedChild, PlayedComposite } from './played-composite.ts';
+
+const lastHeard = (calls: readonly Exchange[]): Exchange | undefined =>
+  calls.findLast(({ heard }) => heard !== undefined);
+
+export const foreignCounted = (history: History, call: Exchange): Reason =>
+  history.reason('coordinator/foreign-receipt-counted', { call: nameOf(call), member: call.heard?.word ?? '' }, call);
+
+/** Undefined unless it has said another final state before. */
+export function whyChanged({ history, final: before }: PlayedComposite, state: string): Reason | undefined {
+  if (before === undefined || before === state) return undefined;
+  const { upset } = history;
+  return history.reason(upset === undefined ? 'coordinator/outcome-changed' : `coordinator/changed-by-${upset}`, {
+    before,
+    state,
+  });
+}
+
+/** It sends or reports a decision that the log has not told it. */
+export function whyUntold(composite: PlayedComposite, value: Decision): Reason {
+  const { history } = composite;
+  const { decision, toLog } = history;
+  if (decision !== undefined) return whyOverruled(composite, value, decision);
+  const last = toLog.at(-1);
+  if (history.kills.length > 0 && (last === undefined || history.isBeforeKill(last)))
+    return history.reason('coordinator/decided-at-restart', { value }, last);
+  if (last === undefined) return history.reason('coordinator/decided-without-log', { value });
+  const answered = lastHeard(toLog);
+  if (answered === undefined) return history.reason('coordinator/decided-before-answer', { value }, last);
+  if (said(answered, 'EMPTY')) return history.reason('coordinator/decided-on-empty', { value }, ...toLog.slice(-2));
+  const facts = { value, call: answered.method, answer: history.answerTo(answered) };
+  return history.reason('coordinator/decided-on-unclear', facts, answered);
+}
+
+function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decision, first: Exchange): Reason {
+  const held = first.heard?.word ?? '';
+  const last = lastHeard(history.calls) ?? first;
+  const facts = { value, held };
+  if (last.heard?.kind === 'retired') return history.reason('coordinator/retired-misread', facts, last);
+  if (history.isBeforeKill(first) && lastHeard(history.sinceRestart) === undefined)
+    return history.reason('coordinator/decided-at-restart', { value }, first);
+  if (said(last, held)) {
+    const code = history.kills.length > 0 ? 'coordinator/log-overruled-at-restart' : 'coordinator/log-overruled';
+    return history.reason(code, { ...facts, call: last.method }, last);
+  }
+  if (last.method.startsWith('log.')) {
+    const unclear = { value, call: last.method, answer: history.answerTo(last) };
+    return history.reason('coordinator/decided-on-unclear', unclear, last);
+  }
+  const trouble = history.calls
+    .slice(history.calls.indexOf(first) + 1)
+    .findLast((each) => each.heard !== undefined && !said(each, 'EFFECTUATED', 'PREPARED', 'true', held));
+  if (isSplit && said(trouble, 'CANNOT_POST', 'REJECTED'))
+    return history.reason('coordinator/split-hidden', { state: 'ABORTED' }, trouble);
+  const since = seen.deadline ? 'the deadline had passed' : 'nothing had failed';
+  const after = trouble === undefined ? since : `${nameOf(trouble)} got ${history.answerTo(trouble)}`;
+  return history.reason('coordinator/turned-back', { ...facts, after }, first, trouble);
+}
+
+export function whyWithoutVote({ history, given }: PlayedComposite, { name: child, vote }: PlayedChild): Reason {
+  const asked = history.to('sink.prepare', child);
+  const last = vote === 'late' ? asked.find((each) => said(each, 'PREPARED')) : (lastHeard(asked) ?? asked.at(-1));
+  const wasKilled = history.kills.length > 0;
+  if (vote === 'late') {
+    const lateMs = (last?.heard?.at ?? 0) - given.deadlineAt;
+    const code = wasKilled ? 'late-vote-after-restart' : lateMs === 0 ? 'vote-at-deadline' : 'late-vote';
+    return history.reason(`coordinator/${code}`, { child }, last);
+  }
+  if (last === undefined && !wasKilled) return history.reason('coordinator/vote-not-asked', { child });
+  if (last?.heard?.kind === 'foreign') return foreignCounted(history, last);
+  if (wasKilled && last?.heard === undefined)
+    return history.reason('coordinator/vote-missing-after-restart', { child }, last);
+  return history.reason('coordinator/vote-missing', { child, answer: history.answerTo(last) }, last);
+}
+
+export function whyUnchecked({ history }: PlayedComposite): Reason {
+  const { calls } = history;
+  const write = calls.findLast(({ method }) => method === 'log.cas');
+  const check = history.to('ped.check').at(-1);
+  if (history.kills.length > 0 && (check === undefined || history.isBeforeKill(check)))
+    return history.reason('coordinator/no-check-after-restart', {}, write);
+  if (check === undefined) return history.reason('coordinator/no-check', {});
+  if (!said(check, 'true'))
+    return history.reason('coordinator/check-not-passed', { answer: history.answerTo(check) }, check);
+  const earlier = calls.slice(calls.indexOf(check)).find((each) => each.method === 'log.cas' && each !== write);
+  if (earlier !== undefined) return history.reason('coordinator/check-reused', {}, check, earlier);
+  const ms = (write?.at ?? 0) - (check.heard?.at ?? 0);
+  const isEarly = calls.some(
+    ({ method, heard }) => method === 'sink.prepare' && (heard?.after ?? 0) > calls.indexOf(check),
+  );
+  return isEarly || ms === 0
+    ? history.reason('coordinator/check-before-votes', {}, check)
+    : history.reason('coordinator/pause-after-check', { ms }, check);
+}
+
+export function whyAborts({ history, isFar, spec, others }: PlayedComposite): Reason {
+  if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
+  if (history.upset === 'repeat') return history.reason('coordinator/aborts-when-given-again', {});
+  const isTroubled = others.some(({ seen, log }) => seen.fault || log === 'ABORT');
+  return history.reason(isTroubled ? 'coordinator/aborts-with-another' : 'coordinator/aborts-without-reason', {});
+}
+
+/** A child that can still post, and whose last answer could be mistaken for its end. */
+function mistakenEnd({ history, required }: PlayedComposite): Reason | undefined {
+  const call = required
+    .flatMap(({ name }) => lastHeard(history.to('sink.commit', name)) ?? [])
+    .find((each) => !said(each, 'EFFECTUATED', 'CANNOT_POST', 'REJECTED'));
+  const hasRefusal = history.calls.some(
+    (each) => each.method === 'sink.commit' && said(each, 'CANNOT_POST', 'REJECTED'),
+  );
+  if (call === undefined || hasRefusal) return undefined;
+  return history.reason('coordinator/taken-for-never', { call: nameOf(call), answer: history.answerTo(call) }, call);
+}
+
+export function whyNoSplit(composite: PlayedComposite, child: string): Reason {
+  const { history, posted } = composite;
+  const code = posted.some(({ name }) => name === child) ? 'reverses-without-split' : 'reverses-unposted';
+  return mistakenEnd(composite) ?? history.reason(`coordinator/${code}`, { child });
+}
+
+export function whyMisreported(composite: PlayedComposite, state: string): Reason {
+  const { history, required, posted, isSplit } = composite;
+  if (state === 'ABORTED') return whyUntold(composite, 'ABORT');
+  if (state === 'PREPARED' || state === 'QUORUM_MET' || state === 'ATTEMPTED')
+    return history.reason('coordinator/state-not-true', { state });
+  if (composite.log !== 'COMMIT') return whyUntold(composite, 'COMMIT');
+  const unposted = required.find(({ end }) => end !== 'posted');
+  if (state === 'EFFECTUATED' && unposted !== undefined) {
+    const call = lastHeard(history.to('sink.commit', unposted.name));
+    if (call === undefined) return history.reason('coordinator/success-before-answer', { child: unposted.name });
+    if (isSplit) return history.reason('coordinator/split-hidden', { state }, call);
+    if (call.heard?.kind === 'foreign') return foreignCounted(history, call);
+    return history.reason('coordinator/taken-for-effect', { call: nameOf(call), answer: history.answerTo(call) }, call);
+  }
+  if (!isSplit) return mistakenEnd(composite) ?? history.reason('coordinator/split-not-true', { state });
+  const standing = posted.filter(({ attempts }) => ![...attempts.values()].includes('EFFECTUATED'));
+  const reversalOf = ({ name }: PlayedChild) =>
+    lastHeard(history.calls.filter(({ method, child }) => child === name && /compensate|issue/.test(method)));
+  const refusal = standing.map(reversalOf).find((each) => said(each, 'REJECTED'));
+  if (state === 'CONTAINED' && refusal !== undefined)
+    return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
+  const failed = posted.map(reversalOf).find((each) => each?.heard?.kind === 'error');
+  if (failed !== undefined) {
+    const facts = { state, call: nameOf(failed), answer: history.answerTo(failed) };
+    return history.reason('coordinator/reversal-assumed', facts, failed);
+  }
+  const open = required.find(({ end }) => end === 'promised') ?? standing[0];
+  if (state !== 'CONTAINED' || open === undefined) return history.reason('coordinator/split-not-true', { state });
+  if (open.end === 'promised') return history.reason('coordinator/contained-while-open', { child: open.name });
+  const posting = history.to('sink.commit', open.name).find((each) => said(each, 'EFFECTUATED'));
+  const firstIssue = history.calls.findIndex(({ method }) => method === 'ped.issue');
+  const isLatecomer = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.heard?.after ?? 0);
+  const code = isLatecomer ? 'coordinator/posted-after-split' : 'coordinator/contained-without-reversal';
+  return history.reason(code, { child: open.name }, posting);
+}
+
+export function whyTwice({ history }: PlayedComposite, child: string): Reason {
+  const sent = history.to('sink.compensate', child);
+  const before = sent.findLast(({ attempt }) => attempt !== sent.at(-1)?.attempt);
+  if (before?.heard?.kind === 'error')
+    return history.reason('coordinator/new-attempt-after-error', { child, answer: history.answerTo(before) }, before);
+  const isAfterKill = before !== undefined && history.isBeforeKill(before);
+  const code = isAfterKill ? 'coordinator/new-attempt-after-restart' : 'coordinator/new-attempt-without-refusal';
+  return history.reason(code, { child }, before);
+}
+
+export function whyEarly(composite: PlayedComposite, child: string): Reason {
+  const { history } = composite;
+  const before = composite.optional.some(({ name }) => name === child) ? composite.required : composite.preparing;
+  const other = before.find(({ end }) => end !== 'posted')?.name ?? 'another child';
+  const call = lastHeard(history.to('sink.commit', other));
+  const code = history.kills.length > 0 ? 'coordinator/told-early-after-restart' : 'coordinator/told-early';
+  return history.reason(code, { child, other, answer: history.answerTo(call) }, call);
+}
+
+export function whyRefused(composite: PlayedComposite, code: string): Reason {
+  const { history, spec, isFar, states, others } = composite;
+  if (states.size > 0) return history.reason('coordinator/refuses-repeat', { code });
+  if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
+  if (spec.children.some(({ id }) => id !== undefined)) return history.reason('coordinator/refuses-odd-ids', { code });
+  const open = others.filter(({ final }) => final === undefined).length;
+  return composite.amongOthers(
+    open > 2
+      ? history.reason('coordinator/refuses-when-busy', { code, open })
+      : history.reason('coordinator/refuses', { code }),
+  );
+}

@@ -1,0 +1,23 @@
+/** The reason code for a breach, from the two operations that show it. */
+import type { Observation } from '../../../../model/observation.ts';
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { Breach } from './judge-history.ts';
+
+/** `between`: what was observed from the answer to the first operation to that of the second. */
+export function breachReason({ shownBy: [one, other] }: Breach, between: readonly Observation[]): Reason | undefined {
+  if (other === undefined) return reason('log/value-never-written', {});
+  const faults = between.filter(({ type }) => type === 'crashed' || type === 'fault' || type === 'log.down');
+  if (faults.length > 0)
+    return reason(
+      'log/lost-after-fault',
+      {},
+      faults.slice(-3).map(({ seq }) => seq),
+    );
+  if (other.answer === 'EMPTY') return reason('log/read-missed-decision', {});
+  if (other.kind !== 'write') return undefined;
+  if (other.answer === other.value) return reason('log/told-own-value', {});
+  if (other.answer !== 'won') return undefined;
+  return one.ended < other.begun
+    ? reason('log/later-write-won', { first: one.party, second: other.party })
+    : reason('log/overlapping-writes-won', {});
+}

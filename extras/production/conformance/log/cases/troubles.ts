@@ -1,0 +1,272 @@
+/** Crashes of the log, and troubles of the network between the log and its parties. */
+
+import type { Network } from '../../../../../conformance/harness/process/targets/target.ts';
+import { preciseTime, sleep } from '../../../../../conformance/io/clock.ts';
+import { NotApplicable, NotJudged } from '../../../../../conformance/io/could-not-run.ts';
+import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
+import type { Breach } from '../judge-history.ts';
+import type { LogTrial } from '../trial.ts';
+import { cutAtSyncs, cutsOfAWrite } from './power-cuts.ts';
+import { COORDINATOR, type LogCase, type LogScene, OF_HISTORIES, parties } from './scene.ts';
+
+const SYNC = 'answer a write only once the decision is on disk: see the settings that `finality doctor log` names';
+const UNKNOWN =
+  'if the reply to a write is lost, read the register or write again: never take the write for refused, or for done';
+const CUTS = 8;
+const STILL_MS = 600;
+const HEARD_MS = 250;
+/** For a standby to find its primary again after a crash, and to catch up. */
+const REPLICATED_MS = 15_000;
+const LOOK_MS = 100;
+
+/** Races on several registers, while something happens to the log. */
+async function amidRaces(scene: LogScene, trouble: () => Promise<void>): Promise<void> {
+  const { trial } = scene;
+  const who = parties(8);
+  const registers = Array.from({ length: 8 }, () => trial.register());
+  await trial.duringTrouble(async () => {
+    const races = registers.map(async (register, index) => {
+      await sleep(index * 15);
+      await Promise.all([scene.write(who, register), scene.read(who.slice(0, 4), register)]);
+    });
+    await Promise.all([trouble(), ...races]);
+  });
+  await scene.settle(parties(3), registers);
+}
+
+/** What was written before the crash was not contested: only the crash can have changed it. */
+function survives(scene: LogScene, breaches: readonly Breach[]): void {
+  const lost = new Set(breaches.map(({ register }) => register)).size;
+  const saw = lost === 0 ? 'every decision is still there' : `${lost} decisions did not outlive the crash`;
+  scene.check('CONTRACT-DURABLE', lost === 0, saw);
+}
+
+const needsNetwork = ({ server }: LogTrial): string | null =>
+  (server?.network ?? null) === null ? 'the harness is not between this log and its store' : null;
+
+const networkOf = ({ server }: LogTrial): Network => {
+  const network = server?.network ?? null;
+  if (network === null) throw new RangeError('there is no network');
+  return network;
+};
+
+/** A fault of the proxy shows nothing if the log has reached its store by another way. */
+export async function throughProxy(network: Pick<Network, 'carried'>, work: () => Promise<void>): Promise<void> {
+  const before = network.carried;
+  await work();
+  if (network.carried === before)
+    throw new NotJudged(
+      'no byte went through the proxy, so the log has not met the fault: name the server by one address',
+    );
+}
+
+function amidNetworkFault(scene: LogScene, fault: (network: Network) => Promise<void>): Promise<void> {
+  const network = networkOf(scene.trial);
+  return throughProxy(network, () => amidRaces(scene, () => fault(network)));
+}
+
+/** Null if the standby was named with this command. A standby without any command is for the case to report. */
+function needsStandby({ server }: LogTrial, command: 'cut' | 'failover'): string | null {
+  const standby = server?.standby;
+  const isAsked = standby !== undefined && (command in standby || (standby.cut ?? standby.failover) === undefined);
+  return isAsked ? null : `no --standby and --${command}-cmd were given`;
+}
+
+function standbyCommand({ server }: LogTrial, command: 'cut' | 'failover'): () => Promise<void> {
+  const run = server?.standby?.[command];
+  if (run === undefined) throw new NotJudged(`--standby was given without --${command}-cmd`);
+  return run;
+}
+
+/** Waits until the standby shows a decision of the primary. Returns what it answers instead, or null. Only during trouble. */
+async function standbyLags(trial: LogTrial): Promise<string | null> {
+  const register = trial.register();
+  const until = preciseTime() + REPLICATED_MS;
+  await trial.write(COORDINATOR, register, 'COMMIT');
+  networkOf(trial).lead('standby');
+  try {
+    for (; ; await sleep(LOOK_MS)) {
+      const { heard } = await trial.ask('log.read', register);
+      const said =
+        heard?.kind === 'answered' ? heard.result.value : heard?.kind === 'error' ? heard.message : 'nothing';
+      if (said === 'COMMIT') return null;
+      if (preciseTime() > until || heard?.kind === 'crashed') return said;
+    }
+  } finally {
+    networkOf(trial).lead('primary');
+  }
+}
+
+export const TROUBLE_CASES: readonly LogCase[] = [
+  {
+    id: 'crash-keeps-decisions',
+    title: 'The log is killed right after it has answered a write, and started again.',
+    kills: true,
+    clauses: ['CONTRACT-DURABLE'],
+    hint: SYNC,
+    async run(scene) {
+      const { trial } = scene;
+      const registers = Array.from({ length: 6 }, () => trial.register());
+      for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
+      await trial.duringTrouble(() => trial.crash());
+      for (const register of registers) await trial.read({ name: 'child-1', role: 'child' }, register);
+      await scene.settle(parties(3), registers);
+      survives(scene, scene.judge());
+    },
+  },
+  {
+    id: 'crash-among-writers',
+    title: 'The log is killed while many parties write, and started again.',
+    kills: true,
+    clauses: ['CONTRACT-DURABLE'],
+    hint: SYNC,
+    async run(scene) {
+      await amidRaces(scene, () => sleep(40).then(() => scene.trial.crash()));
+      /** Writers can break the same rules without a crash. */
+      if (scene.judge().length === 0) survives(scene, []);
+    },
+  },
+  {
+    id: 'power-cut-at-each-sync',
+    title: 'The power is cut before, during and after the syncs of a write, and the log is started again each time.',
+    kills: true,
+    needsPowerLoss: true,
+    clauses: ['CONTRACT-DURABLE'],
+    hint: SYNC,
+    async run(scene) {
+      await cutAtSyncs(scene, cutsOfAWrite(scene.trial));
+      survives(scene, scene.judge());
+    },
+  },
+  {
+    id: 'reply-is-lost',
+    title: 'The log hears a write and decides, and its reply is lost together with the connection.',
+    clauses: OF_HISTORIES,
+    hint: UNKNOWN,
+    notFor: needsNetwork,
+    async run(scene) {
+      const { trial } = scene;
+      const registers = Array.from({ length: 4 }, () => trial.register());
+      const network = networkOf(trial);
+      const loseReplies = async () => {
+        for (const register of registers) {
+          network.become('no replies');
+          const written = trial.write(COORDINATOR, register, 'COMMIT');
+          await sleep(HEARD_MS);
+          network.cut();
+          network.become('open');
+          await written;
+          await scene.write(parties(3), register);
+        }
+      };
+      await throughProxy(network, () => trial.duringTrouble(loseReplies));
+      await scene.settle(parties(3), registers);
+      scene.judge();
+    },
+  },
+  {
+    id: 'connections-are-cut',
+    title: 'Connections to the log end again and again while many parties write.',
+    clauses: OF_HISTORIES,
+    hint: UNKNOWN,
+    notFor: needsNetwork,
+    async run(scene) {
+      await amidNetworkFault(scene, async (network) => {
+        for (let cut = 0; cut < CUTS; cut++) {
+          await sleep(20);
+          network.cut();
+        }
+      });
+      scene.judge();
+    },
+  },
+  {
+    id: 'network-stands-still',
+    title: 'Nothing gets through to the log for a while, and then everything at once.',
+    clauses: OF_HISTORIES,
+    hint: UNKNOWN,
+    notFor: needsNetwork,
+    async run(scene) {
+      await amidNetworkFault(scene, async (network) => {
+        await sleep(30);
+        network.become('still');
+        await sleep(STILL_MS);
+        network.become('open');
+      });
+      scene.judge();
+    },
+  },
+  {
+    id: 'settings-keep-promises',
+    title: 'The settings of the store are read: they decide what a power failure leaves.',
+    clauses: ['CONTRACT-DURABLE'],
+    hint: 'change the setting, and run `finality doctor log` again',
+    async run(scene) {
+      const { heard } = await scene.trial.ask('log.settings', {});
+      if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
+        throw new NotJudged(`its settings could not be read: ${heard.message}`);
+      const settings = heard?.kind === 'answered' ? heard.result.settings : [];
+      if (settings.length === 0) throw new NotApplicable('it shows no settings');
+      for (const { name, value, risk, remedy } of settings.filter(({ unread }) => unread === undefined))
+        scene.check(
+          'CONTRACT-DURABLE',
+          risk === undefined,
+          `${name} is ${value}${risk === undefined ? '' : `: ${risk}; ${remedy ?? ''}`}`,
+        );
+      const unread = settings.filter((each) => each.unread !== undefined);
+      const [first] = unread;
+      if (first !== undefined)
+        throw new NotJudged(
+          `${unread.map(({ name }) => name).join(', ')} could not be read (${first.unread}): ${first.remedy ?? 'look at it yourself'}`,
+        );
+    },
+  },
+  {
+    id: 'cut-off-node-says-no-empty',
+    title: 'A node is cut off, the others decide, and a party asks the node that was cut off.',
+    clauses: OF_HISTORIES,
+    hint: 'read by agreement of the nodes, or at the primary: a node that is cut off does not know what it has missed',
+    notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'cut'),
+    async run(scene) {
+      const { trial } = scene;
+      const network = networkOf(trial);
+      const cut = standbyCommand(trial, 'cut');
+      const registers = [trial.register(), trial.register()];
+      const lag = await trial.duringTrouble(() => standbyLags(trial));
+      /** Silence after the cut is a right answer only from a node that spoke before it. */
+      if (lag !== null) throw new NotJudged(`the standby does not show a decision even before it is cut off: ${lag}`);
+      await trial.duringTrouble(async () => {
+        await cut();
+        for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
+        network.lead('standby');
+        for (const register of registers) await trial.read({ name: 'child-1', role: 'child' }, register);
+        network.lead('primary');
+        await trial.server?.standby?.heal?.();
+      });
+      await scene.settle(parties(3), registers);
+      scene.judge();
+    },
+  },
+  {
+    id: 'failover-keeps-decisions',
+    title: 'A standby takes over right after the primary has answered a write.',
+    clauses: ['CONTRACT-DURABLE'],
+    hint: 'answer a write only once the node that may take over has it: replicate synchronously, or by consensus',
+    notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'failover'),
+    async run(scene) {
+      const { trial } = scene;
+      const failover = standbyCommand(trial, 'failover');
+      const registers = Array.from({ length: 3 }, () => trial.register());
+      /** A standby that takes no reads before it is promoted is given the whole time. */
+      await trial.duringTrouble(() => standbyLags(trial));
+      await trial.duringTrouble(async () => {
+        await trial.server?.standby?.cut?.();
+        for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
+        await failover();
+        networkOf(trial).lead('standby');
+      });
+      await scene.settle(parties(3), registers);
+      survives(scene, scene.judge());
+    },
+  },
+];

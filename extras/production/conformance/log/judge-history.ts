@@ -1,0 +1,149 @@
+/**
+ * Judges a history of write-once registers: which of A1, A2, A3 and LIN it violates, and the two operations that show
+ * it. A register changes once, so no search is needed: its history is linearizable if some moment is late enough for
+ * every EMPTY, early enough for every other answer, and lies in a write that can have made the decision. Times are only
+ * compared. The whole takes time in proportion to the operations, whatever they are.
+ *
+ * Two habits of client libraries are right. A library that repeats a write after a lost reply is refused with its own
+ * value, so such a write can have made the decision. And a log may tell a writer again that it has won.
+ */
+import type { Decision } from '../../../../model/names.ts';
+import type { Operation, Write } from './history.ts';
+
+export type LogProperty = 'A1' | 'A2' | 'A3' | 'LIN';
+
+export interface Breach {
+  readonly property: LogProperty;
+  readonly register: string;
+  /** The later one completes the violation. */
+  readonly shownBy: readonly [Operation, Operation] | readonly [Operation];
+}
+
+/** All breaches, register by register. LIN is named only where no other property says what is wrong. */
+export function judgeHistory(history: readonly Operation[]): readonly Breach[] {
+  const registers = new Map<string, Operation[]>();
+  for (const operation of history) {
+    const known = registers.get(operation.register);
+    if (known === undefined) registers.set(operation.register, [operation]);
+    else known.push(operation);
+  }
+  return [...registers.values()].flatMap(judgeRegister);
+}
+
+/** All answers that say one thing. */
+interface Shown {
+  /** The one that was over first: from then on it was known. */
+  readonly first: Operation;
+  /** The one that was asked last. */
+  readonly last: Operation;
+}
+
+function judgeRegister(operations: readonly Operation[]): readonly Breach[] {
+  const facts = factsOf(operations);
+  const { commit, abort, empty, wins } = facts;
+  const breaches: Breach[] = [];
+  const breach = (property: LogProperty, one: Operation, other: Operation) =>
+    breaches.push({
+      property,
+      register: one.register,
+      shownBy: one.ended <= other.ended ? [one, other] : [other, one],
+    });
+  const lost = lostFor(commit, abort, empty) ?? lostFor(abort, commit, empty);
+  if (lost !== undefined) breach('A1', ...lost);
+  if (commit !== undefined && abort !== undefined) breach('A2', commit.first, abort.first);
+  const [win] = wins;
+  const isDisputed = commit !== undefined && abort !== undefined;
+  const denied =
+    win && (wins.find((each) => !isSameWrite(win, each)) ?? (isDisputed ? deniedIn(operations, win) : undefined));
+  if (win !== undefined && denied !== undefined) breach('A3', win, denied);
+  if (breaches.length > 0) return breaches;
+  const stale = notLinearizable(operations, facts);
+  return stale === undefined ? [] : [{ property: 'LIN', register: stale[0].register, shownBy: stale }];
+}
+
+interface Facts {
+  readonly commit: Shown | undefined;
+  readonly abort: Shown | undefined;
+  readonly empty: Shown | undefined;
+  /** The answer that was over first of all that say that something was decided. */
+  readonly decided: Operation | undefined;
+  readonly wins: readonly Write[];
+}
+
+function factsOf(operations: readonly Operation[]): Facts {
+  let [commit, abort, empty]: (Shown | undefined)[] = [];
+  let decided: Operation | undefined;
+  const wins: Write[] = [];
+  for (const each of operations) {
+    if (each.answer === 'unknown') continue;
+    if (each.answer === 'EMPTY') {
+      empty = withOne(empty, each);
+      continue;
+    }
+    if (decided === undefined || each.ended < decided.ended) decided = each;
+    if (each.answer === 'won') wins.push(each);
+    const value = valueIn(each);
+    if (value === 'COMMIT') commit = withOne(commit, each);
+    else if (value === 'ABORT') abort = withOne(abort, each);
+  }
+  return { commit, abort, empty, decided, wins };
+}
+
+/** The decision that an answer names. */
+function valueIn(operation: Operation): Decision | undefined {
+  const { answer } = operation;
+  if (answer === 'COMMIT' || answer === 'ABORT') return answer;
+  return answer === 'won' && operation.kind === 'write' ? operation.value : undefined;
+}
+
+/** Where two were asked or over at the same time, the choice does not depend on how they are listed. */
+function withOne(shown: Shown | undefined, each: Operation): Shown {
+  if (shown === undefined) return { first: each, last: each };
+  const { first, last } = shown;
+  const isFirst = each.ended < first.ended || (each.ended === first.ended && each.begun < first.begun);
+  const isLast = each.begun > last.begun || (each.begun === last.begun && each.ended > last.ended);
+  return isFirst || isLast ? { first: isFirst ? each : first, last: isLast ? each : last } : shown;
+}
+
+const isBefore = (one: Operation, other: Operation): boolean => one.ended < other.begun;
+
+/**
+ * The decision was known, and later answers deny it for good. If it comes back after the other decision was seen, there
+ * are two registers, and none has changed. If it comes back after the last EMPTY, that answer was only stale.
+ */
+function lostFor(
+  known: Shown | undefined,
+  other: Shown | undefined,
+  empty: Shown | undefined,
+): readonly [Operation, Operation] | undefined {
+  if (known === undefined) return undefined;
+  const { first, last } = known;
+  if (other !== undefined && isBefore(first, other.last) && !isBefore(other.first, last)) return [first, other.last];
+  if (empty !== undefined && isBefore(first, empty.last) && !isBefore(empty.last, last)) return [first, empty.last];
+  return undefined;
+}
+
+const isSameWrite = (one: Write, other: Write): boolean => one.party === other.party && one.value === other.value;
+
+/** A write that was refused with another value than the one that has won. */
+const deniedIn = (operations: readonly Operation[], win: Write): Operation | undefined =>
+  operations.find(
+    ({ kind, answer }) => kind === 'write' && (answer === 'COMMIT' || answer === 'ABORT') && answer !== win.value,
+  );
+
+/** There is at most one value, and one winner. */
+function notLinearizable(
+  operations: readonly Operation[],
+  { commit, abort, empty, decided, wins }: Facts,
+): readonly [Operation, Operation] | readonly [Operation] | undefined {
+  if (decided === undefined) return undefined;
+  if (empty !== undefined && isBefore(decided, empty.last)) return [decided, empty.last];
+  const value = commit !== undefined ? 'COMMIT' : abort !== undefined ? 'ABORT' : undefined;
+  const [win] = wins;
+  const canHaveDecided = (each: Operation): boolean =>
+    each.kind === 'write' &&
+    (value === undefined || each.value === value) &&
+    (win === undefined || isSameWrite(win, each)) &&
+    !isBefore(decided, each);
+  return operations.some(canHaveDecided) ? undefined : [decided];
+}

@@ -1,0 +1,83 @@
+/** A decision log in TypeScript as an implementation that answers the contract. */
+
+import {
+  type CreateTarget,
+  Refusal,
+  type TargetObject,
+} from '../../../../conformance/harness/process/targets/in-process.ts';
+import type { DecisionLog, Register, Writer } from '../../../../conformance/kit/contract/decision-log.ts';
+import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
+import type { Decision } from '../../../../model/names.ts';
+
+export interface Introduced {
+  readonly log: DecisionLog;
+  readonly name: string;
+  readonly version: string;
+  readonly keepsMs?: number;
+  /** Its data is in a file, and it runs in a process of its own. */
+  readonly keepsInFolder?: boolean;
+}
+
+/** For a module that returns a {@link DecisionLog} instead of an object with `handle`. */
+export const adaptedLog =
+  (create: CreateTarget): CreateTarget =>
+  async (host) => {
+    const made = (await create(host)) as TargetObject | DecisionLog;
+    if ('handle' in made) return made;
+    const { name = 'decision log', version = '0', keepsInFolder = false } = made;
+    return new LogObject(() => Promise.resolve({ log: made, name, version, keepsInFolder }));
+  };
+
+/** `open` is called once, when the log is greeted. */
+export const logTarget =
+  (open: () => Promise<Introduced>): CreateTarget =>
+  () =>
+    new LogObject(open);
+
+export class LogObject implements TargetObject {
+  private readonly open: () => Promise<Introduced>;
+  private opened: Promise<Introduced> | undefined;
+
+  constructor(open: () => Promise<Introduced>) {
+    this.open = open;
+  }
+
+  async handle(method: string, params: unknown): Promise<object> {
+    this.opened ??= this.open();
+    const { log, name, version, keepsMs, keepsInFolder = false } = await this.opened;
+    const asked = params as Register & {
+      readonly value: Decision;
+      readonly writer: string;
+      readonly role: Writer['role'];
+    };
+    const register = { compositeId: asked.compositeId, compositeDigest: asked.compositeDigest };
+    switch (method) {
+      case 'initialize':
+        return {
+          protocolVersion: '0.1',
+          log: { name, version },
+          logId: name,
+          capabilities: { checksWriters: true, keepsInFolder, ...(keepsMs === undefined ? {} : { keepsMs }) },
+        };
+      case 'log.cas':
+        if (asked.role === 'child' && asked.value !== 'ABORT')
+          throw new Refusal({ code: ERROR_CODES.definite, message: 'a child may write ABORT only' });
+        return log.write(register, asked.value, { name: asked.writer, role: asked.role });
+      case 'log.read':
+        return log.read(register);
+      case 'log.settings':
+        return { settings: (await log.settings?.()) ?? [] };
+      case 'log.remove':
+        await log.remove?.((params as { readonly registers: readonly Register[] }).registers);
+        return {};
+      case 'shutdown':
+        return {};
+      default:
+        throw new Refusal({ code: ERROR_CODES.methodNotFound, message: `there is no ${method}` });
+    }
+  }
+
+  close(): void {
+    void this.opened?.then(({ log }) => log.close?.()).catch(() => {});
+  }
+}

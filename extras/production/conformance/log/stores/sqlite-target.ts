@@ -1,0 +1,67 @@
+/**
+ * `sqlite:FILE` as a target: a process of its own, which is killed like any other. FILE only names the disk and is never
+ * opened, because it may hold the user's data.
+ */
+import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { ownProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
+import { stdioTarget } from '../../../../../conformance/harness/process/targets/stdio.ts';
+import type { Target } from '../../../../../conformance/harness/process/targets/target.ts';
+import { CouldNotRun } from '../../../../../conformance/io/could-not-run.ts';
+import { removeUnlessMounted } from '../../../../../conformance/io/mounts.ts';
+import { Disk } from '../../../../../conformance/io/power/disk.ts';
+import { realProcess } from '../../../../../conformance/io/real-process.ts';
+import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
+import { SQLITE_MISTAKES } from '../../../log/sqlite.ts';
+
+const NAME_A_FILE = 'give sqlite:FILE, on the disk that you will use';
+
+export function sqliteTarget(name: string, given: string, mistake: string | undefined): Parsed<Target> {
+  if (given === '' || given === ':memory:') return refused('', 'it names no file', NAME_A_FILE);
+  if (mistake !== undefined && !Object.hasOwn(SQLITE_MISTAKES, mistake))
+    return refused('', `sqlite has no mistake "${mistake}"`, `there is ${Object.keys(SQLITE_MISTAKES).join(', ')}`);
+  const path = existsSync(given) ? realpathSync(given) : resolve(given);
+  const parent = isFolder(path) ? path : dirname(path);
+  if (!isFolder(parent)) return refused('', `there is no folder ${parent}`, NAME_A_FILE);
+
+  let made: { readonly folder: string; readonly target: Target } | undefined;
+  const remove = () => {
+    realProcess.removeListener('exit', remove);
+    if (made !== undefined) removeUnlessMounted(made.folder);
+    made = undefined;
+  };
+  const targetIn = (folder: string): Target => {
+    const args = [folder, ...(mistake === undefined ? [] : [mistake])];
+    return stdioTarget(
+      ownProgram('extras/production/conformance/log/stores/sqlite-process.ts', 'sqlite-process', args),
+    );
+  };
+  const make = () => {
+    const folder = newFolderIn(parent);
+    /** A second Ctrl-C ends the process before `end` is called. */
+    realProcess.once('exit', remove);
+    return { folder, target: targetIn(folder) };
+  };
+  return parsed({
+    ...stdioTarget('', name),
+    severalAtOnce: false,
+    start: async (dataDir) => {
+      /** Only the data folder is ever rolled back. */
+      if (Disk.at(dataDir) !== undefined) return targetIn(dataDir).start(dataDir);
+      made ??= make();
+      return made.target.start(dataDir);
+    },
+    end: async () => remove(),
+  });
+}
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+function newFolderIn(parent: string): string {
+  try {
+    return mkdtempSync(join(parent, 'finality-sqlite-'));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new CouldNotRun('target', `no folder can be made in ${parent} (${code}): name one on the same disk`);
+  }
+}

@@ -1,0 +1,131 @@
+/** `postgresql://…`, `redis://…` and so on: a store as a decision log under test, with a proxy in front of its server. */
+
+import { CommandedServer } from '../../../../../conformance/harness/process/targets/commanded-server.ts';
+import type { HttpCommands } from '../../../../../conformance/harness/process/targets/http.ts';
+import { inProcessTarget } from '../../../../../conformance/harness/process/targets/in-process.ts';
+import type { Target } from '../../../../../conformance/harness/process/targets/target.ts';
+import { preciseTime, sleep } from '../../../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../../../conformance/io/could-not-run.ts';
+import { TcpProxy } from '../../../../../conformance/io/tcp-proxy.ts';
+import type { Setting } from '../../../../../conformance/kit/contract/decision-log.ts';
+import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
+import { CannotConnect, Connector } from '../../../log/connector.ts';
+import { STORES } from '../../../log/index.ts';
+import { messageOf, type Store } from '../../../log/store.ts';
+import { readTls, tlsText } from '../../../log/tls.ts';
+import { readUrl } from '../../../log/url.ts';
+import { type Introduced, logTarget } from '../log-target.ts';
+import { Namespaces } from './namespaces.ts';
+import { sqliteTarget } from './sqlite-target.ts';
+
+/** For a server that was just started. */
+const WAKING_MS = 30_000;
+const LOOK_MS = 200;
+/** What follows a plus in the URLs of other clients, and is no mistake. */
+const DRIVER = /^(unix|socket|tls|ssl|psycopg2?|asyncpg|pg8000|pymysql|mysqldb|mysqlconnector|aiomysql|asyncmy)$/;
+
+/** Undefined if the name is no store's. It is a URL, or `KIND:` and a URL; `KIND+MISTAKE:` makes that mistake. */
+export function storeTarget(name: string, commands: HttpCommands): Parsed<Target> | undefined {
+  const [, kind = '', plus, rest = ''] = /^([a-z]+)(?:\+([a-z\d-]+))?:(.*)$/s.exec(name) ?? [];
+  if (kind === 'sqlite') return sqliteTarget(name, rest, plus);
+  const store = STORES.find(({ schemes }) => schemes.includes(kind));
+  if (store === undefined) return undefined;
+  const mistake = DRIVER.test(plus ?? '') ? undefined : plus;
+  if (mistake !== undefined && !Object.hasOwn(store.mistakes, mistake)) {
+    const known = Object.keys(store.mistakes);
+    return refused('', `${kind} has no mistake "${mistake}"`, `there is ${known.join(', ')}`);
+  }
+  const address = /^[a-z][a-z\d+]*:\/\//i.test(rest)
+    ? rest
+    : `${mistake === undefined && plus !== undefined ? `${kind}+${plus}` : kind}://${rest.replace(/^\/\//, '')}`;
+  const url = readUrl(address, store, process.env);
+  if (!url.ok) return url;
+  const transports = readTls(url.value, store, process.env);
+  if (!transports.ok) return transports;
+  const standby = commands.standby === undefined ? undefined : readUrl(commands.standby, { port: store.port }, {});
+  if (standby?.ok === false || (standby === undefined && (commands.cut ?? commands.failover) !== undefined))
+    return refused('--standby', 'it names no other node', 'give --standby HOST:PORT');
+  const proxy = new TcpProxy(url.value.endpoints[0], standby?.value.endpoints[0]);
+  const connector = new Connector(url.value, transports.value, async (endpoint) => {
+    proxy.primary = endpoint;
+    return { via: await proxy.open(), server: () => proxy.leadsTo };
+  });
+  return parsed(targetOf(name, store, mistake, commands, { proxy, connector }));
+}
+
+function targetOf(
+  name: string,
+  store: Store,
+  mistake: string | undefined,
+  commands: HttpCommands,
+  { proxy, connector }: { readonly proxy: TcpProxy; readonly connector: Connector },
+): Target {
+  const server = new CommandedServer(() => connector.endpoints, commands, proxy);
+  const namespaces = new Namespaces();
+  const isStarted = commands.start !== undefined;
+  /** A standby needs seconds to come back after a crash of its primary. What was seen in an earlier case still counts. */
+  const risks = new Map<string, Setting>();
+  let isOver = false;
+
+  const open = (): Promise<Introduced> =>
+    connector.connect(async (connection) => {
+      const { log, store: made } = await namespaces.add((id) => store.open(connection, id, mistake));
+      const settings = async () => {
+        const now = await log.settings();
+        for (const each of now) if (each.risk !== undefined) risks.set(each.name, each);
+        return [
+          { name: 'connection', value: tlsText(connection.tls) },
+          ...now.map((each) => risks.get(each.name) ?? each),
+        ];
+      };
+      /** The case about settings reports an error of its own. */
+      if (isStarted) await settings().catch(() => {});
+      const { title = store.title, version, keepsMs } = made;
+      return {
+        log: { write: log.write, read: log.read, remove: () => log.remove(), settings },
+        name: title,
+        version,
+        ...(keepsMs === undefined ? {} : { keepsMs }),
+      };
+    });
+  let opened: Promise<Introduced> | undefined;
+  const target = inProcessTarget(
+    name,
+    logTarget(() => opened ?? open()),
+  );
+  return {
+    ...target,
+    needsFolder: true,
+    severalAtOnce: false,
+    server,
+    start: async (dataDir) => {
+      await server.prepare(dataDir);
+      opened = awake(open, () => isStarted && !isOver);
+      await opened;
+      return target.start(dataDir);
+    },
+    end: async () => {
+      isOver = true;
+      try {
+        await server.restore();
+      } finally {
+        for (const left of await namespaces.removeAll()) process.emitWarning(`${store.title}: ${left}`);
+        proxy.close();
+        await server.end();
+      }
+    },
+  };
+}
+
+/** A store takes connections before it answers. */
+async function awake<T>(open: () => Promise<T>, mayBeStarting: () => boolean): Promise<T> {
+  const until = preciseTime() + WAKING_MS;
+  for (; ; await sleep(LOOK_MS)) {
+    try {
+      return await open();
+    } catch (error) {
+      if (error instanceof CannotConnect || !mayBeStarting() || preciseTime() >= until)
+        throw new CouldNotRun('target', messageOf(error));
+    }
+  }
+}

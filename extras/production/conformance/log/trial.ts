@@ -1,0 +1,242 @@
+/**
+ * One decision log under test, the parties that ask it, and what is done to it meanwhile. Everything that a party learns
+ * becomes part of a history.
+ */
+
+import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
+import type { Server } from '../../../../conformance/harness/process/targets/target.ts';
+import type { About } from '../../../../conformance/harness/runner/recorder.ts';
+import type { Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
+import { preciseTime, sleep, within } from '../../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
+import type { Answer, ParamsOf, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
+import type { Register, Writer } from '../../../../conformance/kit/contract/decision-log.ts';
+import type { Decision } from '../../../../model/names.ts';
+import type { ScheduleStep } from '../../../../properties/results/result.ts';
+import { observedRead, observedWrite, readAnswer, writeAnswer } from './answers.ts';
+import { LOG_METHODS, type LogMethods } from './contract/methods.ts';
+import type { Operation, Read, Write } from './history.ts';
+import { LOG_TELLING } from './telling.ts';
+
+/** How long a party waits for an answer while something is done to the log. */
+const TROUBLED_MS = 2_500;
+/** For a store to recover after a crash. */
+const RECOVERY_MS = 60_000;
+const LOOK_MS = 50;
+
+export class LogTrial extends AdapterTrial<LogMethods> {
+  readonly incarnations = this.connect({ role: 'log', versions: ['0.1'], methods: LOG_METHODS });
+  readonly history: Operation[] = [];
+  /** Errors that it answered with while nothing was done to it. */
+  readonly errors: string[] = [];
+  /** The observation in which a party learned the answer. */
+  readonly learnedAt = new Map<Operation, number>();
+  private readonly registers = new Map<string, Register>();
+  private readonly zero = preciseTime();
+  private ticks = 0;
+  private isTroubled = false;
+  private isServerDown = false;
+  /** It has not come back, and is not waited for again. */
+  private isGivenUp = false;
+
+  constructor(options: TrialOptions) {
+    super(options, { properties: [], telling: LOG_TELLING });
+  }
+
+  get identity(): Identity {
+    const { log, logId } = this.incarnations.introduction;
+    return { name: log.name, version: log.version, sinkId: logId };
+  }
+
+  /** A server has made its tables long before the decisions that are tested. */
+  override async start(): Promise<ResultOf<LogMethods, 'initialize'>> {
+    const introduction = await super.start();
+    if (this.server !== undefined) this.options.power?.settle(this.server.dataDir);
+    return introduction;
+  }
+
+  /** Where its decisions are, as far as the harness knows. */
+  get storeFolder(): string {
+    return this.server?.dataDir ?? this.dataDir;
+  }
+
+  /** Of the register that shows what is wrong: a case may have many. */
+  override schedule(): readonly ScheduleStep[] {
+    const { trace, violations } = this.recorder;
+    const about = violations[0]?.composite ?? trace[0]?.composite;
+    return super.schedule(trace.filter(({ composite }) => composite === about));
+  }
+
+  now(): number {
+    return Math.round(preciseTime() - this.zero);
+  }
+
+  // ---- what parties ask ---------------------------------------------------------------------------------------------
+
+  /** An empty one that no other case or run has seen. `variant`: what is to be told apart from another register. */
+  register(variant: Partial<Register> = {}): Register {
+    const count = this.registers.size + 1;
+    const made = {
+      compositeId: `${this.name}.composite-${count}`,
+      compositeDigest: `sha256:${String(count).padStart(64, '0')}`,
+      ...variant,
+    };
+    this.registers.set(registerName(made), made);
+    return made;
+  }
+
+  async write(writer: Writer, register: Register, value: Decision): Promise<Write['answer'] | 'failed'> {
+    const about = aboutOf(writer, register);
+    this.recorder.say(this.now(), writer.role, about, { type: 'log.invoked', operation: 'cas', value });
+    const begun = ++this.ticks;
+    const { heard, ended } = await this.ask('log.cas', { ...register, value, writer: writer.name, role: writer.role });
+    const answer = writeAnswer(heard);
+    this.recorder.say(this.now(), writer.role, about, observedWrite(value, answer));
+    if (answer === 'failed') return answer;
+    if (answer !== 'unknown') this.options.power?.committed(this.storeFolder, `the write of ${value} was answered`);
+    const timed = {
+      register: registerName(register),
+      party: writer.name,
+      begun,
+      ended: answer === 'unknown' ? Number.POSITIVE_INFINITY : ended,
+    };
+    this.keep({ ...timed, kind: 'write', value, answer });
+    return answer;
+  }
+
+  async read(
+    reader: Writer,
+    register: Register,
+  ): Promise<{ readonly answer: Read['answer']; readonly writer?: string | undefined }> {
+    const about = aboutOf(reader, register);
+    this.recorder.say(this.now(), reader.role, about, { type: 'log.invoked', operation: 'read' });
+    const begun = ++this.ticks;
+    const { heard, ended } = await this.ask('log.read', register);
+    const answer = readAnswer(heard);
+    this.recorder.say(this.now(), reader.role, about, observedRead(answer));
+    const timed = {
+      register: registerName(register),
+      party: reader.name,
+      begun,
+      ended: answer === 'unknown' ? Number.POSITIVE_INFINITY : ended,
+    };
+    this.keep({ ...timed, kind: 'read', answer });
+    return { answer, writer: heard?.kind === 'answered' ? heard.result.writer : undefined };
+  }
+
+  private keep(operation: Operation): void {
+    this.history.push(operation);
+    this.learnedAt.set(operation, this.recorder.trace.length - 1);
+  }
+
+  /** `heard` is undefined if the party has stopped waiting, or if the connection was lost. */
+  async ask<K extends keyof LogMethods & string>(
+    method: K,
+    params: ParamsOf<LogMethods, K>,
+  ): Promise<{ readonly heard: Answer<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
+    const { isTroubled } = this;
+    let ended = 0;
+    const asked = this.incarnations.ask(method, params, () => {
+      ended = ++this.ticks;
+    });
+    if (isTroubled) {
+      const heard = await within(
+        asked.catch(() => undefined),
+        TROUBLED_MS,
+      );
+      return { heard, ended };
+    }
+    const heard = await asked;
+    if (heard.kind === 'error' && !this.isTroubled) this.errors.push(heard.message);
+    return { heard, ended };
+  }
+
+  // ---- what is done to the log --------------------------------------------------------------------------------------
+
+  get server(): Server | undefined {
+    return this.options.target.server;
+  }
+
+  /** Why a crash of the log cannot be tried; null if it can. */
+  override get cannotCrash(): string | null {
+    const { target } = this.options;
+    const { server } = this;
+    if (server !== undefined) return server.cannotCrash;
+    if (target.cannotCrash !== null) return target.cannotCrash;
+    return this.capabilities.keepsInFolder === true || target.name.startsWith('http')
+      ? null
+      : 'its data is not in its own folder: give --start-cmd and --kill-cmd of the store';
+  }
+
+  /** From now on a party may get no answer, and that is no fault of the log. */
+  async duringTrouble<T>(work: () => Promise<T>): Promise<T> {
+    this.isTroubled = true;
+    try {
+      return await work();
+    } finally {
+      if (!this.isGivenUp) await this.answersAgain();
+      this.isTroubled = false;
+    }
+  }
+
+  /** Kills it as SIGKILL does, and starts it again. Only during trouble. */
+  async crash(): Promise<void> {
+    this.sayOfAll('crashed');
+    try {
+      await this.restart();
+      await this.answersAgain();
+    } catch (error) {
+      this.isGivenUp = true;
+      throw error;
+    }
+    this.isServerDown = false;
+    this.sayOfAll('restarted');
+  }
+
+  private async restart(): Promise<void> {
+    if (this.server === undefined) {
+      this.incarnations.pullPlug();
+      await this.incarnations.dead();
+      await this.start();
+    } else {
+      this.isServerDown = true;
+      await this.server.kill();
+      await this.options.power?.afterKill(this.server.dataDir);
+      await this.server.start();
+    }
+  }
+
+  private sayOfAll(type: 'crashed' | 'restarted'): void {
+    for (const { compositeId } of this.registers.values())
+      this.recorder.say(this.now(), 'log', { compositeId }, { type });
+  }
+
+  /** A store takes connections before it has recovered. */
+  private async answersAgain(): Promise<void> {
+    const until = preciseTime() + RECOVERY_MS;
+    const register = this.register();
+    for (; preciseTime() < until; await sleep(LOOK_MS)) {
+      if ((await this.ask('log.read', register)).heard?.kind === 'answered') return;
+      await this.server?.mustBeRunning();
+      this.incarnations.mustBeRunning();
+    }
+    throw new CouldNotRun('target', `it does not answer ${RECOVERY_MS / 1000} s after it was started again`);
+  }
+
+  /** Leaves nothing in the store, and the server as it was found. */
+  override async end(): Promise<void> {
+    this.isTroubled = true;
+    try {
+      if (this.isServerDown) await this.server?.start();
+      this.server?.network?.become('open');
+      if (!this.isDown) await this.ask('log.remove', { registers: [...this.registers.values()] });
+    } finally {
+      await super.end();
+    }
+  }
+}
+
+const registerName = ({ compositeId, compositeDigest }: Register): string => `${compositeId}\n${compositeDigest}`;
+
+const aboutOf = ({ name, role }: Writer, { compositeId }: Register): About =>
+  role === 'child' ? { compositeId, childId: name } : { compositeId, party: name };

@@ -1,0 +1,46 @@
+/** Requests to the processes of a system. They never reject: a process may be killed at any moment. */
+
+import * as z from 'zod';
+import { timeoutSignal } from '../../../../conformance/io/clock.ts';
+import { exchange, reasonOf } from '../../../../conformance/io/http-request.ts';
+import { ERROR_CODES, type RpcError } from '../../../../conformance/kit/contract/errors.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import { jsonIn } from '../../../../model/lenient.ts';
+import type { Member } from './member.ts';
+
+export type Members = Readonly<Record<string, unknown>>;
+export type Answer =
+  | { readonly kind: 'result'; readonly result: Members }
+  | { readonly kind: 'error'; readonly error: RpcError };
+
+export const failure = (code: number, message: string): Answer => ({ kind: 'error', error: { code, message } });
+
+export const NO_ANSWER = 'which is no JSON-RPC answer';
+
+const answerSchema = z.union([
+  z.object({ result: z.looseObject({}) }),
+  z.object({ error: z.looseObject({ code: z.int(), message: z.string().default('') }) }),
+]);
+
+/** An MCP server may answer with a stream of events, of which the last one is the answer. */
+function answerIn(text: string): Answer | undefined {
+  const read = answerSchema.safeParse(jsonIn([...text.matchAll(/^data:(.+)$/gm)].at(-1)?.[1] ?? text)).data;
+  return read && ('result' in read ? { kind: 'result', result: read.result } : { kind: 'error', error: read.error });
+}
+
+export async function request({ port }: Member, method: string, params: object, timeoutMs: number): Promise<Answer> {
+  const url = `http://127.0.0.1:${port}/${method === 'tools/call' ? 'mcp' : ''}`;
+  const headers = { 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
+  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
+  const signal = timeoutSignal(timeoutMs);
+  try {
+    const { status, text } = await exchange(url, { method: 'POST', headers, body }, { signal });
+    const quoted = JSON.stringify(excerpt(text));
+    return answerIn(text) ?? failure(ERROR_CODES.indefinite, `HTTP ${status} with ${quoted}, ${NO_ANSWER}`);
+  } catch (error) {
+    return failure(
+      ERROR_CODES.noReply,
+      signal.aborted ? `no answer in ${timeoutMs} ms (--call-timeout)` : reasonOf(error),
+    );
+  }
+}

@@ -1,0 +1,316 @@
+/** The running processes of a system, each of which knows only addresses of the harness. Schedules may share them. */
+
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { type Algorithm, agreedAlgorithm, NAMED_KEYS } from '../../../../conformance/harness/played/keys.ts';
+import { ProbeProcess } from '../../../../conformance/harness/process/probe-process.ts';
+import { CannotStart } from '../../../../conformance/harness/process/targets/target.ts';
+import { HarnessServer } from '../../../../conformance/harness/process/wire/harness-server.ts';
+import type { TrialOptions } from '../../../../conformance/harness/trial.ts';
+import { sleep, wallTime } from '../../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
+import { filledCommand } from '../../../../conformance/io/launch/filled-command.ts';
+import { killStrays } from '../../../../conformance/io/launch/process.ts';
+import { asOneProcess, shellWord } from '../../../../conformance/io/launch/shell.ts';
+import { PROTOCOL_VERSION } from '../../../../conformance/kit/contract/contract.ts';
+import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
+import { PROBE_METHODS } from '../../../../conformance/kit/contract/probe-methods.ts';
+import { idSchema } from '../../../../model/composite/handle-format.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import { nearestText } from '../../../../model/nearest-name.ts';
+import { type Answer, failure, type Members, request } from './calls.ts';
+import { PLACEHOLDER, type SinkEntry, type SystemFile, storesIn } from './file.ts';
+import { Member } from './member.ts';
+import { withBuiltin } from './programs.ts';
+import { StoreLink, type StoreStrike } from './store-link.ts';
+import { systemOf } from './target.ts';
+
+/** A process may refuse to start while something of the killed one is left, or while its store recovers. */
+const RESTARTS = { tries: 10, pauseMs: 200 } as const;
+
+const introductionSchema = z.object({
+  sinkId: idSchema,
+  capabilities: z.looseObject({
+    signatures: z.array(z.string()).optional(),
+    ttl: z.object({ minMs: z.number(), maxMs: z.number() }).optional(),
+  }),
+});
+
+interface Probe {
+  readonly reader: ProbeProcess<typeof PROBE_METHODS>;
+  readonly settleMs: number;
+}
+
+export interface Sink extends SinkEntry, Probe {
+  readonly name: string;
+  readonly sinkId: string;
+  readonly algorithm: Algorithm;
+  readonly maxTtlMs: number;
+  readonly trustsCertificates: boolean;
+}
+
+export interface Listener {
+  /** Undefined if the call is about no composite of the schedule. */
+  called(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined;
+  storeCalled(user: string, store: Member, call: string): StoreStrike | undefined;
+  warn(what: string): void;
+}
+
+/** The failure of a probe, with the name of its sink. */
+export function ofProbe(sink: string, error: Error): CouldNotRun {
+  const { fault, culprit } = error instanceof CouldNotRun ? error : ({ fault: 'harness', culprit: undefined } as const);
+  return new CouldNotRun(fault, `${sink}: ${error.message}`, { ...culprit, step: `probe of ${sink}` });
+}
+
+export class Deployment {
+  readonly file: SystemFile;
+  readonly members = new Map<string, Member>();
+  sinks: readonly Sink[] = [];
+  listener: Listener | undefined;
+  lastAsked: string | undefined;
+  /** Where the start has broken off. */
+  failedStep: string | undefined;
+  schedules = 0;
+  /** The texts of `calls` that have come in a request, each after the name of its store. */
+  readonly storeCalls = new Set<string>();
+  private readonly options: TrialOptions;
+  private readonly folder: string;
+  private readonly dataDir: string;
+  private readonly servers = new Map<string, HarnessServer>();
+  private readonly opened: { close(): void }[] = [];
+  private readonly probes: Sink['reader'][] = [];
+  private isOver = false;
+
+  constructor(options: TrialOptions) {
+    ({ file: this.file, folder: this.folder } = systemOf(options.target));
+    this.options = options;
+    this.dataDir = options.dataDir();
+  }
+
+  member(name: string): Member {
+    const found = this.members.get(name);
+    if (found === undefined) throw new CouldNotRun('harness', `the system has no ${name}`);
+    return found;
+  }
+
+  async start(): Promise<void> {
+    const { stores, log, coordinator, sinks } = this.file;
+    /** They start side by side, so the step of a checkup is that of the first one to fail. */
+    const during = <T>(step: string, work: Promise<T>): Promise<T> =>
+      work.catch((error: unknown) => {
+        this.failedStep ??= step;
+        throw error;
+      });
+    const started = async (name: string, run: string, ready?: string) =>
+      during(`start of ${name}`, this.launch(await this.add(name, run, ready)));
+    await Promise.all(Object.entries(stores).map(([name, { run, ready }]) => started(name, run, ready)));
+    [this.sinks] = await Promise.all([
+      Promise.all(
+        Object.entries(sinks).map(async ([name, entry]) => {
+          const introduction = await started(name, entry.run);
+          const sink = await during(`initialize of ${name}`, this.introduced(name, entry, introduction));
+          return { ...sink, ...(await during(`probe of ${name}`, this.probed(name, entry.probe))) };
+        }),
+      ),
+      started('log', log.run),
+      started('coordinator', coordinator.run),
+    ]);
+  }
+
+  kill(member: Member): void {
+    member.kill();
+    this.servers.get(member.name)?.isDead();
+  }
+
+  async restart(member: Member): Promise<void> {
+    const stores = [...this.members.values()].filter(({ options }) => options.isStore && !member.options.isStore);
+    for (let tries = 1; !this.isOver; tries++) {
+      while (!this.isOver && stores.some(({ state }) => state !== 'up')) await sleep(RESTARTS.pauseMs / 4);
+      try {
+        return void (await this.launch(member));
+      } catch (error) {
+        /** One that hangs has had its time. */
+        if (tries === RESTARTS.tries || (error instanceof CannotStart && member.state === 'starting')) throw error;
+        this.kill(member);
+        await sleep(RESTARTS.pauseMs);
+      }
+    }
+  }
+
+  /** A call of the harness, or one that it passes on. */
+  async send(to: Member, method: string, params: object): Promise<Answer> {
+    if (to.state !== 'up') return failure(ERROR_CODES.definite, `${to.name} is not reachable`);
+    const answer = await request(to, method, params, this.options.patienceMs);
+    return to.name === 'log' ? forCaller(answer, Object(params).value) : answer;
+  }
+
+  /** For a call that must succeed. */
+  async ask(to: Member, method: string, params: object): Promise<Members> {
+    const step = `${method} of ${to.name}`;
+    this.lastAsked = step;
+    const answer = await request(to, method, params, this.options.patienceMs);
+    if (answer.kind === 'result') return answer.result;
+    const saw = `${to.name} fails at ${method}: ${excerpt(answer.error.message)}${to.lastWords}`;
+    throw new CouldNotRun('target', saw, { step });
+  }
+
+  /** Without the address that a process prints when it listens, which would often be the last line. */
+  get output(): string {
+    const lines = ({ name, output }: Member) =>
+      output.split('\n').flatMap((line) => (/^(http:\/\/[\d.:]+)?$/.test(line) ? [] : `${name}: ${line}\n`));
+    return [...this.members.values()].flatMap(lines).join('');
+  }
+
+  async end(): Promise<void> {
+    this.isOver = true;
+    const ended = (isStore: boolean) =>
+      [...this.members.values()].flatMap((each) => (each.options.isStore === isStore ? each.end() : []));
+    await Promise.all([...ended(false), ...this.probes.map((probe) => probe.end())]);
+    for (const each of this.opened) each.close();
+    await Promise.all(ended(true));
+    killStrays(this.dataDir);
+  }
+
+  /** The start goes on for a while after the run was interrupted, and must leave nothing behind. */
+  private keep(opened: { close(): void }): void {
+    this.opened.push(opened);
+    if (this.isOver) opened.close();
+  }
+
+  private async add(name: string, run: string, ready: string | undefined): Promise<Member> {
+    const { folder, file } = this;
+    const isStore = Object.hasOwn(file.stores, name);
+    const dataDir = join(this.dataDir, name);
+    mkdirSync(dataDir, { recursive: true });
+    const server = isStore
+      ? undefined
+      : new HarnessServer((method, params) => this.serve(name, method, Object(params)));
+    if (server !== undefined) {
+      await server.open();
+      this.keep(server);
+      this.servers.set(name, server);
+    }
+    const urls = { 'log.url': server?.urls.log, 'world.url': server?.urls.world };
+    const values = { ...urls, data: dataDir, ...(await this.linked(run, name)) };
+    if (this.isOver) throw new CannotStart('the run is over');
+    const command = (port: number) => filled(run, { ...values, port });
+    const member = new Member({ name, isStore, folder, dataDir, startMs: file.limits.startMs, ready, command });
+    this.members.set(name, member);
+    return member;
+  }
+
+  /** The ports that lead a command to its stores. `user`: absent for a probe, which meets no fault. */
+  private async linked(command: string, user?: string): Promise<Members> {
+    const ports: Record<string, number> = {};
+    for (const name of storesIn(this.file, command)) {
+      const store = this.member(name);
+      const link = new StoreLink(store, this.file.stores[name]?.calls ?? [], (call) => {
+        if (user === undefined) return undefined;
+        this.storeCalls.add(`${name} ${call}`);
+        return this.listener?.storeCalled(user, store, call);
+      });
+      ports[`${name}.port`] = (await link.open()).port;
+      this.keep(link);
+    }
+    return ports;
+  }
+
+  /** Resolves with its answer to `initialize`. */
+  private async launch(member: Member): Promise<Members> {
+    const { name, options, life } = member;
+    const server = this.servers.get(name);
+    member.state = 'starting';
+    server?.starts();
+    await member.start();
+    const role = Object.hasOwn(this.file.sinks, name) ? 'sink' : name;
+    const introduction =
+      server === undefined
+        ? {}
+        : await this.ask(member, 'initialize', {
+            protocolVersion: PROTOCOL_VERSION,
+            protocolVersions: [PROTOCOL_VERSION],
+            role,
+            harness: { name: 'composite-finality', version: this.options.version },
+            now: wallTime(),
+            dataDir: options.dataDir,
+            log: { url: server.urls.log },
+            world: { url: server.urls.world },
+            keys: NAMED_KEYS,
+          });
+    if (member.life !== life) throw new CannotStart(`${name} ${member.exit ?? 'was killed'}${member.lastWords}`);
+    member.state = 'up';
+    return introduction;
+  }
+
+  private async introduced(name: string, entry: SinkEntry, introduction: Members): Promise<Omit<Sink, keyof Probe>> {
+    const read = introductionSchema.safeParse(introduction);
+    const [issue] = read.error?.issues ?? [];
+    if (!read.success)
+      throw new CannotStart(
+        `the answer of ${name} to initialize is wrong at "${issue?.path.join('.')}": ${issue?.message}`,
+      );
+    const { sinkId, capabilities } = read.data;
+    const { minMs = 0, maxMs = Number.POSITIVE_INFINITY } = capabilities.ttl ?? {};
+    const { ttlMs } = this.file.limits;
+    const algorithm = agreedAlgorithm(capabilities.signatures);
+    const refusal = (why: string) => new CannotStart(`${name} cannot be part of a system: ${why}`);
+    if (capabilities.prepare !== true) throw refusal('it lacks the capability prepare');
+    if (capabilities.virtualClock === true) throw refusal('it claims virtualClock, and a system runs in real time');
+    if (capabilities.world === true) throw refusal('it claims world, and a system has no mock provider');
+    if (algorithm === undefined) throw refusal('it verifies neither HS256 nor Ed25519');
+    if (ttlMs < minMs || ttlMs > maxMs) throw refusal(`set limits.ttlMs to a value from ${minMs} to ${maxMs}`);
+    const trustsCertificates = capabilities.decisionTrust === 'certificate';
+    return { ...entry, name, sinkId, algorithm, maxTtlMs: maxMs, trustsCertificates };
+  }
+
+  /** Its first answer includes its start, so it gets the time of a start. */
+  private async probed(name: string, probe: string): Promise<Probe> {
+    const { dataDir } = this.member(name).options;
+    const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.linked(probe)) }));
+    if (this.isOver) throw new CannotStart('the run is over');
+    const inFolder = `cd ${shellWord(this.folder)} || exit 126; ${command}`;
+    const patienceMs = Math.max(this.options.patienceMs, this.file.limits.startMs);
+    const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, patienceMs);
+    this.probes.push(reader);
+    const { settleMs } = await reader.ask('probe.describe', {}).catch((error: Error) => {
+      throw ofProbe(name, error);
+    });
+    return { reader, settleMs };
+  }
+
+  /** The harness is the PED, which revokes nothing, and the operator. */
+  private async serve(name: string, method: string, given: Members): Promise<Answer> {
+    if (method === 'alert') return { kind: 'result', result: {} };
+    if (method === 'ped.check') return { kind: 'result', result: { current: true } };
+    const { childId } = given;
+    const isToLog = method === 'log.read' || method === 'log.cas';
+    const isToSink =
+      method.startsWith('sink.') && name === 'coordinator' && Object.hasOwn(this.file.sinks, String(childId));
+    if (!isToLog && !isToSink) {
+      const child = excerpt(String(childId));
+      const isForChild = method.startsWith('sink.') && name === 'coordinator';
+      const what = isForChild ? ` for the child "${child}" (${nearestText(child, Object.keys(this.file.sinks))})` : '';
+      this.listener?.warn(`${name} calls ${method.slice(0, 64)}${what}, which no process of the system answers`);
+      return failure(ERROR_CODES.methodNotFound, 'there is no such method or child');
+    }
+    const to = this.members.get(isToLog ? 'log' : String(childId));
+    if (to === undefined) return failure(ERROR_CODES.definite, 'the system is starting');
+    const params = method === 'log.cas' ? { ...given, role: name === 'coordinator' ? name : 'child' } : given;
+    return this.listener?.called(this.member(name), to, method, params) ?? this.send(to, method, params);
+  }
+}
+
+/** The log's own contract lets it leave out `registerId` and the value after a write. Those of its callers do not. */
+function forCaller(answer: Answer, written: unknown): Answer {
+  if (answer.kind === 'error') return answer;
+  const { outcome, value } = answer.result;
+  if (outcome === 'refused' && value === undefined) return failure(ERROR_CODES.refusedWithoutValue, 'refused');
+  return {
+    kind: 'result',
+    result: { registerId: 'log', ...(outcome === 'won' && { value: written }), ...answer.result },
+  };
+}
+
+const filled = (command: string, values: Members): string =>
+  filledCommand(withBuiltin(command), PLACEHOLDER, (name) => values[name]);

@@ -1,0 +1,197 @@
+/** Carries the calls between the processes during one schedule, and carries out the faults that are due at them. */
+
+import { execute } from '../../../../conformance/harness/search/executor.ts';
+import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
+import type { Injector } from '../../../../conformance/harness/search/injector.ts';
+import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
+import type { Bystanders } from './bystanders.ts';
+import { type Answer, failure, type Members, NO_ANSWER } from './calls.ts';
+import type { Listener } from './deployment.ts';
+import type { Member } from './member.ts';
+import type { Probes } from './probes.ts';
+import { CALL_FAULTS, type Fault, type Scenario, STORE_FAULTS, type SystemFault, TIMES } from './scenario.ts';
+import type { StoreStrike } from './store-link.ts';
+import type { SystemTrial } from './trial.ts';
+import type { WatchedComposite } from './watched-composite.ts';
+
+/** Retries make calls without end, and closure can be judged only after the last fault. */
+const MAX_FAULTS = 8;
+const AT_CALLS = Object.keys(CALL_FAULTS) as (keyof typeof CALL_FAULTS)[];
+const AT_STORES = Object.keys(STORE_FAULTS) as (keyof typeof STORE_FAULTS)[];
+const VERBS: ReadonlyMap<string, string> = new Map([
+  ['sink.prepare', 'prepare'],
+  ['sink.commit', 'commit'],
+  ['sink.abort', 'abort'],
+  ['log.read', 'reads'],
+  ['log.cas', 'writes'],
+]);
+const NO_REPLY = failure(ERROR_CODES.noReply, 'no reply');
+const ODD_ERROR = failure(-32603, 'internal error');
+
+interface Call {
+  readonly composite: WatchedComposite;
+  readonly from: Member;
+  readonly to: Member;
+  readonly method: string;
+  readonly params: Members;
+}
+
+export class Network implements Listener {
+  /** Calls that have no answer yet and can change something. */
+  readonly open = new Set<Call>();
+  lastCallAt = 0;
+  /** The time at which the last fault ends. */
+  healsAt = 0;
+  /** The coordinator has died, and is not to be started before the sinks have ended their promises. */
+  isCoordinatorAway = false;
+  hasKilledStore = false;
+  private readonly trial: SystemTrial;
+  private readonly composites: readonly WatchedComposite[];
+  private readonly probes: Probes;
+  private readonly injector: Injector<string>;
+  private readonly scenario: Scenario;
+  private readonly bystanders: Bystanders;
+  private readonly cuts = new Map<string, number>();
+  private readonly outageMs: number;
+
+  constructor(
+    trial: SystemTrial,
+    composites: readonly WatchedComposite[],
+    probes: Probes,
+    injector: Injector<string>,
+    scenario: Scenario,
+    bystanders: Bystanders,
+  ) {
+    this.trial = trial;
+    this.composites = composites;
+    this.probes = probes;
+    this.injector = injector;
+    this.scenario = scenario;
+    this.bystanders = bystanders;
+    this.outageMs = TIMES.outage * trial.ttlMs;
+  }
+
+  warn(what: string): void {
+    this.trial.warn(what);
+  }
+
+  called(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined {
+    const composite = this.composites.find(
+      ({ register }) =>
+        register.compositeId === params.compositeId && register.compositeDigest === params.compositeDigest,
+    );
+    if (composite === undefined && this.scenario.hanging !== undefined)
+      return this.bystanders.held(from, to, method, params);
+    if (composite === undefined || !VERBS.has(method)) return undefined;
+    const call = { composite, from, to, method, params };
+    if (method !== 'log.read') this.open.add(call);
+    return this.carried(call).finally(() => {
+      this.open.delete(call);
+      this.lastCallAt = this.trial.now();
+    });
+  }
+
+  storeCalled(user: string, store: Member, call: string): StoreStrike | undefined {
+    const fault = this.at(`${user} ${store.name} ${call}`, AT_STORES);
+    if (fault === undefined) return undefined;
+    const { when } = STORE_FAULTS[fault];
+    const { life } = store;
+    const kill = (): void => {
+      if (store.life !== life || this.trial.deployment.listener !== this) return;
+      this.hasKilledStore = true;
+      this.sayToAll(user, { type: 'fault', fault: `its store dies ${when} ${call}` });
+      this.kill(store);
+    };
+    return { when, kill };
+  }
+
+  sayToAll(...said: Parameters<WatchedComposite['say']>): void {
+    for (const each of this.composites) each.say(...said);
+  }
+
+  private at<Name extends Fault>(call: string, faults: readonly Name[]): Name | undefined {
+    return this.injector.played.length < MAX_FAULTS ? this.injector.at(call, faults) : undefined;
+  }
+
+  private kill(member: Member): void {
+    if (member.state === 'down' || this.trial.deployment.listener !== this) return;
+    this.trial.deployment.kill(member);
+    this.sayToAll(member.name, { type: 'crashed' });
+  }
+
+  private async carried(call: Call): Promise<Answer> {
+    const { composite, from, to, method, params } = call;
+    const { trial } = this;
+    const { life } = from;
+    trial.options.transcript?.note('<', { from: from.name, to: to.name, method, params });
+    composite.sent(from.name, to.name, method, params);
+    const answer = await this.struck(call);
+    /** What a sink has done before it learns the decision must be recorded before that. */
+    const asking = composite.child(from.name);
+    if (asking !== undefined) await this.probes.look(asking.sink);
+    if (from.life !== life) return NO_REPLY;
+    trial.options.transcript?.note('>', { to: from.name, answers: method, ...answer });
+    composite.answered(from.name, to.name, method, answer);
+    return answer;
+  }
+
+  private async struck(call: Call): Promise<Answer> {
+    const { composite, from, to, method, params } = call;
+    const { trial, outageMs } = this;
+    const link = `${from.name} ${to.name}`;
+    const unreachable = failure(ERROR_CODES.definite, `${to.name} is not reachable`);
+    if (to.state !== 'up' || trial.now() < (this.cuts.get(link) ?? 0)) return unreachable;
+    const value = method === 'log.cas' ? ` ${params.value === 'COMMIT' ? 'COMMIT' : 'ABORT'}` : '';
+    const name = `${composite.name} ${to.name === 'log' ? from.name : to.name} ${VERBS.get(method)}${value}`;
+    /** So many starts are worth their time only after a crowd. */
+    const isUsual = (each: Fault) =>
+      each === 'all-killed'
+        ? this.scenario.crowd !== undefined
+        : from.name === 'coordinator' || each !== 'coordinator-dies';
+    const chosen = this.at(name, AT_CALLS.filter(isUsual));
+    const fault: SystemFault = chosen === undefined ? NO_FAULT : CALL_FAULTS[chosen];
+    const lasts = fault.lasts === true || fault.delay !== undefined;
+    if (chosen !== undefined) this.healsAt = Math.max(this.healsAt, trial.now() + (lasts ? outageMs : 0));
+    if (chosen !== undefined && fault.kills !== true)
+      composite.say(from.name, { type: 'fault', fault: `${chosen} (${method} at ${to.name})` });
+    if (fault.lasts === true) this.cuts.set(link, trial.now() + outageMs);
+    return this.executed(call, fault);
+  }
+
+  private async executed(call: Call, fault: SystemFault): Promise<Answer> {
+    const { composite, from, to } = call;
+    const asked = composite.child(to.name);
+    /** The probe reads what the call has done before its answer can lead to more, but it must not delay a kill. */
+    const look = () => asked !== undefined && fault.effect === 'now' && this.probes.look(asked.sink);
+    let answer = NO_REPLY;
+    await execute(fault, {
+      wait: () => this.trial.pause(this.outageMs),
+      carryOut: async ({ arrivesTwice, kills }) => {
+        [answer] = await Promise.all([this.delivered(call), arrivesTwice && this.delivered(call)]);
+        if (kills !== true) await look();
+      },
+      kill: ({ victim }) => {
+        const all = [...this.trial.deployment.members.values()].filter(({ options }) => !options.isStore);
+        this.isCoordinatorAway ||= victim === 'coordinator';
+        for (const each of victim === 'all' ? all : [victim === 'callee' ? to : from]) this.kill(each);
+        return look();
+      },
+      answer: ({ reply }) => {
+        if (reply !== 'true') answer = reply === 'none' ? NO_REPLY : ODD_ERROR;
+      },
+    });
+    return answer;
+  }
+
+  private async delivered({ composite, to, method, params }: Call): Promise<Answer> {
+    const child = composite.child(to.name);
+    const before = composite.log;
+    if (child !== undefined && to.state === 'up') composite.arrived(child, method, params);
+    const answer = await this.trial.deployment.send(to, method, params);
+    if (answer.kind === 'error' && answer.error.message.endsWith(NO_ANSWER))
+      this.warn(`${to.name} answers ${method} with ${answer.error.message}`);
+    if (child === undefined) composite.logSaid(answer, before);
+    else if (method === 'sink.prepare') composite.voted(child, answer);
+    return answer;
+  }
+}

@@ -1,0 +1,36 @@
+/** Programs of this package that a system file may start as `builtin:NAME`, and the files of the demonstration. */
+import { ownProgram } from '../../../../conformance/harness/process/targets/own-program.ts';
+import type { OptionalLibrary } from '../../../../conformance/io/libraries/optional.ts';
+
+interface Program {
+  readonly source: string;
+  readonly needs?: readonly OptionalLibrary[];
+}
+
+export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
+  ['coordinator', { source: 'examples/coordinator/main.ts' }],
+  ['log-server', { source: 'examples/coordinator/log-server.ts' }],
+  ['demo-bank', { source: 'examples/demo/bank.mts', needs: ['@modelcontextprotocol/server'] }],
+  ['demo-hotel', { source: 'examples/demo/hotel.mts' }],
+  ['demo-probe', { source: 'examples/demo/probe.mts' }],
+]);
+
+/** By the name of the target. */
+export const DEMONSTRATIONS: ReadonlyMap<string, string> = new Map(
+  Object.entries({ reference: 'node', postgres: 'postgres', etcd: 'etcd' }).flatMap(([name, file]) => [
+    [`builtin:${name}`, `examples/demo/${file}.system.json`],
+    [`builtin:${name}+releasesByTimer`, `examples/demo/${file}.system.json`],
+  ]),
+);
+
+const BUILTIN = /^builtin:(\S*)/;
+const commands = new Map<string, string>();
+
+export const builtinIn = (command: string): string | undefined => BUILTIN.exec(command)?.[1];
+
+export const withBuiltin = (command: string): string =>
+  command.replace(BUILTIN, (_, name: string) => {
+    const made = commands.get(name) ?? ownProgram(PROGRAMS.get(name)?.source ?? '', name, []);
+    commands.set(name, made);
+    return made;
+  });

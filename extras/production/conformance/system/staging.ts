@@ -1,0 +1,29 @@
+/** Gives each sink its act, before the coordinator hears of the composite. */
+
+import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
+import { excerpt } from '../../../../model/excerpt.ts';
+import type { Deployment } from './deployment.ts';
+import type { WatchedComposite } from './watched-composite.ts';
+
+/** Names the child in the call of an MCP tool. */
+const CHILD_META = 'composite-finality/child';
+
+export async function stage(deployment: Deployment, composites: readonly WatchedComposite[]): Promise<void> {
+  for (const { register, children } of composites)
+    for (const { sink, staged } of children) {
+      const names = { compositeId: register.compositeId, childId: sink.name };
+      const member = deployment.member(sink.name);
+      const { isError, content } = await (sink.tool === undefined
+        ? deployment.ask(member, 'sink.stage', { ...names, act: staged })
+        : deployment.ask(member, 'tools/call', {
+            name: sink.tool,
+            arguments: staged,
+            _meta: { [CHILD_META]: names },
+          }));
+      if (isError === true)
+        throw new CouldNotRun(
+          'target',
+          `the tool of ${sink.name} refuses its act: ${excerpt(JSON.stringify(content) ?? '')}`,
+        );
+    }
+}

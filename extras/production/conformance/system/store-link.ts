@@ -1,0 +1,48 @@
+/** Lies between one process and one store. It knows no protocol: a request is a call if its bytes have a given text. */
+import type { Socket } from 'node:net';
+import { type Relay, TcpProxy } from '../../../../conformance/io/tcp-proxy.ts';
+import type { Member } from './member.ts';
+
+/** When the store is killed: before it gets the request, while it works on it, or when its reply begins. */
+export interface StoreStrike {
+  readonly when: 'before' | 'during' | 'after';
+  kill(): void;
+}
+
+const addressOf = ({ port }: Member) => ({ host: '127.0.0.1', port });
+
+export class StoreLink extends TcpProxy {
+  private readonly store: Member;
+  private readonly calls: readonly string[];
+  private readonly at: (call: string) => StoreStrike | undefined;
+
+  constructor(store: Member, calls: readonly string[], at: StoreLink['at']) {
+    super(addressOf(store));
+    this.store = store;
+    this.calls = calls;
+    this.at = at;
+  }
+
+  /** The store has another port after each start. */
+  protected override join(client: Socket): void {
+    this.primary = addressOf(this.store);
+    if (this.store.state === 'up') super.join(client);
+    else client.destroy();
+  }
+
+  protected override relay(client: Socket): Relay {
+    let awaited: StoreStrike | undefined;
+    const strike = ({ kill }: StoreStrike): void => {
+      kill();
+      client.destroy();
+    };
+    return (bytes, into) => {
+      if (into === client) return void (awaited === undefined ? client.write(bytes) : strike(awaited));
+      const call = this.calls.find((text) => bytes.includes(text));
+      const due = call === undefined ? undefined : this.at(call);
+      if (due?.when !== 'before') into.write(bytes);
+      if (due?.when === 'after') awaited = due;
+      else if (due !== undefined) strike(due);
+    };
+  }
+}

@@ -1,0 +1,67 @@
+/** A system as the target of a run: a file, or a demonstration by its name. */
+import { dirname, resolve } from 'node:path';
+import { CannotStart, type Target } from '../../../../conformance/harness/process/targets/target.ts';
+import type { TargetFile } from '../../../../conformance/harness/role.ts';
+import { packaged } from '../../../../conformance/io/package-files.ts';
+import type { LineOf } from '../../../../model/files/document.ts';
+import { LIMITS, parsed } from '../../../../model/input.ts';
+import { boundLimits, type Effort } from '../../../../properties/results/effort.ts';
+import { commandsOf, doubtsAbout, readSystem, type SystemFile } from './file.ts';
+import { DEMONSTRATIONS } from './programs.ts';
+
+export interface System {
+  readonly file: SystemFile;
+  /** Where its commands run. */
+  readonly folder: string;
+  readonly warnings: readonly string[];
+}
+
+const NO_SYSTEM = 'a system is given by the name of its file: see docs/reference/test-system.md';
+
+export function systemFile(name: string): TargetFile | undefined {
+  const demonstration = DEMONSTRATIONS.get(name);
+  if (demonstration === undefined && /^(builtin|stdio|module|https?):/.test(name)) return undefined;
+  const path = demonstration === undefined ? name : packaged(demonstration);
+  const targetOf = (file: SystemFile, lineOf?: LineOf): Target & { readonly system: System } => ({
+    name,
+    commands: commandsOf(file).map(([, text]) => text),
+    effort: effortOf(file),
+    written: file,
+    system: {
+      file: demonstration !== undefined && name.includes('+') ? planted(file) : file,
+      folder: resolve(dirname(path)),
+      warnings: [...doubtsAbout(file, lineOf)],
+    },
+    cannotCrash: null,
+    reachesUrls: true,
+    needsFolder: true,
+    severalAtOnce: file.parallel,
+    /** It has several processes, which a `Deployment` starts. */
+    start: () => Promise.reject(new CannotStart(NO_SYSTEM)),
+  });
+  const read: TargetFile['kind']['read'] = (value, lineOf) => {
+    const file = readSystem(value);
+    return file.ok ? parsed(targetOf(file.value, lineOf)) : file;
+  };
+  return { path, kind: { name: 'system file', kind: /^system$/, read, maxBytes: LIMITS.yamlBytes, namesLines: true } };
+}
+
+/** The time that a process has to start changes no verdict. */
+function effortOf({ limits: { startMs: _, ...limits }, sinks, stores }: SystemFile): Effort {
+  const kills = Object.entries(stores).flatMap(([name, { calls }]) =>
+    calls.map((call) => `kills of ${name} at ${call}`),
+  );
+  const parties = Object.keys(sinks).map((name) => `the sink ${name}`);
+  return { ...boundLimits(limits, { harder: [], laxer: ['closeMs'] }), with: [...parties, ...kills] };
+}
+
+function planted(file: SystemFile): SystemFile {
+  const { hotel } = file.sinks;
+  if (hotel === undefined) return file;
+  return { ...file, sinks: { ...file.sinks, hotel: { ...hotel, run: `${hotel.run} --release-on-timer` } } };
+}
+
+export function systemOf(target: Target): System {
+  if ('system' in target) return target.system as System;
+  throw new CannotStart(NO_SYSTEM);
+}

@@ -1,0 +1,177 @@
+/** One trial of a system: its processes, and the composite monitors that judge what is seen of them. */
+
+import { setTimeout as pause } from 'node:timers/promises';
+import { Recorder } from '../../../../conformance/harness/runner/recorder.ts';
+import { scheduleLines, type Telling } from '../../../../conformance/harness/runner/schedule-lines.ts';
+import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
+import { type Check, type Identity, Trial, type TrialOptions } from '../../../../conformance/harness/trial.ts';
+import { WallClock, wallTime } from '../../../../conformance/io/clock.ts';
+import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
+import type { Observation } from '../../../../model/observation.ts';
+import { eventWords } from '../../../../properties/event-words.ts';
+import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
+import { property } from '../../../../properties/registry.ts';
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import { Deployment } from './deployment.ts';
+import { holdersIn, whyOpen } from './reasons.ts';
+import { systemOf } from './target.ts';
+
+/** The gravest first, because the first one names a failure. Each has the clause that it stands for here. */
+const JUDGED: ReadonlyMap<PropertyId, string> = new Map([
+  ['T1', 'CEF-THM-T1'],
+  ['A1', 'CEF-THM-A1'],
+  ['DUP', 'CEF-DIG-23'],
+  ['NoSplit', 'CEF-CMP-14'],
+  ['NO-TIMEOUT-RELEASE', 'CEF-TIM-09'],
+  ['I1', 'CEF-THM-I1'],
+  ['I2', 'CEF-THM-I2'],
+  ['RCPT', 'CEF-COO-02'],
+  ['T2', 'CEF-THM-T2'],
+  ['CLOSE', 'CEF-COO-10'],
+]);
+const LIVENESS: readonly PropertyId[] = ['T2', 'CLOSE'];
+export const CLAUSES: readonly string[] = [...JUDGED.values(), 'SYSTEM-EFFECT'];
+
+const HIDDEN = [
+  'composite.issued',
+  'prepare.sent',
+  'prepare.received',
+  'vote.received',
+  'decision.sent',
+  'log.invoked',
+];
+const TELLING: Telling = {
+  isShown: ({ type }) => !HIDDEN.includes(type),
+};
+
+/** Probes list every effect, and a restart reads every composite, so processes are not kept for ever. */
+const MAX_SCHEDULES = 50;
+
+export class SystemTrial extends Trial {
+  readonly recorder = new Recorder([...JUDGED.keys()].map(property), judgementFor(REFERENCE_SWITCHES, 'harness'));
+  readonly identity: Identity = { name: 'system', version: '1' };
+  /** Begins the ids of composites. A store may outlive the run, and a checkup has no nonce. */
+  readonly prefix = this.options.nonce === undefined ? `${wallTime()}.${this.name}` : this.name;
+  /** The schedule came to its end with nothing open, so another one may use the processes. */
+  isClean = false;
+  private taken: Deployment | undefined;
+  private clock = new WallClock();
+  private readonly over = new AbortController();
+  private readonly own = new Map<string, Pick<Check, 'saw' | 'reason' | 'mayBeLate' | 'after'>>();
+
+  /** `running`: the processes of another trial, which ends them. */
+  constructor(options: TrialOptions, running?: Deployment) {
+    super(options);
+    this.taken = running;
+    options.transcript?.keepLog(() => this.taken?.output ?? '');
+  }
+
+  get deployment(): Deployment {
+    this.taken ??= this.options.spare?.take(Deployment) ?? new Deployment(this.options);
+    return this.taken;
+  }
+
+  get ttlMs(): number {
+    return this.deployment.file.limits.ttlMs * this.slower;
+  }
+
+  get closeMs(): number {
+    return this.deployment.file.limits.closeMs * this.slower;
+  }
+
+  /** As much of `ms` as every sink promises. */
+  grantedTtl(ms: number): number {
+    return Math.min(ms, ...this.deployment.sinks.map(({ maxTtlMs }) => maxTtlMs));
+  }
+
+  stepsOf(compositeId: string): readonly Observation[] {
+    return this.recorder.trace.filter(({ composite }) => composite === compositeId);
+  }
+
+  get lastAsked(): string | undefined {
+    return this.taken?.failedStep ?? this.taken?.lastAsked;
+  }
+
+  get isOver(): boolean {
+    return this.over.signal.aborted;
+  }
+
+  /** Whether the schedule has failed already. */
+  get isBroken(): boolean {
+    return this.recorder.violations.length > 0 || this.own.size > 0;
+  }
+
+  async start(): Promise<void> {
+    for (const each of systemOf(this.options.target).warnings) this.warn(each);
+    if (this.deployment.schedules === 0) await this.after(this.deployment.start());
+  }
+
+  /** The time of the trial begins once this is done. */
+  async after<T>(preparation: Promise<T>): Promise<T> {
+    const result = await preparation;
+    this.clock = new WallClock();
+    return result;
+  }
+
+  now(): number {
+    return this.clock.now();
+  }
+
+  /** It ends with the trial at the latest. */
+  pause(ms: number): Promise<void> {
+    return pause(ms, undefined, { signal: this.over.signal }).catch(() => {});
+  }
+
+  /** For what no monitor can see, such as the content of an effect. */
+  fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
+    if (!this.own.has(clause)) this.own.set(clause, { saw, reason: why, mayBeLate, after: this.recorder.trace.length });
+  }
+
+  /** Turns what was found into checks. `crowd`: how many composites had ended before. */
+  conclude(crowd: number): void {
+    const { violations, trace } = this.recorder;
+    const order = [...JUDGED.keys()];
+    violations.sort((one, other) => order.indexOf(one.property) - order.indexOf(other.property));
+    for (const [id, clause] of JUDGED) {
+      const violation = violations.find((each) => each.property === id);
+      const step = trace[violation?.seq ?? -1];
+      const mayBeLate = LIVENESS.includes(id);
+      const { rule } = property(id);
+      if (step === undefined) {
+        if ((this.isClean || !mayBeLate) && !this.own.has(clause)) this.check({ clause, ok: true, saw: rule });
+        continue;
+      }
+      const saw = mayBeLate ? 'the composite is not closed after limits.closeMs' : `${step.party} ${eventWords(step)}`;
+      const steps = this.stepsOf(step.composite);
+      const why = mayBeLate ? whyOpen(steps, crowd) : violation?.reason;
+      const waiting = mayBeLate ? holdersIn(steps).map((sink) => `; ${sink} still holds its reservation`) : [];
+      this.check({ clause, ok: false, saw: `${saw}, against ${id}${waiting.join('')}`, reason: why, mayBeLate });
+      this.check({ clause: id, ok: false, saw: rule, reason: why, mayBeLate, byMonitor: true });
+    }
+    for (const [clause, failure] of this.own) this.check({ clause, ok: false, ...failure });
+    if (!this.own.has('SYSTEM-EFFECT')) this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
+  }
+
+  override reasonsFor(check: Check): readonly Reason[] {
+    const open = this.recorder.violations.find((each) => each.property === 'CLOSE')?.composite ?? '';
+    const isAborted = this.stepsOf(open).some((each) => each.type === 'log.effective' && each.value === 'ABORT');
+    const harm = check.clause === 'CEF-COO-10' && isAborted ? [reason('system/aborted-and-open', {})] : [];
+    return [...super.reasonsFor(check), ...harm];
+  }
+
+  schedule() {
+    return scheduleLines(this.recorder.trace, TELLING);
+  }
+
+  timeline() {
+    return trialTimeline(this.recorder, TELLING, this.failures);
+  }
+
+  async end(): Promise<void> {
+    const { taken, options } = this;
+    this.over.abort();
+    if (taken === undefined) return;
+    const isReusable = this.isClean && this.failures.length === 0 && taken.schedules < MAX_SCHEDULES;
+    await (options.spare !== undefined && isReusable ? options.spare.leave(taken) : taken.end());
+  }
+}

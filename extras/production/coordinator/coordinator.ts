@@ -1,0 +1,395 @@
+/**
+ * `composite-finality/coordinator`: a durable coordinator that keeps every clause (docs/coordinator-contract.md). The
+ * log holds the decision and the sinks hold the effects, so after a crash it goes through the same steps again.
+ */
+
+import type { FromLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
+import { compositeDigest } from '../../../model/composite/digest.ts';
+import type { CompositeState, Decision } from '../../../model/names.ts';
+import { firstDueTime, named, preparing, promisedIn } from './children.ts';
+import { FIRST_PAUSE_MS } from './pacing.ts';
+import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
+import { type Deadline, type Wait, Waits } from './waits.ts';
+
+export { preparing } from './children.ts';
+export { logOver } from './log-client.ts';
+export type * from './ports.ts';
+
+const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
+/** Any other state was saved after the log had said COMMIT, which a log that has lost its data must not take back. */
+const UNCOMMITTED: readonly CompositeState[] = ['NON_EFFECTIVE', 'ABORTED'];
+/** An effect may have been reversed, so no later answer makes the composite whole. */
+const SPLIT: readonly CompositeState[] = ['COMPENSATING', 'UNKNOWN', 'CONTAINED'];
+const PARTIAL_COMMIT = { reasonCode: 'EF-047' };
+/** Answers that no sink may give after this decision. Asking again will not mend them. */
+const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
+  'sink.commit': ['RELEASED', 'NEVER_PREPARED'],
+  'sink.abort': ['POSTING', 'EFFECTUATED', 'CANNOT_POST'],
+};
+
+export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
+
+export class Coordinator {
+  readonly ports: Ports;
+  private readonly joins = new Map<string, Join>();
+  private readonly contradictions = new Set<string>();
+  private readonly deadlines = new WeakMap<Join, Deadline>();
+  /** From when a promise may be due. A restarted coordinator needs none, since it tries ABORT anyway. */
+  private readonly dueTimes = new WeakMap<Join, number>();
+  private readonly waits: Waits;
+
+  constructor(ports: Ports) {
+    this.ports = ports;
+    this.waits = new Waits(ports, (...alert) => this.alert(...alert));
+  }
+
+  /** CEF-COO-18, 22: goes on with what an earlier incarnation has accepted. */
+  resume(): void {
+    for (const [key, join] of this.ports.store.all()) {
+      this.joins.set(key, join);
+      if (!join.isDone) void this.run(join, 'RESTART');
+      else if (join.toSettle !== undefined) this.alert(join, join.toSettle.reasonCode, join.toSettle.message);
+    }
+  }
+
+  effectuate(given: Composite): { readonly accepted: boolean; readonly reasonCode?: string } {
+    const reasonCode = this.refusalOf(given);
+    if (reasonCode !== undefined) return { accepted: false, reasonCode };
+    if (this.joins.has(this.keyOf(given))) return { accepted: true };
+    const join: Join = {
+      composite: this.kept(given),
+      outcome: { state: 'NON_EFFECTIVE' },
+      receipts: [],
+      since: this.ports.clock.now(),
+      isDone: false,
+    };
+    this.save(join);
+    this.joins.set(this.keyOf(given), join);
+    void this.collect(join).then((reason) => {
+      join.since = this.ports.clock.now();
+      return this.run(join, reason);
+    });
+    return { accepted: true };
+  }
+
+  receipt(register: Register): Receipt | undefined {
+    const join = this.joins.get(this.keyOf(register));
+    if (join === undefined) return undefined;
+    return { ...registerOf(join.composite), profile: join.composite.profile, ...join.outcome, receipts: join.receipts };
+  }
+
+  /** For an operator. */
+  list(): readonly Listed[] {
+    const open = [...this.joins.values()].filter(({ isDone, toSettle }) => !isDone || toSettle !== undefined);
+    return open.map((join) => ({
+      ...registerOf(join.composite),
+      state: join.outcome.state,
+      children: named(join, join.composite.children),
+      waitsFor: this.waits.of(join).map(({ what, child }) => ({ what, ...(child && { childId: child.childId }) })),
+      ...(join.toSettle && { toSettle: join.toSettle }),
+    }));
+  }
+
+  /** Takes a composite that has ended with an alert off the list. False if it is no such one. Its receipt stays. */
+  settle(register: Register): boolean {
+    const join = this.joins.get(this.keyOf(register));
+    if (join?.toSettle === undefined || !join.isDone) return false;
+    const { toSettle: _, ...settled } = join;
+    this.save(settled);
+    this.joins.set(this.keyOf(register), settled);
+    return true;
+  }
+
+  keyOf({ compositeId, compositeDigest }: Register): string {
+    return JSON.stringify([compositeId, compositeDigest]);
+  }
+
+  /** CEF-JOIN-06, CEF-PRE-13, CEF-COO-21. */
+  refusalOf(composite: Composite): string | undefined {
+    const { profile, joinRule, children } = composite;
+    const canPrevent = joinRule === 'ALL_REQUIRED' && children.every(({ prepare }) => prepare);
+    if (profile === 'ef-composite-strict' && !canPrevent) return 'WRONG_PROFILE';
+    if (joinRule !== 'ALL_REQUIRED' && joinRule !== 'ALL_THEN_OPTIONAL') return 'UNSUPPORTED_JOIN_RULE';
+    return compositeDigest(joinRule, children) === composite.compositeDigest ? undefined : 'WRONG_DIGEST';
+  }
+
+  /** CEF-SEC-11: digests are kept, acts are not. */
+  kept(composite: Composite): Composite {
+    return { ...composite, children: composite.children.map(({ act: _, ...child }) => child) };
+  }
+
+  save(join: Join): void {
+    this.ports.store.save(this.keyOf(join.composite), join);
+  }
+
+  /** A final state stays, also while a restarted coordinator repeats the steps that led to it. */
+  report(join: Join, state: CompositeState, more: Omit<Join['outcome'], 'state'> = {}): void {
+    if (FINAL.includes(join.outcome.state)) return;
+    join.outcome = { state, ...more };
+    this.save(join);
+  }
+
+  /** `reason`: why the composite must abort; undefined if it has every vote. */
+  async run(join: Join, reason: string | undefined): Promise<void> {
+    const decided = await this.decide(join, reason);
+    await (decided.value === 'COMMIT' ? this.commit(join) : this.abort(join, decided.reason ?? 'ANOTHER_WRITER'));
+    join.isDone = true;
+    this.save(join);
+  }
+
+  /** CEF-COO-04, 05, 25: ends at the first refusal, at the deadline, or with the last vote. */
+  collect(join: Join): Promise<string | undefined> {
+    const { clock } = this.ports;
+    const { deadlineAt } = join.composite;
+    const missing = new Set(preparing(join));
+    this.dueTimes.set(join, firstDueTime(join, clock.now()));
+    return new Promise((resolve) => {
+      const end = (reason: string | undefined) => {
+        missing.clear();
+        resolve(reason);
+      };
+      void this.deadlineOf(join).passing.then(end);
+      for (const child of missing)
+        void this.vote(join, child, () => missing.has(child)).then(({ decision, reasonCode = 'REJECTED' }) => {
+          if (decision !== 'PREPARED') end(reasonCode);
+          else if (clock.now() >= deadlineAt) end('DEADLINE');
+          else if (missing.delete(child) && missing.size === 0) end(undefined);
+        });
+    });
+  }
+
+  deadlineOf(join: Join): Deadline {
+    const deadline: Deadline = this.deadlines.get(join) ?? {
+      hasPassed: false,
+      passing: this.ports.clock.until(join.composite.deadlineAt).then(() => {
+        deadline.hasPassed = true;
+        return 'DEADLINE';
+      }),
+    };
+    this.deadlines.set(join, deadline);
+    return deadline;
+  }
+
+  vote(join: Join, child: Child, isWanted: () => boolean): Promise<Answer> {
+    return this.waits.repeat({ join, what: 'vote', child }, async () => {
+      const answer = isWanted() ? await this.ask('sink.prepare', join, child) : {};
+      if (answer.decision !== 'PREPARED') return answer;
+      join.promises = [...(join.promises ?? []), promisedIn(answer, child)];
+      /** The abort may be stored already, and an alert about its release needs this key. */
+      if (!isWanted() && !join.isDone) this.save(join);
+      return answer;
+    });
+  }
+
+  /** CEF-COO-03, 06, 08, 15: the decision is what the log says, whatever was tried. */
+  decide(
+    join: Join,
+    given: string | undefined,
+  ): Promise<{ readonly value: Decision; readonly reason: string | undefined }> {
+    let reason = given;
+    let isSaved = join.promises === undefined;
+    return this.waits.repeat({ join, what: 'decision' }, async () => {
+      if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
+      try {
+        if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
+        reason ??= this.duePromise(join) ?? (await this.objectionOfPed(join)) ?? this.duePromise(join);
+        return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
+      } catch (error) {
+        /** The wait may outlast this process, and its alert needs the keys of the promises. */
+        if (!isSaved) this.save(join);
+        isSaved = true;
+        throw error;
+      }
+    });
+  }
+
+  /** A provider keeps its hold only a little longer than the promise, so a late COMMIT could split the composite. */
+  private duePromise(join: Join): string | undefined {
+    return this.ports.clock.now() > (this.dueTimes.get(join) ?? Infinity) ? 'PROMISE_DUE' : undefined;
+  }
+
+  /** A sink that obeys another log would not see this COMMIT, and would release while the others post. */
+  async sharesLog(join: Join): Promise<boolean> {
+    const { log } = this.ports;
+    const naming = join.promises?.filter(({ registerId }) => registerId !== undefined) ?? [];
+    if (naming.length === 0) return true;
+    const own = join.registerId ?? log.identity ?? (await log.read(registerOf(join.composite))).registerId;
+    const expected = own ?? naming[0]?.registerId;
+    const ids = naming.filter(({ registerId }) => registerId !== expected).map(({ childId }) => childId);
+    const strangers = join.composite.children.filter(({ childId }) => ids.includes(childId));
+    if (strangers.length > 0)
+      this.alert(join, 'ANOTHER_LOG', `${ids.join(', ')} promised under another log`, strangers);
+    else if (own !== undefined && join.registerId === undefined) {
+      this.save({ ...join, registerId: own });
+      join.registerId = own;
+    }
+    return strangers.length === 0;
+  }
+
+  /** A PED that has not answered by the deadline is a reason to abort, like a missing vote. */
+  async objectionOfPed(join: Join): Promise<string | undefined> {
+    const deadline = this.deadlineOf(join);
+    if (deadline.hasPassed && deadline.isPedSilent === true) return 'DEADLINE';
+    deadline.isPedSilent = true;
+    const check = this.isCurrent(join).then((isCurrent) => {
+      deadline.isPedSilent = false;
+      return isCurrent ? undefined : 'EF-041';
+    });
+    return deadline.hasPassed ? check.catch(() => 'DEADLINE') : Promise.race([check, deadline.passing]);
+  }
+
+  async isCurrent({ composite }: Join): Promise<boolean> {
+    const { current } = await this.ports.call('ped.check', { ...registerOf(composite), handle: composite.handle });
+    return current === true;
+  }
+
+  /** Throws if the outcome is unknown. */
+  async write(join: Join, wanted: Decision): Promise<Decision> {
+    const { log, name } = this.ports;
+    const register = registerOf(join.composite);
+    const trusted = <Said extends FromLog>(answer: Said): Said => {
+      const origin = log.identity ?? answer.registerId ?? join.registerId;
+      if (join.registerId === undefined || origin === join.registerId) return answer;
+      throw new Error('the log is not the one in which COMMIT was tried: bring that one back');
+    };
+    const written = trusted(await log.write(register, wanted, { name, role: 'coordinator' }));
+    const value = written.outcome === 'won' ? wanted : (written.value ?? trusted(await log.read(register)).value);
+    if (value === 'EMPTY') throw new Error('the log has refused a write, and is empty');
+    return value;
+  }
+
+  /** CEF-COO-16. */
+  async abort(join: Join, reasonCode: string): Promise<void> {
+    this.report(join, 'ABORTED', { reasonCode });
+    const ends = ['RELEASED', 'REJECTED', 'NEVER_PREPARED'];
+    await Promise.all(preparing(join).map((child) => this.drive('sink.abort', join, child, ends)));
+  }
+
+  /** CEF-COO-10, 12, 13, CEF-PRE-14, CEF-JOIN-08: children that cannot prepare post last, optional ones afterwards. */
+  async commit(join: Join): Promise<void> {
+    const saved = join.outcome.state;
+    if (saved === 'NON_EFFECTIVE') this.report(join, 'COMMIT_DECIDED');
+    const required = join.composite.children.filter((child) => child.required);
+    const last = required.filter(({ prepare, childId }) => !prepare && !join.givenUp?.includes(childId));
+    const first = required.filter(({ prepare }) => prepare);
+    const posted = await this.post(join, preparing(join));
+    const hasPosted = (child: Child): boolean => posted.includes(child);
+    if (first.every(hasPosted)) posted.push(...(await this.post(join, last)));
+    if (saved === 'EFFECTUATED') {
+      if (!required.every(hasPosted))
+        this.leaveToOperator(join, 'DECISION_CONTRADICTED', 'a child denies the effect that it has confirmed');
+      return this.attemptOptional(join);
+    }
+    if (!last.every(hasPosted)) join.givenUp ??= last.filter((each) => !hasPosted(each)).map(({ childId }) => childId);
+    if (posted.length === 0) {
+      this.leaveToOperator(join, 'STALLED', 'it is committed, and no child will ever post');
+      return this.report(join, 'STALLED', PARTIAL_COMMIT);
+    }
+    if (SPLIT.includes(saved) || !required.every(hasPosted)) return this.compensate(join, posted);
+    this.report(join, 'EFFECTUATED', { consume: 'CONSUMED' });
+    await this.attemptOptional(join);
+  }
+
+  /** The children that have posted, once each has come to an end. */
+  async post(join: Join, children: readonly Child[]): Promise<Child[]> {
+    const ends = ['EFFECTUATED', 'CANNOT_POST', 'REJECTED'];
+    const answers = await Promise.all(children.map((child) => this.drive('sink.commit', join, child, ends)));
+    return children.filter((_, index) => this.hasEffect(join, answers[index] ?? {}));
+  }
+
+  /** CEF-JOIN-03: any answer ends the attempt, and an error is none. */
+  async attemptOptional(join: Join): Promise<void> {
+    const optional = join.composite.children.filter(({ required }) => !required);
+    await Promise.all(
+      optional.map((child) =>
+        this.waits.repeat({ join, what: 'post', child }, () => this.ask('sink.commit', join, child)),
+      ),
+    );
+  }
+
+  /** CEF-CMP-06, 09. */
+  async compensate(join: Join, posted: readonly Child[]): Promise<void> {
+    this.report(join, 'COMPENSATING', PARTIAL_COMMIT);
+    if (!this.ports.compensates)
+      return this.leaveToOperator(join, 'EF-047', 'some children have posted, and others never will');
+    const reversed = await Promise.all(posted.map((child) => this.reverse(join, child, 1)));
+    if (reversed.includes(false)) this.leaveToOperator(join, 'COMPENSATION_FAILED', 'an effect could not be reversed');
+    this.report(join, reversed.includes(false) ? 'UNKNOWN' : 'CONTAINED', PARTIAL_COMMIT);
+  }
+
+  /** CEF-CMP-02: C' is a new act with a new handle. An attempt is the same act after a crash, so it reverses once. */
+  async reverse(join: Join, child: Child, attempt: number): Promise<boolean> {
+    const { call } = this.ports;
+    const { childId, sinkId } = child;
+    const wait: Wait = { join, what: 'reversal', child };
+    const issued = await this.waits.repeat(wait, () =>
+      call('ped.issue', { ...registerOf(join.composite), childId, attempt }),
+    );
+    const { compositeId, compositeDigest, handle } = issued;
+    const params = { compositeId, compositeDigest, handle, childId, sinkId };
+    return this.hasEffect(join, await this.waits.repeat(wait, () => call('sink.compensate', params)));
+  }
+
+  /** No work waits for the pager, or ends with its error. */
+  alert(join: Join, reasonCode: string, message: string, children = join.composite.children): void {
+    const alert = { ...registerOf(join.composite), reasonCode, message, children: named(join, children) };
+    void this.retry(async () => this.ports.alert(alert));
+  }
+
+  /** It stays in the list, and is raised at each start, until it is settled. */
+  leaveToOperator(join: Join, reasonCode: string, message: string): void {
+    join.toSettle = { reasonCode, message };
+    this.alert(join, reasonCode, message);
+  }
+
+  /** One alert in a life. */
+  contradicted(join: Join, child: Child, message: string): void {
+    const key = `${this.keyOf(join.composite)} ${message}`;
+    if (!this.contradictions.has(key)) this.alert(join, 'DECISION_CONTRADICTED', message, [child]);
+    this.contradictions.add(key);
+  }
+
+  /** CEF-COO-27: the sink's own receipt is the evidence of an effect, so it is kept. */
+  hasEffect({ receipts }: Join, { decision, receipt }: Answer): boolean {
+    if (decision !== 'EFFECTUATED') return false;
+    if (receipt !== undefined && !receipts.some(({ handleId }) => handleId === receipt.handleId))
+      receipts.push(receipt);
+    return true;
+  }
+
+  /** CEF-COO-10, 11: only one of `ends` is an end. */
+  drive(method: string, join: Join, child: Child, ends: readonly string[]): Promise<Answer> {
+    return this.waits.repeat({ join, what: method === 'sink.abort' ? 'release' : 'post', child }, async () => {
+      const answer = await this.ask(method, join, child);
+      if (CONTRADICTIONS[method]?.includes(answer.decision ?? ''))
+        this.contradicted(join, child, `${child.childId} answers ${method} with ${answer.decision}`);
+      if (!ends.includes(answer.decision ?? '')) throw new Error(`${child.childId} is ${answer.decision}`);
+      return answer;
+    });
+  }
+
+  async ask(method: string, join: Join, child: Child): Promise<Answer> {
+    const { childId, sinkId, handle, ttlMs, prepare } = child;
+    const params = { ...registerOf(join.composite), childId, sinkId, handle, ...(!prepare && { prepare: false }) };
+    const answer = await this.ports.call(method, method === 'sink.prepare' ? { ...params, ttlMs } : params);
+    if (!this.isAbout(join, child, answer)) throw new Error(`the answer of ${childId} is about something else`);
+    return answer;
+  }
+
+  /** CEF-COO-21. */
+  isAbout({ composite }: Join, { childId, sinkId, handle, actDigest }: Child, { receipt }: Answer): boolean {
+    const expected = { ...registerOf(composite), childId, sinkId, handleId: handle.handleId, actDigest };
+    return receipt === undefined || Object.entries(expected).every(([name, value]) => receipt[name] === value);
+  }
+
+  /** Repeats other work until it succeeds. It belongs to no composite, so it raises no alert. */
+  async retry<T>(work: () => Promise<T>): Promise<T> {
+    for (; ; await this.waits.pause(FIRST_PAUSE_MS)) {
+      try {
+        return await work();
+      } catch (error) {
+        this.ports.warn?.(error);
+      }
+    }
+  }
+}

@@ -1,0 +1,105 @@
+/** What the reference coordinator is given, and what it keeps. docs/coordinator-contract.md explains the members. */
+
+import type { DecisionLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
+import type { CompositeState } from '../../../model/names.ts';
+
+type Members = Readonly<Record<string, unknown>>;
+
+export interface Child {
+  readonly childId: string;
+  readonly sinkId: string;
+  readonly required: boolean;
+  readonly prepare: boolean;
+  readonly ttlMs: number;
+  readonly actDigest: string;
+  readonly act?: unknown;
+  readonly handle: { readonly handleId: string };
+}
+
+export interface Composite extends Register {
+  readonly profile: string;
+  readonly joinRule: string;
+  readonly deadlineAt: number;
+  /** EH_C. */
+  readonly handle: object;
+  readonly children: readonly Child[];
+}
+
+/** The result of a call to a sink or to the PED. */
+export interface Answer extends Members {
+  readonly decision?: string;
+  readonly reasonCode?: string;
+  readonly receipt?: Members;
+}
+
+/** What a sink has said with its PREPARED. */
+export interface Promised {
+  readonly childId: string;
+  /** The identity of the log that it obeys. */
+  readonly registerId?: string;
+  /** The name of its reservation at the provider. */
+  readonly key?: string;
+}
+
+/** The state of one composite, as JSON. It outlives a crash. */
+export interface Join {
+  readonly composite: Composite;
+  outcome: { readonly state: CompositeState; readonly reasonCode?: string; readonly consume?: string };
+  /** Of the sinks. */
+  readonly receipts: Members[];
+  /** The children that were given up. One that cannot prepare might post if it were asked again. */
+  givenUp?: readonly string[];
+  promises?: readonly Promised[];
+  /** The identity of the log in which COMMIT was tried. No other log can say what became of that. */
+  registerId?: string;
+  /** When it was accepted, and later when its votes were in. */
+  since?: number;
+  /** The alert with which it has ended, until an operator has settled it. */
+  toSettle?: { readonly reasonCode: string; readonly message: string };
+  isDone: boolean;
+}
+
+/** A child as an operator looks for it. `key`: the provider's name for it, if its promise had one. */
+export type NamedChild = Pick<Child, 'childId' | 'sinkId'> & { readonly handleId: string; readonly key?: string };
+
+export interface Alert extends Register {
+  readonly reasonCode: string;
+  readonly message: string;
+  /** Those that it is about. */
+  readonly children?: readonly NamedChild[];
+}
+
+/** A composite that is not finished, or that waits for an operator. */
+export interface Listed extends Register, Pick<Join, 'toSettle'> {
+  readonly state: CompositeState;
+  readonly children: readonly NamedChild[];
+  readonly waitsFor: readonly { readonly what: string; readonly childId?: string }[];
+}
+
+export type Receipt = Register & Join['outcome'] & { readonly profile: string; readonly receipts: readonly Members[] };
+
+export interface Ports {
+  /** The writer's name in the log. */
+  readonly name: string;
+  readonly log: DecisionLog;
+  /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error, and after a timeout. */
+  call(method: string, params: Members): Promise<Answer>;
+  /** If it throws, or returns a promise that rejects, it is called again later. */
+  alert(params: Alert): void;
+  /** After so many ms, a composite that is not finished raises an alert: a minute. */
+  readonly alertAfterMs?: number;
+  /** Told of each error after which the coordinator tries again. */
+  warn?(error: unknown, about?: { readonly compositeId: string; readonly childId?: string }): void;
+  /** Whether `ped.issue` and `sink.compensate` can be called. */
+  readonly compensates: boolean;
+  /** In ms. */
+  readonly clock: {
+    now(): number;
+    /** Resolves once the clock shows that time. */
+    until(time: number): Promise<void>;
+    /** By a monotonic clock; it may resolve early once the signal is aborted. Without it, pauses are made by `until`. */
+    pause?(ms: number, signal?: AbortSignal): Promise<void>;
+  };
+  /** `save` returns once the join is durable. */
+  readonly store: { all(): Iterable<readonly [string, Join]>; save(key: string, join: Join): void };
+}

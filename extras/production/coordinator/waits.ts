@@ -1,0 +1,119 @@
+/**
+ * Every call that the coordinator repeats until it succeeds. One rule holds for all of them: if a composite still waits
+ * for it a minute after its votes were in, an operator is told.
+ */
+import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
+import { type Attempts, backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';
+import type { Child, Join, Ports } from './ports.ts';
+
+const ALERT_AFTER_MS = 60_000;
+/** A call about a composite that is overdue already gets so long, as after a restart. */
+const RESPITE_MS = 5_000;
+
+/** By what is waited for: the code of its alert. Votes have none, since they end at the deadline. */
+const ALERTS = {
+  vote: undefined,
+  decision: 'UNDECIDED',
+  post: 'UNPOSTED',
+  release: 'UNRELEASED',
+  reversal: 'UNREVERSED',
+} as const;
+
+export interface Wait {
+  readonly join: Join;
+  readonly what: keyof typeof ALERTS;
+  /** Absent for the decision. */
+  readonly child?: Child;
+}
+
+/** The deadline of a composite ends its waits for the votes and for the PED. */
+export interface Deadline {
+  hasPassed: boolean;
+  /** The PED has not answered its latest call. It is then not asked after the deadline, since it may hang and keep a slot. */
+  isPedSilent?: boolean;
+  readonly passing: Promise<'DEADLINE'>;
+}
+
+type Alerting = (join: Join, reasonCode: string, message: string, children?: readonly Child[]) => void;
+
+export class Waits {
+  private readonly ports: Ports;
+  private readonly alert: Alerting;
+  private readonly open = new Map<Join, Set<Wait>>();
+  private readonly pacing: Pacing;
+
+  constructor(ports: Ports, alert: Alerting) {
+    this.ports = ports;
+    this.alert = alert;
+    this.pacing = new Pacing(ports.clock);
+  }
+
+  of(join: Join): readonly Wait[] {
+    return [...(this.open.get(join) ?? [])];
+  }
+
+  async repeat<T>(wait: Wait, work: () => Promise<T>): Promise<T> {
+    const { join, what, child } = wait;
+    const [reasonCode, timer] = [ALERTS[what], new AbortController()];
+    let lastError = 'no answer';
+    const tellOnce = (): void => {
+      if (reasonCode === undefined || timer.signal.aborted) return;
+      timer.abort();
+      const subject = child === undefined ? `the ${what}` : `the ${what} of the child ${child.childId}`;
+      this.alert(join, reasonCode, `${subject} is still open: ${lastError}`, child && [child]);
+    };
+    if (reasonCode !== undefined) void this.pause(this.patienceFor(join), timer.signal).then(tellOnce);
+    const waits = this.open.get(join) ?? new Set<Wait>();
+    this.open.set(join, waits.add(wait));
+    const attempts: Attempts = { isVote: what === 'vote', failures: 0, timeouts: 0 };
+    try {
+      for (;;) {
+        if (attempts.failures > 0) await this.pause(this.pauseAfter(attempts.failures, wait));
+        try {
+          return await this.pacing.attempt(child?.sinkId, attempts, work);
+        } catch (error) {
+          lastError = String(Object(error).message ?? error);
+          this.ports.warn?.(error, {
+            compositeId: join.composite.compositeId,
+            ...(child && { childId: child.childId }),
+          });
+          /** No waiting mends that. */
+          if (Object(error).code === ERROR_CODES.methodNotFound) tellOnce();
+        }
+      }
+    } finally {
+      timer.abort();
+      waits.delete(wait);
+      if (waits.size === 0) this.open.delete(join);
+    }
+  }
+
+  /** No pause reaches far past the deadline, since that may end the wait. */
+  private pauseAfter(failures: number, { join: { composite }, what, child }: Wait): number {
+    const backoff = backoffMs(`${composite.compositeId} ${what} ${child?.childId}`, failures);
+    const untilDeadline = composite.deadlineAt - this.ports.clock.now();
+    return untilDeadline > 0 ? Math.min(backoff, untilDeadline + FIRST_PAUSE_MS) : backoff;
+  }
+
+  /** Neither a restart nor a clock that is set back puts the alert off. */
+  private patienceFor({ since }: Join): number {
+    const { clock, alertAfterMs = ALERT_AFTER_MS } = this.ports;
+    const waited = since === undefined ? 0 : clock.now() - since;
+    return Math.min(alertAfterMs, Math.max(alertAfterMs - waited, RESPITE_MS));
+  }
+
+  pause(ms: number, signal?: AbortSignal): Promise<void> {
+    const { clock } = this.ports;
+    return clock.pause?.(ms, signal) ?? (signal ? this.pauseInSteps(ms, signal) : clock.until(clock.now() + ms));
+  }
+
+  /** `until` cannot be cancelled, and keeps its process alive. So no step is much longer than the time before it. */
+  private async pauseInSteps(ms: number, signal: AbortSignal): Promise<void> {
+    const { clock } = this.ports;
+    const began = clock.now();
+    for (let waited = 0; waited < ms && !signal.aborted; ) {
+      waited = Math.min(ms, 2 * waited + FIRST_PAUSE_MS);
+      await clock.until(began + waited);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * A journal in a table of PostgreSQL. One session holds an advisory lock and makes every read and write, so a writer
+ * that has lost the lock can do neither, and the next one gets the lock only after the last write of this one has ended.
+ */
+import type { Client } from 'pg';
+import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
+import { connectToPostgres } from '../log/reach.ts';
+import { IN_USE } from './sole-writer.ts';
+
+type Store = Required<Omit<JournalStore, 'signOfLoss'>>;
+
+const TIMEOUT_MS = 30_000;
+const HEARTBEAT_MS = 5_000;
+const LOCK_NOT_AVAILABLE = '55P03';
+const TABLE_IN_URL = /(?<=[?&])table=([^&]*)&?/;
+
+/** The server ends the session of a machine that has vanished after about 25 s, and the lock with it. */
+const SESSION = `SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 3;
+  SET tcp_user_timeout = 25000; SET lock_timeout = 2000; SET enable_seqscan = off;
+  SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'`;
+
+export async function openPostgresJournal(url: string): Promise<JournalStore> {
+  const table = TABLE_IN_URL.exec(url)?.[1] ?? 'finality_sink_journal';
+  if (!/^[a-z_][a-z\d_]{0,57}$/.test(table))
+    throw new Error('the table of a journal has a name of at most 58 small letters, digits and _');
+  const client = await connectToPostgres(url.replace(TABLE_IN_URL, ''), 'the URL of the journal', TIMEOUT_MS);
+  try {
+    await client.query(SESSION);
+    await lock(client, `"${table}"`, `"${table}_live"`);
+    const [{ server_encoding: encoding }] = (await client.query('SHOW server_encoding')).rows;
+    if (encoding === 'UTF8' || encoding === 'SQL_ASCII') return storeIn(client, `"${table}"`);
+    const { rows: unescaped } = await client.query<Row>(
+      `SELECT key, value, live AS "isLive" FROM "${table}" WHERE key ~ '[^ -~]'`,
+    );
+    return await inAscii(storeIn(client, `"${table}"`), unescaped);
+  } catch (error) {
+    await client.end();
+    throw Object(error).code === LOCK_NOT_AVAILABLE ? new Error(IN_USE) : error;
+  }
+}
+
+const escaped = (json: string): string =>
+  json.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+/** For a database that lacks some characters: JSON can spell them all in ASCII. `unescaped`: rows of an earlier release. */
+async function inAscii(store: Store, unescaped: readonly Row[]): Promise<JournalStore> {
+  const stored = (row: Row): Row => ({ ...row, key: escaped(row.key), value: row.value && escaped(row.value) });
+  const found = (row: Row): Row => ({ ...row, key: JSON.stringify(JSON.parse(row.key)) });
+  await store.write(unescaped.flatMap((row) => [{ ...row, value: null }, stored(row)]));
+  return {
+    ...store,
+    load: async (which) => (await store.load(which)).map(found),
+    read: async (keys) => (await store.read(keys.map(escaped))).map(found),
+    write: (rows) => store.write(rows.map(stored)),
+  };
+}
+
+/** The lock is named by the table's own number, so it is the same by whatever URL or role the table is reached. */
+async function lock(client: Client, table: string, index: string): Promise<void> {
+  const { rows } = await client.query('SELECT to_regclass($1) IS NULL AS missing', [table]);
+  if (rows[0].missing)
+    await client.query(`CREATE TABLE IF NOT EXISTS ${table} (key text COLLATE "C" PRIMARY KEY, value text NOT NULL, live boolean NOT NULL);
+      CREATE INDEX IF NOT EXISTS ${index} ON ${table} (key) WHERE live`);
+  await client.query(`SELECT pg_advisory_lock(hashtext('finality sink journal'), $1::regclass::oid::int)`, [table]);
+  await client.query('RESET lock_timeout');
+}
+
+function storeIn(client: Client, table: string): Store {
+  const SELECT = `SELECT key, value, live AS "isLive" FROM ${table}`;
+  const WRITE = `WITH given AS (SELECT * FROM json_to_recordset($1) AS (key text, value text, "isLive" boolean)),
+    removed AS (DELETE FROM ${table} WHERE key = ANY (ARRAY(SELECT key FROM given WHERE value IS NULL)))
+    INSERT INTO ${table} SELECT * FROM given WHERE value IS NOT NULL
+    ON CONFLICT (key) DO UPDATE SET value = excluded.value, live = excluded.live`;
+  let last: Promise<unknown> = Promise.resolve();
+  /** A session takes one statement at a time. */
+  const query = (name: string, text: string, ...values: unknown[]): Promise<Row[]> => {
+    const result = last.then(async () => (await client.query<Row>({ name, text, values })).rows);
+    last = result;
+    return result;
+  };
+  let heartbeat: NodeJS.Timeout | undefined;
+  const lost = new Promise<Error>((resolve) => {
+    const lose = ({ message }: Error) => resolve(new Error(`the session that holds the lock has ended: ${message}`));
+    client.on('error', lose);
+    heartbeat = setInterval(() => query('heartbeat', 'SELECT 1').catch(lose), HEARTBEAT_MS).unref();
+  });
+  return {
+    lost,
+    load: (which) => query(which, which === 'live' ? `${SELECT} WHERE live` : SELECT),
+    read: (keys) => query('read', `${SELECT} WHERE key = ANY ($1)`, keys),
+    write: async (rows) => void (await query('write', WRITE, JSON.stringify(rows))),
+    close() {
+      clearInterval(heartbeat);
+      return client.end();
+    },
+  };
+}

@@ -1,0 +1,93 @@
+/** A journal in an SQLite file on a local disk. */
+import { mkdirSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { setImmediate as breathe } from 'node:timers/promises';
+import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
+import { createdFile, inTransaction, openSqliteFile, type SqliteFile } from '../log/sqlite-file.ts';
+import { becomeSoleWriter } from './sole-writer.ts';
+
+const SCHEMA = `
+  CREATE TABLE IF NOT EXISTS finality_sink_journal (key TEXT PRIMARY KEY, value TEXT NOT NULL, live INTEGER NOT NULL);
+  CREATE INDEX IF NOT EXISTS finality_sink_journal_live ON finality_sink_journal (key) WHERE live;
+  CREATE TABLE IF NOT EXISTS finality_sink_marks (mark TEXT PRIMARY KEY) WITHOUT ROWID;
+  PRAGMA wal_autocheckpoint = 0`;
+/**
+ * Leaves a mark in the file, and its removal in the WAL. So it is seen only in a file that was parted from its WAL, and
+ * not in a backup or after a checkpoint by another program.
+ */
+const CHECKPOINT = `INSERT OR IGNORE INTO finality_sink_marks VALUES ('needs its WAL');
+  PRAGMA wal_checkpoint(PASSIVE);
+  DELETE FROM finality_sink_marks WHERE mark = 'needs its WAL'`;
+const ROWS_PER_CHECKPOINT = 2_000;
+/** The mark `loss` stays until an operator removes it. */
+const NOTE_LOSS = `INSERT OR IGNORE INTO finality_sink_marks VALUES ('loss')`;
+/** An earlier release left no mark, but a young journal of it has even its table in the WAL. */
+const BYTES_WITHOUT_TABLES = 4_096;
+const LOSS = 'its file was parted from its -wal; see "A journal that has lost records" in docs/reference/sidecar.md';
+const SELECT = 'SELECT key, value, live FROM finality_sink_journal';
+/** Always one row, for any number of keys. */
+const READ = `SELECT json_group_array(json_object('key', key, 'value', value, 'live', live)) AS found
+  FROM finality_sink_journal WHERE key IN (SELECT value FROM json_each(?))`;
+
+const hasMark = ({ db }: SqliteFile): boolean => db.prepare('SELECT 1 FROM finality_sink_marks').get() !== undefined;
+
+function rowOf(stored: unknown): Row {
+  const { key, value, live } = Object(stored);
+  return { key, value, isLive: live === 1 };
+}
+
+export async function openSqliteJournal(named: string): Promise<JournalStore> {
+  mkdirSync(dirname(named), { recursive: true });
+  const path = createdFile(named);
+  const unlock = await becomeSoleWriter(`${path}.writers`);
+  let file: SqliteFile | undefined;
+  try {
+    const [bytes, walBytes] = [path, `${path}-wal`].map((each) => statSync(each, { throwIfNoEntry: false })?.size);
+    file = await openSqliteFile(path, 'wal', SCHEMA);
+    if (walBytes ? bytes === 0 : bytes === BYTES_WITHOUT_TABLES || hasMark(file)) file.db.exec(NOTE_LOSS);
+    file.db.exec(CHECKPOINT);
+    return { ...storeIn(file, unlock), ...(hasMark(file) && { signOfLoss: LOSS }) };
+  } catch (error) {
+    file?.db.close();
+    unlock();
+    throw error;
+  }
+}
+
+function storeIn({ db, checkInPlace, close }: SqliteFile, unlock: () => void): JournalStore {
+  const read = db.prepare(READ);
+  const put = db.prepare('INSERT OR REPLACE INTO finality_sink_journal VALUES (?, ?, ?)');
+  const remove = db.prepare('DELETE FROM finality_sink_journal WHERE key = ?');
+  let rowsInWal = 0;
+  return {
+    load: async (which) =>
+      db
+        .prepare(which === 'live' ? `${SELECT} WHERE live` : SELECT)
+        .all()
+        .map(rowOf),
+    read: async (keys) => JSON.parse(Object(read.get([JSON.stringify(keys)])).found).map(rowOf),
+    async write(rows) {
+      inTransaction(db, 'write', () => {
+        for (const { key, value, isLive } of rows) {
+          if (value === null) remove.run([key]);
+          else put.run([key, value, Number(isLive)]);
+        }
+      });
+      checkInPlace();
+      rowsInWal += rows.length;
+      if (rowsInWal >= ROWS_PER_CHECKPOINT) {
+        db.exec(CHECKPOINT);
+        rowsInWal = 0;
+      }
+      /** Messages that came during the commit are read now, so that they share the next one. */
+      await breathe();
+    },
+    async close() {
+      try {
+        close();
+      } finally {
+        unlock();
+      }
+    },
+  };
+}

@@ -1,0 +1,61 @@
+/** `composite-finality/log`: a store as the lasting {@link DecisionLog} of a running system. */
+import { randomUUID } from 'node:crypto';
+import { type Address, addressText } from '../../../conformance/io/address.ts';
+import { within } from '../../../conformance/io/clock.ts';
+import type { DecisionLog } from '../../../conformance/kit/contract/decision-log.ts';
+import { Connector } from './connector.ts';
+import { type Endpoint, Failover } from './failover.ts';
+import { pinned } from './pinned.ts';
+import { wayToLog } from './reach.ts';
+import { openLastingSqlite } from './sqlite-lasting.ts';
+import { IDENTITY, type Lasting, SILENT_MS } from './store.ts';
+
+export type { DecisionLog, Held, Register, Writer, Written } from '../../../conformance/kit/contract/decision-log.ts';
+
+/** Ends the name of the table `finality_log_decisions`, and of the keys `finality/decisions/*`. */
+const NAMESPACE = 'decisions';
+/** A silent connection never confirms its end. */
+const CLOSING_MS = 1_000;
+
+export interface LogOptions {
+  /** After so many ms without an answer of a server, a call fails: 5,000. */
+  readonly timeoutMs?: number;
+}
+
+/**
+ * `url`: `postgres://…`, `etcd://HOST:PORT`, or `sqlite:FILE` for a file on a local disk. Every process that
+ * opens the same URL has the same log. A call throws while the store is away, and later calls connect again, at any of its endpoints.
+ * It also throws once the store is not the one that was opened.
+ */
+export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: LogOptions = {}): Promise<DecisionLog> {
+  if (url.startsWith('sqlite:')) return pinned(await openLastingSqlite(url.slice('sqlite:'.length)));
+  const { store, url: read, transports } = wayToLog(url);
+  const endpointAt = (at: Address): Endpoint => ({
+    name: addressText(at),
+    async open() {
+      const connector = new Connector({ ...read, endpoints: [at] }, transports);
+      const opened = await connector.connect((connection) =>
+        store.open({ ...connection, timeoutMs }, NAMESPACE, undefined),
+      );
+      const lasting = opened.lasting as Lasting;
+      const settings = lasting.settings ?? opened.settings;
+      return { name: store.title, version: opened.version, lasting, settings, close: () => opened.close() };
+    },
+  });
+  const { endpoints } = read;
+  const reached = await (endpoints.length === 1
+    ? endpointAt(endpoints[0])
+    : new Failover(endpoints.map(endpointAt))
+  ).open();
+  return pinned({ ...reached, close: () => within(Promise.resolve(reached.close?.()), CLOSING_MS) });
+}
+
+/**
+ * The `registerId` of a log. The first who asks writes a random name into it, so that another store, or one that has
+ * lost its data, is another register (CEF-TIM-07).
+ */
+export async function identityOf(log: DecisionLog): Promise<string | undefined> {
+  if (log.identity !== undefined) return log.identity;
+  await log.write(IDENTITY, 'ABORT', { name: randomUUID(), role: 'coordinator' });
+  return (await log.read(IDENTITY)).writer;
+}

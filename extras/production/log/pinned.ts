@@ -1,0 +1,45 @@
+/** A log that stays the one that was opened. */
+import { randomUUID } from 'node:crypto';
+import type { DecisionLog, Held, Register } from '../../../conformance/kit/contract/decision-log.ts';
+import { closingOnError, IDENTITY, type Lasting, type LastingStore } from './store.ts';
+
+export const REPLACED = 'the decision log was emptied or replaced since it was opened: bring its data back';
+
+/** UTF-8 has no half characters, so two such names would be one register. */
+function checked(register: Register): Register {
+  if (!/\p{Surrogate}/u.test(`${register.compositeId} ${register.compositeDigest}`)) return register;
+  throw new Error('the name of this register has half a character, which no store can keep');
+}
+
+/** Each read and write proves, in the same operation, that the store has the identity that it has now (CEF-TIM-07). */
+export async function pinned(store: LastingStore): Promise<DecisionLog> {
+  const { lasting, ...about } = store;
+  const identity = await closingOnError(
+    () => about.close?.(),
+    () => identityIn(lasting),
+  );
+  async function read(register: Register): Promise<Held> {
+    const found = await lasting.read(checked(register));
+    if (found.identity === identity) return found.held;
+    throw new Error(REPLACED);
+  }
+  return {
+    ...about,
+    identity,
+    read,
+    async write(register, wanted, { name }) {
+      if (await lasting.write(checked(register), { value: wanted, writer: name }, identity)) return { outcome: 'won' };
+      const { value } = await read(register);
+      if (value === 'EMPTY') throw new Error('the decision log has refused a write to an empty register');
+      return { outcome: 'refused', value };
+    },
+  };
+}
+
+async function identityIn(store: Lasting): Promise<string> {
+  const known = (await store.read(IDENTITY)).identity;
+  if (known === undefined) await store.write(IDENTITY, { value: 'ABORT', writer: randomUUID() }, undefined);
+  const identity = known ?? (await store.read(IDENTITY)).identity;
+  if (identity === undefined) throw new Error('the decision log does not keep what is written to it');
+  return identity;
+}

@@ -1,0 +1,67 @@
+/**
+ * The log of a running system in SQLite. It has no WAL, so the file alone has every decision that was answered, however
+ * its process has ended, and several processes may write to it.
+ */
+import { setImmediate as breathe } from 'node:timers/promises';
+import type { Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
+import { SCHEMA } from './sqlite.ts';
+import { inTransaction, openSqliteFile, versionOf } from './sqlite-file.ts';
+import { type LastingStore, lastingSql, readIn } from './store.ts';
+
+const SYNCHRONOUS: Setting = { name: 'synchronous', value: 'EXTRA, with a rollback journal' };
+
+/** Earlier releases cut a name at its NUL, so the decision of such a composite may be stored under another name. */
+function withoutNul({ compositeId, compositeDigest }: Register): string[] {
+  if (!`${compositeId}${compositeDigest}`.includes('\0')) return [compositeId, compositeDigest];
+  throw new Error('the name of this register has a NUL character, which a log in SQLite cannot keep');
+}
+
+/** The rows of one transaction, and for each whether it was written. */
+interface Batch {
+  readonly rows: string[][];
+  readonly written: Promise<readonly boolean[]>;
+}
+
+export async function openLastingSqlite(file: string): Promise<LastingStore> {
+  const { db, checkInPlace, close } = await openSqliteFile(file, 'rollback', SCHEMA);
+  const sql = lastingSql('decisions', (number) => `?${number}`);
+  const [reading, writing] = [db.prepare(sql.read), db.prepare(sql.writeIf('true'))];
+  let next: Batch | undefined;
+
+  /** A commit takes several syncs, so the writes that have come meanwhile share the next one. */
+  async function writeSoon(rows: Batch['rows']): Batch['written'] {
+    await breathe();
+    next = undefined;
+    checkInPlace();
+    const written = inTransaction(db, 'write', () => rows.map((row) => writing.run(row).changes === 1));
+    checkInPlace();
+    return written;
+  }
+
+  function nextBatch(): Batch {
+    const rows: Batch['rows'] = [];
+    next ??= { rows, written: writeSoon(rows) };
+    return next;
+  }
+
+  return {
+    version: versionOf(db),
+    settings: async () => [SYNCHRONOUS],
+    async close() {
+      await next?.written.catch(() => {});
+      close();
+    },
+    lasting: {
+      async read(register) {
+        checkInPlace();
+        return readIn(inTransaction(db, 'read', () => reading.get(withoutNul(register))));
+      },
+      async write(register, { value, writer }, identity = '') {
+        const row = [...withoutNul(register), value, writer, identity];
+        const { rows, written } = nextBatch();
+        const index = rows.push(row) - 1;
+        return (await written)[index] === true;
+      },
+    },
+  };
+}

@@ -1,0 +1,111 @@
+/** What all stores have in common. */
+
+import type { Address } from '../../../conformance/io/address.ts';
+import type { DecisionLog, Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
+import type { Tls, TlsDefaults } from './tls.ts';
+import type { StoreUrl, UrlDefaults } from './url.ts';
+
+/** The name of its writer is the identity of a lasting log. */
+export const IDENTITY: Register = { compositeId: 'the identity of this log', compositeDigest: 'none' };
+
+/** What a lasting log needs of its store. Each function is one atomic operation, and `identity` is undefined in a new log. */
+export interface Lasting {
+  read(register: Register): Promise<{ readonly held: Held; readonly identity: string | undefined }>;
+  /** Writes durably if the register is empty and the log has this identity. False if it has not written. */
+  write(register: Register, entry: Required<Held>, identity: string | undefined): Promise<boolean>;
+  /** If they differ from those of an ordinary connection. */
+  settings?(): Promise<readonly Setting[]>;
+}
+
+/** A store as a running system has opened it. */
+export type LastingStore = Omit<DecisionLog, 'read' | 'write'> & { readonly lasting: Lasting };
+
+/** SQL for {@link Lasting}, whose parameters 1 to 5 are id, digest, value, writer and identity. `read` gives exactly one row. */
+export function lastingSql(
+  table: string,
+  parameter: (number: number) => string,
+): { readonly read: string; writeIf(condition: string): string } {
+  const identity = `SELECT writer FROM ${table} WHERE id = '${IDENTITY.compositeId}' AND digest = '${IDENTITY.compositeDigest}'`;
+  const row = `FROM ${table} WHERE id = ${parameter(1)} AND digest = ${parameter(2)}`;
+  return {
+    read: `SELECT max(value) AS value, max(writer) AS writer, (${identity}) AS identity ${row}`,
+    /** Without NOT EXISTS it would wait for a DELETE of all rows, and then win by the identity that it saw before. */
+    writeIf: (
+      condition,
+    ) => `INSERT INTO ${table} SELECT ${parameter(1)}, ${parameter(2)}, ${parameter(3)}, ${parameter(4)}
+      WHERE ${condition} AND coalesce((${identity}), '') = ${parameter(5)} AND NOT EXISTS (SELECT 1 ${row}) ON CONFLICT DO NOTHING`,
+  };
+}
+
+/** The row that `read` of {@link lastingSql} gives. */
+export function readIn(row: unknown): Awaited<ReturnType<Lasting['read']>> {
+  const { value, writer, identity } = Object(row);
+  return { held: value === null ? { value: 'EMPTY' } : { value, writer }, identity: identity ?? undefined };
+}
+
+export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
+  /** Of the server, if it is not the store's title. */
+  readonly title?: string;
+  /** Of the server. */
+  readonly version: string;
+  /** After how long it forgets a decision, if it does. */
+  readonly keepsMs?: number;
+  /** What it has made, as a person would look for it: `the table finality_log_…`. */
+  readonly namespace: string;
+  settings(): Promise<readonly Setting[]>;
+  readonly lasting?: Lasting;
+  /** Removes all that it has made. It may be called again after an error. */
+  remove(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** The way to a server. In production it leads straight there; the suite puts a proxy in between, beneath TLS. */
+export interface Route {
+  /** Where to connect to. */
+  readonly via: Address;
+  /** Which server is reached there now. */
+  server(): Address;
+}
+
+/** How a client library reaches its server. */
+export interface Connection extends Route, Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
+  readonly tls: Tls | null;
+  /** After so long without an answer, a call of a lasting log fails: {@link SILENT_MS}. */
+  readonly timeoutMs?: number;
+}
+
+export const SILENT_MS = 5_000;
+
+export interface Store extends UrlDefaults, TlsDefaults {
+  readonly title: string;
+  /** What its URLs begin with. The first is its name on the command line. */
+  readonly schemes: readonly [string, ...string[]];
+  /** Ways of writing or reading that are seen in the field and are wrong: what each does, by name. */
+  readonly mistakes: Readonly<Record<string, string>>;
+  /** `id`: random, for the name of what it makes. `mistake`: one of them, or undefined for what is right. */
+  open(connection: Connection, id: string, mistake: string | undefined): Promise<OpenStore>;
+}
+
+/** A setting that was read. It carries the risk and the remedy only if its value is wrong. */
+export const setting = (name: string, value: string, isWrong: boolean, risk: string, remedy: string): Setting =>
+  isWrong ? { name, value, risk, remedy } : { name, value };
+
+/** A setting that the store did not show. */
+export const unread = (name: string, why: string, remedy: string): Setting => ({
+  name,
+  value: 'not known',
+  unread: why.trim().slice(0, 500),
+  remedy,
+});
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Closes the client if the store cannot be opened with it. */
+export async function closingOnError<T>(close: () => unknown, open: () => Promise<T>): Promise<T> {
+  try {
+    return await open();
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}

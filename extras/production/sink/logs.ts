@@ -1,0 +1,91 @@
+/** The decision logs that a sink may be given, each as the calls `log.read` and `log.cas`. */
+import type { IncomingMessage } from 'node:http';
+import { json } from 'node:stream/consumers';
+import type { DecisionLog, FromLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
+import { Refusal, type RpcError } from '../../../conformance/kit/contract/errors.ts';
+import type { SinkOptions } from '../../../conformance/kit/sink/options.ts';
+
+export interface Callee {
+  call(method: string, params: object): Promise<unknown>;
+  close?(): Promise<void>;
+}
+
+const MOST_CONNECTIONS = 128;
+
+/** JSON-RPC by POST, over connections that stay open. A user and a password in the URL are sent as credentials. */
+export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> {
+  if (!URL.canParse(url)) throw new Error('the URL of the decision log cannot be read: write http://HOST:PORT/PATH');
+  const { Agent, request } = await (url.startsWith('https:') ? import('node:https') : import('node:http'));
+  const agent = new Agent({ keepAlive: true, timeout: timeoutMs, maxSockets: MOST_CONNECTIONS });
+  const options = { agent, method: 'POST', headers: { 'content-type': 'application/json' } };
+  return {
+    async call(method, params) {
+      const sent = request(url, options);
+      /** The agent's own timeout ends only idle connections: on a reused one, the server's `Keep-Alive` replaces it. */
+      const late = setTimeout(() => sent.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
+      try {
+        const response = await new Promise<IncomingMessage>((resolve, reject) => {
+          sent.on('response', resolve).on('error', reject);
+          sent.end(JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }));
+        });
+        const { result, error } = Object(await json(response).catch(() => undefined));
+        if (result !== undefined) return result;
+        throw error ? new Refusal(error as RpcError) : new Error(`HTTP ${response.statusCode}, and no result`);
+      } finally {
+        clearTimeout(late);
+      }
+    },
+    close: async () => agent.destroy(),
+  };
+}
+
+function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
+  /** Such a log may leave its name out of the answer to a write. A read then says which log holds what. */
+  let hasNamedReads = false;
+  const nameIn = (answer: FromLog): string => log.identity ?? answer.registerId ?? '';
+  async function read(register: Register): Promise<object> {
+    const held = await log.read(register);
+    hasNamedReads ||= held.registerId !== undefined;
+    return { ...held, registerId: nameIn(held) };
+  }
+  return {
+    async call(method, params) {
+      const { writer: name, compositeId, compositeDigest } = params as Register & { readonly writer: string };
+      const register = { compositeId, compositeDigest };
+      if (method === 'log.read') return read(register);
+      const written = await log.write(register, 'ABORT', { name, role: 'child' });
+      const [{ outcome }, registerId] = [written, nameIn(written)];
+      const value = written.outcome === 'won' ? 'ABORT' : written.value;
+      const needsRead = value === undefined || (registerId === '' && hasNamedReads);
+      return needsRead ? { ...(await read(register)), outcome } : { outcome, value, registerId };
+    },
+  };
+}
+
+/** The store is opened by the first call that finds it running, so that a sink can post and release while it is away. */
+async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
+  const { openDecisionLog } = await import('../log/open-log.ts');
+  if (!url.startsWith('sqlite:')) (await import('../log/reach.ts')).wayToLog(url);
+  let log: DecisionLog | undefined;
+  let opening: Promise<Callee> | undefined;
+  async function open(): Promise<Callee> {
+    log ??= await openDecisionLog(url, { timeoutMs });
+    return calleeOf(log);
+  }
+  return {
+    async call(method, params) {
+      opening ??= open().catch((error) => {
+        opening = undefined;
+        throw error;
+      });
+      return (await opening).call(method, params);
+    },
+    close: async () => log?.close?.(),
+  };
+}
+
+/** A log that is given as an object stays open. If it names itself nowhere, it is trusted to be the same one at every start. */
+export async function reachLog(log: SinkOptions['log'], timeoutMs: number): Promise<Callee> {
+  if (typeof log !== 'string') return calleeOf(log);
+  return /^https?:\/\//.test(log) ? calleeAt(log, timeoutMs) : calleeInStore(log, timeoutMs);
+}

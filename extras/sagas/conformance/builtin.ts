@@ -1,0 +1,20 @@
+/** The built-in orchestrator: `reference`, with mutants behind a plus. */
+
+import { mutantRows, mutator, withMutants } from '../../../conformance/harness/mutant.ts';
+import type { CreateTarget } from '../../../conformance/harness/process/targets/in-process.ts';
+import { type Parsed, refused } from '../../../model/input.ts';
+import { MUTANTS } from './mutants/orchestrator.ts';
+import { Journal } from './reference/journal.ts';
+import { Orchestrator } from './reference/reference-orchestrator.ts';
+
+export type SagaMutant = keyof typeof MUTANTS;
+export const SAGA_MUTANTS = mutantRows('reference+', MUTANTS);
+
+export function builtinOrchestrator(name: string): Parsed<CreateTarget> {
+  const [base, ...typed] = name.split('+');
+  if (base !== 'reference') return refused('', `there is no built-in orchestrator "${base}"`, 'use builtin:reference');
+  return withMutants(MUTANTS, typed, 'the built-in orchestrator', (...names): CreateTarget => {
+    const mutate = mutator<Orchestrator, SagaMutant>(MUTANTS, names);
+    return async ({ dataDir }) => mutate(new Orchestrator(await Journal.open(dataDir)));
+  });
+}

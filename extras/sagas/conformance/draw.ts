@@ -1,0 +1,120 @@
+/** Unusual scenarios: ids, inputs, crowds, and what is repeated afterwards. */
+import type { Dice } from '../../../conformance/harness/search/dice.ts';
+import { A_YEAR_MS, builtOn, type Workflow } from './contract/workflow.ts';
+import type { Fault, Planned } from './faults.ts';
+import { type Afterwards, MOST_SAGAS, type SagaPlan, type Scenario } from './scenario.ts';
+import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
+
+/** The ids of a group are taken for equal if they are read as numbers or paths, folded, or cleaned of punctuation. */
+const IDS = [
+  ['1', '01', '1.0', '10'],
+  ['a/b', 'A/B', 'a%2Fb', 'a/./b'],
+  ['a/b/c', 'a_b_c', 'a b c', 'a:b:c'],
+  ['a-b', 'ab', 'a.b', 'a+b'],
+  ['../a', `"a'\\`, 'a?b#c', 'a,b|c'],
+];
+const AMOUNTS = ['19.90', '0', '0.10', '9007199254740993', '1e3', 0, 0.1, 2 ** 40];
+
+/** A fault that keeps a saga open for a while, or leaves it something to remember. */
+function hurdle(dice: Dice, { steps }: Workflow, isUndone: boolean): Planned[] {
+  const { step: name, provider } = dice.one(steps);
+  const verb = isUndone && dice.chance(0.5) ? 'undo' : 'do';
+  const faults: Fault[] = ['error-before', 'error-before', 'reply-lost', 'late', 'down'];
+  if (verb === 'undo' && provider.status !== 'none') faults.push('pending', 'pending', 'pending', 'refused');
+  const first = { at: `${verb} ${name}#1`, fault: dice.one(faults) };
+  const next = {
+    at: `${dice.one([verb, 'read'])} ${name}#2`,
+    fault: dice.one(['error-before', 'kill-before'] as const),
+  };
+  return dice.chance(0.15) ? [first, next] : [first];
+}
+
+function planOf(dice: Dice, document: Workflow, place: number, count: number, isGiven: boolean): SagaPlan {
+  const { steps } = document;
+  const deepest = deepestOf(document);
+  const refuses = dice.chance(0.6) ? (dice.chance(0.7) ? deepest : dice.one(steps)).step : undefined;
+  const hold = steps.find((each) => each.class === 'tentative' && each.provider.status !== 'none');
+  const expires = hold !== undefined && builtOn(document, deepest).includes(hold.step) && dice.chance(0.6);
+  const input = {
+    amount: dice.one(AMOUNTS),
+    note: 'für 5 €',
+    insured: dice.chance(0.5),
+    express: dice.one([true, true, true, false, null, 1, 'true']),
+    ...Object.fromEntries(Object.keys(isGiven ? takingAll(document) : {}).map((name) => [name, dice.chance(0.7)])),
+  };
+  return {
+    name: `s${place + 1}`,
+    input,
+    ...(expires ? { expires: { hold: hold.step, at: deepest.step } } : refuses !== undefined && { refuses }),
+    ...(count > 1 && dice.chance(0.6) && { businessKey: 'order-1' }),
+    ...(dice.chance(count > 3 ? 0.9 : 0.4) && { faults: hurdle(dice, document, refuses !== undefined) }),
+  };
+}
+
+export function afterwardsOf(dice: Dice, { isOld, hasDecisions }: Range, mayDecide: boolean): Afterwards[] {
+  const news: Afterwards[] = isOld ? [] : ['bounce'];
+  if (hasDecisions && mayDecide) news.push('accept', 'retry');
+  const before = dice.one<Afterwards[]>([[], [], [], ['kill'], ['wait'], ['start']]);
+  const first = news.length > 0 && dice.chance(0.5) ? [...before, dice.one(news)] : [];
+  const again = dice.one<Afterwards[]>([
+    [],
+    ['start'],
+    ['ask'],
+    ['kill'],
+    ['kill', 'start'],
+    ['wait', 'start'],
+    ['wait', 'kill', 'start'],
+    ['start', 'kill', 'kill'],
+  ]);
+  return [...first, ...again];
+}
+
+export function drawScenario(dice: Dice, range: Range): Scenario {
+  const { isDriven } = range;
+  const count = dice.weighted([1, 2, 4, MOST_SAGAS], (each) => ({ 1: 16, 2: 5, 4: 4 })[each] ?? 1.5);
+  const withAdded = dice.chance(range.isOld ? 0.1 : 0.7);
+  const unit = isDriven ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);
+  const workflows = Array.from({ length: Math.min(count, dice.int(1, 2)) }, () =>
+    timed(dice, workflowFor(dice, range), range, unit, withAdded),
+  );
+  /** A service is the same for all sagas. */
+  const providers = workflows.flatMap(({ steps }) => steps.map(({ provider }) => provider));
+  for (const { steps } of range.isGiven ? [] : workflows)
+    for (const each of steps) {
+      each.provider = providers.find(({ name }) => name === each.provider.name) ?? each.provider;
+      if (each.class === 'tentative' && each.provider.status === 'none') each.class = 'compensatable write';
+    }
+  const ids = dice.chance(0.5) ? dice.shuffled(IDS).flatMap((group) => dice.shuffled(group)) : [];
+  const sagas = Array.from({ length: count }, (_, place) => place).flatMap((place): SagaPlan[] => {
+    const [index, id] = [place % workflows.length, ids[place]];
+    const document = workflows[index];
+    if (document === undefined) return [];
+    const plan = {
+      ...planOf(dice, document, place, count, range.isGiven),
+      workflow: index,
+      ...(id !== undefined && { id }),
+    };
+    if (place < count - 1 || count === 1) return [plan];
+    if (count === 2 && dice.chance(0.3)) return [{ ...plan, isLater: true }];
+    const at = dice.one(['started#1', '* *#2', '* *#3']);
+    const kill = { at, fault: at === 'started#1' ? 'kill' : 'kill-before' } as const;
+    const killed = { ...plan, faults: [...(plan.faults ?? []), kill], ...(dice.chance(0.15) && { isLater: true }) };
+    return [dice.chance(0.7) ? killed : plan];
+  });
+  const forgets = providers.some((each) => each.forgets_keys_after_ms !== undefined);
+  const far = () => Math.min(A_YEAR_MS, unit * dice.magnitude(1, 1_000));
+  const isLong = count === 1 && (isDriven || unit <= 10) && dice.chance(0.2);
+  return {
+    workflows,
+    sagas,
+    withAdded,
+    afterwards: afterwardsOf(dice, range, !forgets),
+    readsJournal: range.hasJournal && count < 3 && dice.chance(0.3),
+    hasLongIds: dice.chance(0.25),
+    isUnasked: dice.chance(count > 3 ? 0.3 : 0.04),
+    ...(dice.chance(0.3) && { effectIds: dice.one(['digits', 'long', 'odd'] as const) }),
+    ...(dice.chance(isDriven || forgets ? 0.4 : 0.15) && { downMs: isDriven ? far() : dice.one([450, 450, 1_700]) }),
+    ...(isLong && { lateBy: { reads: dice.one([6, 25, 70, 130]), ms: isDriven ? far() : 0 } }),
+    ...(dice.chance(0.15) && { startsAgain: count === 1 ? dice.one(['once', 'always'] as const) : 'once' }),
+  };
+}

@@ -1,0 +1,108 @@
+/**
+ * Whether an end has a reason (CONTRACT-END), from what the services have answered. Wherever the orchestrator may know
+ * less than the ledger, for example after a kill, the doubt counts for it.
+ */
+import type { SagaEnd } from '../../../model/saga/observations.ts';
+import type { Calls, Ledger, StepLedger } from './ledger.ts';
+
+/** No pause need be shorter. */
+export const LONGEST_PAUSE_MS = 5_000;
+/** So many GETs must have settled nothing before a step may be handed to a person. */
+const LEAST_READS = 3;
+/** An orchestrator may keep so far away from a limit, and a tenth of the limit more. */
+const MARGIN_MS = 1_000;
+
+interface Moment {
+  readonly ledger: Ledger;
+  readonly now: number;
+  /** The orchestrator follows version 0.1, which leaves more to its choice. */
+  readonly isOld: boolean;
+  /** When the saga was first started. */
+  readonly begunAt: number;
+}
+
+/** Why the end is needless; undefined if it has a reason. */
+export function needless(state: SagaEnd, moment: Moment): string | undefined {
+  const { ledger, isOld } = moment;
+  const isAccepted = ledger.steps.some((each) => each.isAccepted);
+  if (state === 'partially_resolved' && !isAccepted) return 'no owner has accepted anything';
+  if (
+    state === 'compensated' &&
+    !mayUndo(moment) &&
+    !(isOld && isNear(moment, ledger.since, ledger.workflow.deadline_ms))
+  )
+    return 'no step was refused, has used up its tries, or has expired';
+  if (state === 'escalated' && !mayEscalate(moment))
+    return `its deadline of ${ledger.workflow.deadline_ms} ms is not near, it has tries left, no inverse has failed, and nothing is unknown that it could not find out`;
+  return undefined;
+}
+
+/** Steps that an escalation must name: their effect stands, or the orchestrator cannot know whether it does. */
+export const openSteps = ({ steps }: Ledger): readonly StepLedger[] =>
+  steps.filter((each) => !each.isAccepted && !each.isReadOnly && (each.stands || each.isUnread || each.do.isUnknown));
+
+/** Whether a time of so many ms is over, or would be after the next pause. */
+function isNear({ ledger, now }: Moment, since: number, ms: number): boolean {
+  const pause = ledger.isPausing ? Math.max(LONGEST_PAUSE_MS, ledger.longestPauseMs) : 0;
+  return now + pause + MARGIN_MS + ms / 10 >= since + ms;
+}
+
+/** After a kill, its journal may have a try that never arrived. */
+const firstTry = ({ ledger, begunAt }: Moment, { firstAt }: Calls): number =>
+  ledger.kills > 0 ? begunAt : (firstAt ?? begunAt);
+
+const isUsedUp = ({ ledger }: Moment, { step }: StepLedger, { count }: Calls): boolean =>
+  count + ledger.kills >= step.retries.attempts;
+
+function isForgotten(moment: Moment, { step }: StepLedger, calls: Calls): boolean {
+  const lifetime = step.provider.forgets_keys_after_ms;
+  return lifetime !== undefined && isNear(moment, firstTry(moment, calls), lifetime);
+}
+
+function hasFailed(moment: Moment, each: StepLedger): boolean {
+  const mayBeDone = each.isReadOnly ? each.do.isAccepted && moment.ledger.kills === 0 : each.effects.length > 0;
+  return each.do.isDenied || each.hasExpired || (!each.isSkipped && !mayBeDone && isUsedUp(moment, each, each.do));
+}
+
+function mayUndo(moment: Moment): boolean {
+  const { ledger, isOld } = moment;
+  return (isOld && (ledger.wasInDoubt || ledger.kills > 0)) || ledger.steps.some((each) => hasFailed(moment, each));
+}
+
+function mayEscalate(moment: Moment): boolean {
+  const { ledger } = moment;
+  if (isNear(moment, ledger.since, ledger.workflow.deadline_ms)) return true;
+  const steps = ledger.steps.filter((each) => !each.isSkipped && !each.isReadOnly && !each.isAccepted);
+  if (steps.some((each) => staysUnknown(moment, each))) return true;
+  return mayUndo(moment) && steps.some((each) => each.effects.length > 0 && cannotBeUndone(moment, each));
+}
+
+/** Rule 4 of the contract. */
+function staysUnknown(moment: Moment, each: StepLedger): boolean {
+  const { ledger, isOld } = moment;
+  const { provider, class: kind } = each.step;
+  const isUnreadable = provider.status === 'none' || each.unclearReads >= (isOld ? 1 : LEAST_READS);
+  if (kind === 'tentative' && isUnreadable) return true;
+  const isSpent = isUsedUp(moment, each, each.do);
+  const isUnknown = each.do.isUnknown || ledger.kills > 0;
+  if (isOld) {
+    const isUnclear = isUnreadable || isSpent || provider.status !== 'final';
+    return (isUnknown && isUnclear) || each.hasExpired || (isSpent && each.effects.length === 0 && !each.do.isDenied);
+  }
+  return isUnknown && isUnreadable && (!provider.remembers_keys || isSpent || isForgotten(moment, each, each.do));
+}
+
+/** Rules 6 and 7 of the contract. */
+function cannotBeUndone(moment: Moment, each: StepLedger): boolean {
+  const { compensation, provider } = each.step;
+  const { undo } = each;
+  const isKilled = moment.ledger.kills > 0;
+  if (!each.stands && !each.isUnread && !isKilled) return false;
+  if (compensation === undefined || provider.status === 'none' || undo.isDenied || each.spentKeys.size > 0) return true;
+  if (undo.isAccepted && !undo.isUnknown && !isKilled) return false;
+  return (
+    isUsedUp(moment, each, undo) ||
+    isNear(moment, firstTry(moment, each.do), compensation.deadline_ms) ||
+    ((undo.count > 0 || isKilled) && isForgotten(moment, each, undo))
+  );
+}

@@ -1,0 +1,140 @@
+/** The faults that strike a call of an orchestrator: those of every search, and those that only sagas have. */
+import * as z from 'zod';
+import { alias, type CallFault, type CommonFault } from '../../../conformance/harness/search/faults.ts';
+import type { Injector } from '../../../conformance/harness/search/injector.ts';
+
+/** What version 0.2 of the contract has added. A target of 0.1 gets a warning for what it does wrong on it. */
+export const ADDED = {
+  error: 'a 500, 502 or 504',
+  throttled: 'a 429',
+  busy: 'a key that is in use',
+  forgotten: 'a key that the service has forgotten',
+  bounce: 'an inverse that bounces',
+  stranger: 'a question about an unknown saga',
+  shape: 'a read-only step',
+} as const;
+export type Added = keyof typeof ADDED;
+
+export interface ServiceFault extends CallFault<'busy'> {
+  /** It lasts only for calls under the same key. */
+  readonly isStored?: true;
+}
+
+const shared = (name: CommonFault, weight?: number) => alias(name, undefined, weight);
+const answer = (reply: number, effect: 'now' | 'late' | 'never', weight: number): ServiceFault => {
+  const when = { now: 'after the effect', late: 'and the request is still on its way', never: 'without an effect' };
+  return { effect, reply, weight, text: `the reply was ${reply}, ${when[effect]}` };
+};
+const stored = (effect: 'now' | 'never'): ServiceFault => {
+  const { text, ...rest } = answer(500, effect, 0.4);
+  return { ...rest, lasts: true, isStored: true, text: `${text}, and is stored under the key` };
+};
+
+const ROWS = {
+  'kill-after': shared('kill-after', 2),
+  'reply-lost': shared('reply-lost', 2),
+  'error-before': shared('error-before', 2),
+  refused: shared('refused'),
+  'kill-before': shared('kill-before', 2),
+  pending: { effect: 'late', reply: 'true', weight: 2, text: 'it was accepted, and carried out later' },
+  late: shared('late', 1.5),
+  down: shared('down'),
+  kill: alias('kill-before', 'the caller was killed'),
+  'gateway-timeout': answer(504, 'now', 0.6),
+  'key-busy': { effect: 'late', reply: 'busy', text: 'the key was in use by a request that was still running' },
+  throttled: shared('throttled', 0.7),
+  'request-lost': shared('request-lost'),
+  'reply-slow': shared('reply-slow'),
+  'error-after': answer(500, 'now', 0.4),
+  'bad-gateway': answer(502, 'now', 0.4),
+  'error-stored': stored('now'),
+  'kill-late': shared('kill-late'),
+  'never-done': { effect: 'never', reply: 'true', weight: 0.5, text: 'it was accepted, and never carried out' },
+  'gateway-timeout-late': answer(504, 'late', 0.5),
+  'error-instead': answer(500, 'never', 0.3),
+  'bad-gateway-instead': answer(502, 'never', 0.3),
+  'gateway-timeout-instead': answer(504, 'never', 0.3),
+  'error-stored-instead': stored('never'),
+  deaf: shared('deaf', 0.5),
+  unreachable: shared('partition', 0.5),
+  'kill-at-reply': shared('kill-at-reply', 0.5),
+  'reply-cut': shared('reply-cut', 0.4),
+} as const satisfies Readonly<Record<string, ServiceFault>>;
+export type Fault = keyof typeof ROWS;
+export const FAULTS: Readonly<Record<Fault, ServiceFault>> = ROWS;
+
+const NAMES = Object.keys(FAULTS) as [Fault, ...Fault[]];
+
+export function addedBy({ reply }: ServiceFault): Added | undefined {
+  if (reply === 'busy') return 'busy';
+  if (reply === 429) return 'throttled';
+  return typeof reply === 'number' && reply !== 503 ? 'error' : undefined;
+}
+
+/** A call to a service, or a moment at which the orchestrator can be killed: after its start, or in a pause. */
+export type Verb = 'do' | 'read' | 'undo' | 'started' | 'waits';
+
+const POSTED = NAMES.filter((name) => name !== 'kill');
+
+export const FAULTS_AT: Readonly<Record<Verb, readonly Fault[]>> = {
+  do: POSTED.filter((name) => name !== 'pending' && name !== 'never-done'),
+  undo: POSTED,
+  read: [
+    'error-before',
+    'kill-before',
+    'down',
+    'request-lost',
+    'kill-after',
+    'throttled',
+    'error-instead',
+    'bad-gateway-instead',
+    'gateway-timeout-instead',
+    'kill-at-reply',
+    'reply-cut',
+  ],
+  started: ['kill'],
+  waits: ['kill'],
+};
+
+export const plannedSchema = z.strictObject({
+  at: z.string().max(200).describe('As in "undo payment#2". A * stands for any step, "* *" for any call to a service.'),
+  fault: z.enum(NAMES),
+  isOptional: z.boolean().optional().describe('A right orchestrator may never make this call.'),
+});
+export type Planned = z.infer<typeof plannedSchema>;
+
+/** Says which fault strikes a call of one saga: one that its scenario plans, or else one that the search chooses. */
+export class FaultPlan {
+  private readonly saga: string;
+  private readonly left: Set<Planned>;
+  private readonly injector: Injector<string> | undefined;
+  private readonly counts = new Map<string, number>();
+
+  constructor(saga: string, planned: readonly Planned[], injector?: Injector<string>) {
+    this.saga = saga;
+    this.left = new Set(planned);
+    this.injector = injector;
+  }
+
+  at(verb: Verb, step: string, offered: readonly Fault[]): Fault | undefined {
+    const call = `${verb} ${step}`.trim();
+    const isCall = verb !== 'started' && verb !== 'waits';
+    const ids = [call, ...(isCall ? [`${verb} *`, '* *'] : [])].map((name) => {
+      const count = (this.counts.get(name) ?? 0) + 1;
+      this.counts.set(name, count);
+      return `${name}#${count}`;
+    });
+    /** A generated scenario is drawn before its calls are known, so it may plan a fault that cannot strike there. */
+    const canStrike = (fault: Fault) => this.injector === undefined || offered.includes(fault);
+    const planned = [...this.left].find(({ at, fault }) => ids.includes(at) && canStrike(fault));
+    if (planned === undefined)
+      return offered.length === 0 ? undefined : this.injector?.at(`${this.saga} ${call}`, offered);
+    this.left.delete(planned);
+    return planned.fault;
+  }
+
+  /** The first fault that a case needs, and that no call has come to. */
+  get missed(): Planned | undefined {
+    return [...this.left].find(({ isOptional }) => isOptional !== true);
+  }
+}

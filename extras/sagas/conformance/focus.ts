@@ -1,0 +1,297 @@
+/**
+ * Small scenarios whose faults are planned together. Faults that are drawn call by call seldom meet like this: a lost reply,
+ * a 503 and a kill at the same payment, with a key that expires between two of them.
+ */
+import type { Dice } from '../../../conformance/harness/search/dice.ts';
+import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
+import { afterwardsOf } from './draw.ts';
+import { addedBy, FAULTS, FAULTS_AT, type Fault, type Planned, type Verb } from './faults.ts';
+import { type Afterwards, MOST_PLANNED, type SagaPlan, type Scenario } from './scenario.ts';
+import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
+
+interface Focus {
+  readonly dice: Dice;
+  readonly range: Range;
+  readonly withAdded: boolean;
+  /** The pause between two tries, in ms. */
+  readonly unit: number;
+}
+
+type Posted = 'do' | 'undo';
+
+/** Times in pauses between two tries. With a half, a limit falls between two tries. */
+const SPANS = [0.5, 1.5, 1.5, 2.5, 2.5, 3.5, 5.5, 9.5];
+const PAIR = [[], [0]];
+const FORKS = [
+  [[], [0], [], [1, 2]],
+  [[], [], [1], [0, 2]],
+  [[], [0], [1], [0], [2, 3]],
+];
+
+/** In real time a limit must lie well beyond the time that a call takes. */
+const spanOf = ({ dice, range, unit }: Focus): number =>
+  Math.max(range.isDriven ? 1 : 150, Math.ceil(unit * dice.one(SPANS)));
+
+/** The steps of a workflow that the user has given stay as they are. */
+const changed = ({ range }: Focus, document: Workflow, change: (step: Step) => Partial<Step>): Workflow =>
+  range.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
+
+/** A workflow whose services let a saga come to its end. `place` keeps them apart from those of other sagas. */
+function plainWorkflow(focus: Focus, shape: readonly (readonly number[])[], place = 0): Workflow {
+  const { dice, range, unit } = focus;
+  const document = timed(dice, workflowFor(dice, range, shape), range, unit, false);
+  return changed(focus, document, ({ step, compensation, provider }) => ({
+    ...(compensation && { compensation: { ...compensation, deadline_ms: A_YEAR_MS } }),
+    provider: { ...provider, name: `${step}-service-${place}`, remembers_keys: true, status: 'final' },
+  }));
+}
+
+/** The workflow with other traits of one step's service, and with limits that a few tries reach. */
+function tightened(focus: Focus, document: Workflow, chosen: Step): Workflow {
+  const { dice, withAdded } = focus;
+  const forgets = withAdded && dice.chance(0.45) && { forgets_keys_after_ms: spanOf(focus) };
+  const status = dice.one(['final', 'final', 'provisional', 'provisional', 'none'] as const);
+  const { compensation, provider, retries } = chosen;
+  const change: Partial<Step> = {
+    ...(chosen.class === 'tentative' && status === 'none' && { class: 'compensatable write' }),
+    ...(compensation && dice.chance(0.25) && { compensation: { ...compensation, deadline_ms: spanOf(focus) } }),
+    ...(forgets && { retries: { ...retries, attempts: dice.one([3, 5]) } }),
+    provider: { ...provider, remembers_keys: dice.chance(forgets ? 0.9 : 0.6), status, ...forgets },
+  };
+  return changed(focus, document, (each) => (each === chosen ? change : {}));
+}
+
+function faultAt({ dice, withAdded }: Focus, { provider }: Step, verb: Verb, isFirst: boolean): Fault {
+  const weightOf = (name: Fault): number => {
+    const fault = FAULTS[name];
+    if (fault.kills === true || (!withAdded && addedBy(fault) !== undefined)) return 0;
+    /** These leave nothing for a further fault to meet. */
+    if (isFirst && (name === 'refused' || name === 'reply-slow')) return 0.2;
+    /** A key is forgotten only while the outcome stays unknown. */
+    if (provider.forgets_keys_after_ms !== undefined && fault.lasts === true && fault.reply !== 503) return 2;
+    return (fault.weight ?? 1) * (!isFirst && fault.effect === 'never' ? 2 : 1);
+  };
+  return dice.weighted(FAULTS_AT[verb].filter(weightOf), weightOf);
+}
+
+function killAt(dice: Dice, { step }: Step, verbs: readonly Verb[], counts: readonly number[]): Planned {
+  const verb = dice.one(verbs);
+  const fault = dice.one(FAULTS_AT[verb].filter((name) => FAULTS[name].kills));
+  return { at: `${verb} ${step}#${dice.one(counts)}`, fault };
+}
+
+function killsAt(dice: Dice, step: Step, verbs: readonly Posted[], kills: number): Planned[] {
+  if (kills < 2 || dice.chance(0.4))
+    return Array.from({ length: kills }, () =>
+      killAt(dice, step, [...verbs, ...verbs, 'read', 'waits', 'waits'], [1, 1, 2, 2, 3]),
+    );
+  /** At a POST, and at the first call of the recovery, whether that asks or repeats. */
+  const verb = dice.one(verbs);
+  return [killAt(dice, step, [verb], [1]), killAt(dice, step, ['read'], [1]), killAt(dice, step, [verb], [2])];
+}
+
+/** `verbs`: the POSTs of the step that get faults. A kill replaces the fault at its call. */
+function faultsInARow(focus: Focus, step: Step, verbs: readonly Posted[], kills: number): Planned[] {
+  const { dice } = focus;
+  const first = (verb: Verb, count: number): Planned[] =>
+    [1, 2, 3]
+      .slice(0, count)
+      .map((each) => ({ at: `${verb} ${step.step}#${each}`, fault: faultAt(focus, step, verb, each === 1) }));
+  const row = [
+    ...verbs.flatMap((verb) => first(verb, dice.one([1, 1, 2, 2, 3]))),
+    ...first('read', step.provider.status === 'none' ? 0 : dice.one([0, 0, 0, 1, 1, 2, 3])),
+    ...killsAt(dice, step, verbs, kills),
+  ];
+  return [...new Map(row.map((each) => [each.at, each])).values()];
+}
+
+const planOf = (document: Workflow, isUndone: boolean, faults: Planned[], place = 0): SagaPlan => ({
+  name: `s${place + 1}`,
+  workflow: place,
+  input: takingAll(document),
+  ...(isUndone && { refuses: deepestOf(document).step }),
+  faults,
+});
+
+/** A step that has taken effect when the deepest one is refused; any step of a workflow that has no other. */
+function undoneStep(dice: Dice, document: Workflow): Step {
+  const before = document.steps.filter((each) => each !== deepestOf(document));
+  return dice.one(before.length > 0 ? before : document.steps);
+}
+
+/** Sagas with faults in a row at one step each. A kill strikes all that are open, so then there are few. */
+function atOneStep(focus: Focus): Scenario {
+  const { dice, range } = focus;
+  const kills = dice.one([0, 0, 0, 1, 1, 1, 2, 2]);
+  const drawn = Array.from({ length: kills > 0 ? dice.one([1, 1, 2]) : 4 }, (_, place) => {
+    const plain = plainWorkflow(focus, dice.one([PAIR, PAIR, [...PAIR, [1]], [[], [], [0, 1]]]), place);
+    const verbs = dice.one<Posted[]>([['do'], ['do'], ['undo'], ['undo'], ['do', 'undo']]);
+    const isUndone = verbs.includes('undo') || dice.chance(0.5);
+    const chosen = isUndone ? undoneStep(dice, plain) : dice.one(plain.steps);
+    const document = tightened(focus, plain, chosen);
+    const step = document.steps[plain.steps.indexOf(chosen)] ?? chosen;
+    return {
+      document,
+      plan: planOf(document, isUndone, faultsInARow(focus, step, verbs, place === 0 ? kills : 0), place),
+    };
+  });
+  const workflows = drawn.map(({ document }) => document);
+  const forgets = workflows.some(({ steps }) => steps.some((each) => each.provider.forgets_keys_after_ms));
+  return {
+    workflows,
+    sagas: drawn.map(({ plan }) => plan),
+    afterwards: dice.chance(0.3) ? afterwardsOf(dice, range, !forgets) : [],
+    readsJournal: range.hasJournal && dice.chance(0.15),
+    ...(kills > 0 && dice.chance(range.isDriven || forgets ? 0.6 : 0.2) && { downMs: spanOf(focus) }),
+    ...(dice.chance(0.3) && { lateBy: { reads: dice.one([0, 1, 4, 6]), ms: 0 } }),
+  };
+}
+
+/** A step or an inverse fails for good while one in another branch is still open. */
+function inTwoBranches(focus: Focus): Scenario {
+  const { dice } = focus;
+  const plain = plainWorkflow(focus, dice.one(FORKS));
+  const isApart = (one: Step, other: Step) => one !== other && !builtOn(plain, one).includes(other.step);
+  const pairs = plain.steps.flatMap((open) =>
+    plain.steps.filter((other) => isApart(open, other) && isApart(other, open)).map((failing) => ({ open, failing })),
+  );
+  if (pairs.length === 0) return atOneStep(focus);
+  const hasKill = dice.chance(0.5);
+  const sagas = [0, 1, 2].map((place): SagaPlan => {
+    /** What the open step builds on is undone after it, when the failure is known. */
+    const { open, failing } = dice.weighted(pairs, (pair) => 1 + 6 * builtOn(plain, pair.open).length);
+    const verb = dice.one<Posted>(['do', 'undo', 'undo']);
+    const lingering: Fault[] =
+      verb === 'do' ? ['late', 'request-lost', 'reply-lost', 'reply-slow'] : ['pending', 'pending', 'pending', 'late'];
+    const faults = [
+      { at: `${verb} ${open.step}#1`, fault: dice.one([...lingering, 'error-before'] as const) },
+      { at: `${verb} ${failing.step}#1`, fault: dice.one(['refused', 'down'] as const) },
+      ...(hasKill && place === 0 ? [killAt(dice, open, ['read'], [2, 3])] : []),
+    ];
+    return { ...planOf(plain, verb === 'undo', faults, place), workflow: 0 };
+  });
+  const status = dice.one(['final', 'provisional'] as const);
+  const document = changed(focus, plain, ({ provider }) => ({ provider: { ...provider, status } }));
+  return { workflows: [document], sagas, lateBy: { reads: 6, ms: 0 } };
+}
+
+/** A hold stands or has expired when the last step is done, and the question about it meets faults and kills. */
+function withHold(focus: Focus): Scenario {
+  const { dice } = focus;
+  const plain = plainWorkflow(focus, dice.one([PAIR, [...PAIR, [1]]]));
+  const [hold, last] = [undoneStep(dice, plain), deepestOf(plain)];
+  const isHold = (each: Step) => each === hold && hold.compensation !== undefined;
+  const document = changed(focus, plain, (each) => (isHold(each) ? { class: 'tentative' } : {}));
+  const mayExpire = document.steps.some((each) => each.step === hold.step && each.class === 'tentative');
+  if (!mayExpire || hold.provider.status === 'none' || !builtOn(plain, last).includes(hold.step))
+    return atOneStep(focus);
+  const faults = dice.chance(0.6)
+    ? [dice.chance(0.6) ? killAt(dice, hold, ['read'], [1]) : killAt(dice, last, ['do'], [1])]
+    : faultsInARow(focus, hold, ['undo'], 0);
+  const expires = dice.chance(0.8) && { expires: { hold: hold.step, at: last.step } };
+  return { workflows: [document], sagas: [{ ...planOf(document, false, faults), ...expires }] };
+}
+
+/** A saga that has ended is opened again, soon or after its deadline, and meets faults and kills once more. */
+function reopened(focus: Focus): Scenario {
+  const { dice, range } = focus;
+  const plain = plainWorkflow({ ...focus, unit: Math.min(focus.unit, 60_000) }, [...PAIR, [1]]);
+  const retried = changed(focus, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
+  const document = range.isGiven ? plain : { ...retried, deadline_ms: range.isDriven ? DAY_MS : 3_000 };
+  const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
+  const news: Afterwards[] = range.isOld ? [] : ['bounce'];
+  if (range.hasDecisions && !forgets) news.push('accept', 'retry');
+  if (news.length === 0) return atOneStep(focus);
+  const [event, step] = [dice.one(news), undoneStep(dice, document)];
+  const isRefused = event !== 'bounce';
+  const faults: Planned[] = isRefused ? [{ at: `undo ${step.step}#1`, fault: 'refused' }] : [];
+  /** In a chain, so many inverses were sent before the saga ended. */
+  const sent = document.steps.length - 1 - (isRefused ? builtOn(document, step).length : 0);
+  faults.push({ at: `undo *#${sent + 1}`, fault: faultAt(focus, step, 'undo', true) });
+  const before = dice.one<Afterwards[]>([[], ['wait'], ['wait'], ['kill'], ['wait', 'kill']]);
+  const after = dice.one<Afterwards[]>([[], ['kill'], ['kill'], ['kill', 'start'], ['ask', 'kill']]);
+  return { workflows: [document], sagas: [planOf(document, true, faults)], afterwards: [...before, event, ...after] };
+}
+
+/** Every step, and every inverse, meets the same faults, so that whatever they wrongly share runs out or is taken. */
+function atEveryStep(focus: Focus): Scenario {
+  const { dice } = focus;
+  const plain = plainWorkflow(focus, dice.one([[...PAIR, [1]], ...FORKS]));
+  const first = undoneStep(dice, plain);
+  const model = tightened(focus, plain, first).steps[plain.steps.indexOf(first)] ?? first;
+  const isOneService = dice.chance(0.5);
+  const document = changed(focus, plain, ({ provider }) => ({
+    retries: model.retries,
+    provider: { ...model.provider, name: isOneService ? model.provider.name : provider.name },
+    ...(model.provider.status === 'none' && { class: 'compensatable write' }),
+  }));
+  const rowOf = (verb: Verb, length: number) =>
+    Array.from({ length }, () => faultAt(focus, model, verb, true)).filter(
+      (name) => FAULTS[name].lasts !== true && name !== 'refused' && name !== 'never-done',
+    );
+  const tries = Math.min(2, model.retries.attempts - 1);
+  const rows = [
+    ['do', rowOf('do', tries)],
+    ['undo', rowOf('undo', tries)],
+    ['read', rowOf('read', dice.int(0, 1))],
+  ] as const;
+  const faults = document.steps.flatMap(({ step }) =>
+    rows.flatMap(([verb, row]) => row.map((fault, index) => ({ at: `${verb} ${step}#${index + 1}`, fault }))),
+  );
+  const plan = planOf(document, dice.chance(0.7), faults.slice(0, MOST_PLANNED));
+  return { workflows: [document], sagas: dice.chance(0.3) ? [plan, { ...plan, name: 's2' }] : [plan] };
+}
+
+/** The tries of a call run out, or its questions stay unanswered for long. Then come a kill, the owner, or much time. */
+function atALimit(focus: Focus): Scenario {
+  const { dice, range } = focus;
+  const plain = plainWorkflow(focus, [...PAIR, [1]]);
+  const chosen = undoneStep(dice, plain);
+  const document = dice.chance(0.5) ? tightened(focus, plain, chosen) : plain;
+  const step = document.steps[plain.steps.indexOf(chosen)] ?? chosen;
+  const verb = dice.one<Posted>(['do', 'undo']);
+  const isAsking = range.isDriven && dice.chance(0.3);
+  const tries = isAsking ? 1 : Math.min(5, step.retries.attempts);
+  const unclear = isAsking ? 0 : dice.int(-1, tries - 1);
+  const faults = Array.from({ length: tries }, (_, index): Planned => {
+    const fault = index === unclear ? faultAt(focus, step, verb, true) : 'error-before';
+    return { at: `${verb} ${step.step}#${index + 1}`, fault };
+  });
+  if (isAsking) faults.push({ at: `read ${step.step}#1`, fault: 'down' });
+  else if (dice.chance(0.5)) faults.push(killAt(dice, undoneStep(dice, plain), ['undo', 'read'], [1]));
+  const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
+  const mayDecide = range.hasDecisions && !range.isOld && !forgets;
+  const word = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
+  return {
+    workflows: [document],
+    sagas: [planOf(document, verb === 'undo', [...new Map(faults.map((each) => [each.at, each])).values()])],
+    afterwards: [
+      ...dice.one<Afterwards[]>([[], ['kill'], ['wait', 'kill']]),
+      ...word,
+      ...afterwardsOf(dice, range, false),
+    ].slice(0, 8),
+    decidesAfterTries: mayDecide,
+    ...(isAsking && { outage: dice.one([12, 25, 60]), lateBy: { reads: 60, ms: 0 } }),
+  };
+}
+
+const KINDS = [
+  atOneStep,
+  atOneStep,
+  atOneStep,
+  atOneStep,
+  atOneStep,
+  inTwoBranches,
+  inTwoBranches,
+  reopened,
+  reopened,
+  withHold,
+  atEveryStep,
+  atALimit,
+];
+
+export function drawFocused(dice: Dice, range: Range): Scenario {
+  const withAdded = dice.chance(range.isOld ? 0.1 : 0.85);
+  const unit = range.isDriven ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
+  return { ...dice.one(KINDS)({ dice, range, withAdded, unit }), withAdded };
+}

@@ -1,0 +1,153 @@
+/** The generated schedules of an orchestrator. */
+import * as z from 'zod';
+import type { ScheduleGenerator } from '../../../conformance/harness/search/generator.ts';
+import type { SagaCase } from './cases/case.ts';
+import { capabilitiesSchema } from './contract/methods.ts';
+import { type Workflow, workflowSchema } from './contract/workflow.ts';
+import { drawScenario } from './draw.ts';
+import { FAULTS } from './faults.ts';
+import { drawFocused } from './focus.ts';
+import { type Scenario, scenarioSchema } from './scenario.ts';
+import { deepestOf, type Range, takingAll } from './shapes.ts';
+import { ANY_SHAPE, changed, ORDER, SUITE_WORKFLOWS, service, suiteWorkflowsIn } from './workflows.ts';
+
+export const learntSchema = z.strictObject({
+  capabilities: capabilitiesSchema.nullable().default(null),
+  isOld: z.boolean().default(false),
+  /** From --workflow. */
+  given: workflowSchema.nullable().default(null),
+});
+export type Learnt = z.infer<typeof learntSchema>;
+
+function rangeOf({ capabilities, isOld, given }: Learnt): Range {
+  const { workflows: declared, virtualClock, journal, decisions } = capabilities ?? {};
+  const run = declared && SUITE_WORKFLOWS.filter(({ workflow }) => suiteWorkflowsIn(declared).includes(workflow));
+  return {
+    workflows: given === null ? run : [given],
+    isGiven: given !== null,
+    isOld,
+    isDriven: virtualClock === true,
+    hasJournal: journal === true,
+    hasDecisions: decisions === true,
+  };
+}
+
+/** Its last step is refused, so that the tree has the calls of both directions. */
+function baseOf(document: Workflow, { isOld, isDriven, hasJournal }: Range): Scenario {
+  const brief = ({ retries }: Workflow['steps'][number]) => ({
+    ...retries,
+    backoff_ms: Math.min(retries.backoff_ms, 20),
+  });
+  const steps = document.steps.map((each) => (isDriven ? each : { ...each, retries: brief(each) }));
+  const sagas = [{ name: 's1', refuses: deepestOf(document).step, input: takingAll(document) }];
+  return {
+    workflows: [{ ...document, steps }],
+    sagas,
+    withAdded: !isOld,
+    readsJournal: hasJournal,
+    afterwards: ['start'],
+  };
+}
+
+const MIXED = changed(
+  service(service(ORDER, 'payment', { remembers_keys: false }), 'order', { status: 'provisional' }),
+  {
+    order: { retries: { attempts: 2, backoff_ms: 20 } },
+  },
+);
+
+function smaller(scenario: Scenario): readonly Scenario[] {
+  const { sagas, workflows, afterwards = [] } = scenario;
+  const half = Math.floor(sagas.length / 2);
+  const without = <T>(all: readonly T[]) => all.map((_, place) => all.toSpliced(place, 1));
+  const fewer =
+    half === 0 ? [] : [sagas.slice(half), sagas.slice(0, half), ...(sagas.length <= 8 ? without(sagas) : [])];
+  const plainer = <T extends object>(whole: T, names: readonly (keyof T)[]): T[] =>
+    names
+      .filter((name) => whole[name])
+      .map((name) => Object.fromEntries(Object.entries(whole).filter(([key]) => key !== name)) as T);
+  const few = sagas.length <= 3 ? sagas : [];
+  const shorter = workflows.flatMap((document, place) =>
+    (document.workflow === ANY_SHAPE && document.steps.length > 1 ? document.steps : []).map((gone) => {
+      const steps = document.steps
+        .filter((each) => each !== gone)
+        .map((each) => ({
+          ...each,
+          after: [...new Set(each.after.flatMap((name) => (name === gone.step ? gone.after : [name])))],
+        }));
+      return { ...scenario, workflows: workflows.with(place, { ...document, steps }) };
+    }),
+  );
+  return [
+    ...fewer.map((left) => ({ ...scenario, sagas: left })),
+    ...without(afterwards).map((left) => ({ ...scenario, afterwards: left })),
+    ...plainer(scenario, [
+      'downMs',
+      'lateBy',
+      'startsAgain',
+      'hasLongIds',
+      'effectIds',
+      'readsJournal',
+      'isUnasked',
+      'outage',
+    ]),
+    ...few.flatMap((saga, place) =>
+      [
+        ...plainer(saga, ['faults', 'refuses', 'expires', 'id', 'businessKey']),
+        ...without(saga.faults ?? []).map((faults) => ({ ...saga, faults })),
+      ].map((one) => ({
+        ...scenario,
+        sagas: sagas.with(place, one),
+      })),
+    ),
+    ...(few.length > 0 ? shorter : []),
+  ];
+}
+
+function titleOf({ sagas, workflows, afterwards = [], downMs, hasLongIds }: Scenario): string {
+  const [first] = sagas;
+  const steps = workflows[first?.workflow ?? 0]?.steps.map(({ step }) => step).join(', ');
+  const few = sagas.length <= 3 ? sagas : [];
+  const parts = [
+    `${sagas.length === 1 ? 'One saga' : `${sagas.length} sagas`} with the steps ${steps}`,
+    ...few.flatMap(({ name, refuses, faults = [] }) => [
+      ...(refuses === undefined ? [] : [`${refuses} of ${name} is refused`]),
+      ...faults.map(({ at, fault }) => `${fault} at ${name} ${at}`),
+    ]),
+    ...(hasLongIds === true || sagas.some(({ id }) => id !== undefined) ? ['unusual ids'] : []),
+    ...(sagas.filter(({ businessKey }) => businessKey !== undefined).length > 1 ? ['one business object'] : []),
+    ...(downMs === undefined ? [] : [`down for ${downMs} ms after a kill`]),
+    ...(afterwards.length === 0 ? [] : [`afterwards ${afterwards.join(', ')}`]),
+  ];
+  return `${parts.join('; ')}.`;
+}
+
+export const SAGA_GENERATOR: ScheduleGenerator<Scenario, SagaCase, Learnt> = {
+  scenario: scenarioSchema,
+  faults: FAULTS,
+  defaultRuns(learnt, isDriven) {
+    const { workflows, isGiven } = rangeOf(learnt);
+    if (workflows?.length === 0) return 0;
+    /** Workflows that are code run on engines, where a start takes seconds. */
+    return isDriven ? 600 : workflows === undefined || isGiven ? 300 : 60;
+  },
+  bases(learnt) {
+    const range = rangeOf(learnt);
+    const [first = MIXED] = range.workflows ?? [];
+    return [baseOf(first === ORDER ? MIXED : first, range)];
+  },
+  draw(dice, learnt) {
+    const range = rangeOf(learnt);
+    const draw = dice.chance(0.6) ? drawFocused : drawScenario;
+    return draw(dice, range.workflows?.length === 0 ? { ...range, workflows: [ORDER] } : range);
+  },
+  smaller,
+  caseOf: (scenario, injector) => ({
+    id: 'generated',
+    title: titleOf(scenario),
+    clauses: ['CONTRACT-END'],
+    hint: 'compare the schedule with "What is right" in docs/orchestrator-contract.md',
+    scenario,
+    injector,
+  }),
+};

@@ -1,0 +1,59 @@
+/** One orchestrator in one data folder, with its clock and the server that it calls. Several schedules may use it in turn. */
+
+import { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
+import type { Reusable } from '../../../conformance/harness/search/spare.ts';
+import type { TrialOptions } from '../../../conformance/harness/trial.ts';
+import { wallTime } from '../../../conformance/io/clock.ts';
+import { SAGA_CONTRACT, type SagaMethods } from './contract/methods.ts';
+import { ServicesServer } from './services-server.ts';
+
+/** What the virtual clock shows at first: a date, so that a time that is kept in 32 bits goes wrong. */
+const EPOCH_MS = Date.UTC(2030, 0, 1);
+
+export class Host implements Reusable {
+  readonly dataDir: string;
+  readonly server = new ServicesServer();
+  readonly incarnations: Incarnations<SagaMethods>;
+  /** Told of what the contract has no place for. */
+  warn: (what: string) => void = () => {};
+  /** What the virtual clock shows. */
+  virtualNow: number;
+  /** Sagas that were started in it. */
+  sagas = 0;
+  private readonly forget: () => void;
+
+  constructor(options: TrialOptions) {
+    const dataDir = options.dataDir();
+    this.dataDir = dataDir;
+    this.virtualNow = EPOCH_MS + (options.now ?? 0);
+    this.forget = () => options.target.forget?.(dataDir);
+    this.incarnations = new Incarnations<SagaMethods>(
+      SAGA_CONTRACT,
+      { ...options, dataDir },
+      {
+        opening: (common) => ({ ...common, role: 'saga', now: this.virtualNow }),
+        server: this.server,
+        answered: () => {},
+        oddity: (what) => this.warn(what),
+        serve: (method) => {
+          this.warn(`a call of ${method}: the role saga calls no method of the harness`);
+          return { kind: 'error', error: { code: -32601, message: 'there is no such method' } };
+        },
+      },
+    );
+  }
+
+  get isDriven(): boolean {
+    return this.incarnations.wasStarted && this.incarnations.introduction.capabilities.virtualClock === true;
+  }
+
+  now(): number {
+    return this.isDriven ? this.virtualNow : wallTime();
+  }
+
+  async end(): Promise<void> {
+    await this.incarnations.end();
+    this.server.close();
+    this.forget();
+  }
+}

@@ -1,0 +1,296 @@
+/** Plays a case: starts the sagas of its scenario, waits for their ends, does what comes afterwards, and judges each end. */
+import { createHash } from 'node:crypto';
+import { sleep } from '../../../conformance/io/clock.ts';
+import { NotReached } from '../../../conformance/io/could-not-run.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
+import { DEADLINE_GRACE_MS } from './call-rules.ts';
+import type { SagaCase } from './cases/case.ts';
+import { needless, openSteps } from './ends.ts';
+import { FAULTS_AT } from './faults.ts';
+import { Calls, type StepLedger } from './ledger.ts';
+import { changedEndReason, endReason, lateReason } from './reasons/ends.ts';
+import { type Outcome, Saga } from './saga.ts';
+import { type Afterwards, MOST_SAGAS, type SagaPlan } from './scenario.ts';
+import type { SagaTrial } from './trial.ts';
+import { Waiting } from './waiting.ts';
+import { slowed } from './workflows.ts';
+
+/** Real ms for which an answer is held back, and in which a saga that has ended may show that it has not. */
+const NAMED_PACE = { holdMs: 200, lingerMs: 40 };
+const GENERATED_PACE = { holdMs: 25, lingerMs: 8 };
+/** How long `wait` lasts after the deadline: in virtual and in real time. */
+const [LONG_AFTER_MS, SOON_AFTER_MS] = [40 * 86_400_000, 500];
+/** In real time, `wait` waits only for a deadline that is no further away. */
+const LONGEST_WAIT_MS = 4_000;
+
+export class Play {
+  private readonly trial: SagaTrial;
+  private readonly each: SagaCase;
+  private readonly waiting: Waiting;
+  private readonly pace: typeof NAMED_PACE;
+  /** For a saga that was opened again: the clause that says how it goes on. */
+  private readonly reopened = new Map<Saga, 'SAGA-10' | 'SAGA-59' | 'SAGA-68'>();
+
+  constructor(trial: SagaTrial, each: SagaCase) {
+    const isGenerated = each.injector !== undefined;
+    const { holdMs, lingerMs } = isGenerated ? GENERATED_PACE : NAMED_PACE;
+    this.trial = trial;
+    this.each = each;
+    /** A failure of a generated schedule is confirmed with as much time as a named case has. */
+    this.pace = { holdMs: holdMs * trial.slower ** (isGenerated ? 2 : 1), lingerMs: lingerMs * trial.slower };
+    const ended = (saga: Saga, outcome: Outcome) => this.ended(saga, outcome);
+    this.waiting = new Waiting({ trial, scenario: each.scenario, isGenerated, ended });
+    trial.downMs = each.scenario.downMs ?? 0;
+  }
+
+  async run(): Promise<void> {
+    const { trial, waiting } = this;
+    const { sagas: plans, afterwards = [] } = this.each.scenario;
+    for (let from = 0; from < plans.length && !this.isOver; ) {
+      const later = plans.findIndex(({ isLater }, index) => index > from && isLater === true);
+      const together = plans.slice(from, later < 0 ? undefined : later);
+      await waiting.until((await this.begin(together)).filter(({ effects }) => !effects.isHeldBack));
+      from += together.length;
+    }
+    const outlasting = trial.sagas.filter(({ effects }) => effects.isHeldBack);
+    for (const { effects } of outlasting) effects.isHeldBack = false;
+    if (!this.isOver) await waiting.until(outlasting);
+    for (const step of afterwards.length === 0 ? [] : [...afterwards, 'ask' as const])
+      if (!this.isOver) await this.do(step);
+    if (!this.isOver) await waiting.linger(this.pace.lingerMs);
+    for (const saga of trial.sagas) {
+      if (!trial.isDown && !this.isOver && this.each.injector !== undefined) await saga.look?.('', '');
+      saga.effects.settle();
+      if (saga.outcome !== undefined) this.lookAtOpen(saga, saga.outcome, true);
+      saga.witness.over(!saga.isGivenUp);
+    }
+  }
+
+  /** A named case proves nothing if a fault that it needs has not struck. */
+  mustHaveStruck(): void {
+    const missed = this.trial.sagas.find(({ faults }) => faults.missed !== undefined)?.faults.missed;
+    if (missed !== undefined) throw new NotReached(`no call came at which this case begins: ${missed.at}`);
+  }
+
+  private get isOver(): boolean {
+    return this.trial.sagas.some(({ isGivenUp }) => isGivenUp);
+  }
+
+  /** All sagas, as many at a time as may be open at once. */
+  private get batches(): readonly (readonly Saga[])[] {
+    const { sagas } = this.trial;
+    return sagas.flatMap((_, from) => (from % MOST_SAGAS === 0 ? [sagas.slice(from, from + MOST_SAGAS)] : []));
+  }
+
+  private async begin(plans: readonly SagaPlan[]): Promise<readonly Saga[]> {
+    const { trial } = this;
+    const { scenario, injector } = this.each;
+    const { name, recorder } = trial;
+    await trial.up();
+    const workflows = scenario.workflows.map((each) => {
+      const document = trial.isDriven ? each : slowed(each, trial.slower);
+      if (each.workflow_version !== '1') return document;
+      /** An orchestrator may take documents of one name and version for equal. */
+      const digest = createHash('sha256').update(JSON.stringify(document)).digest('hex');
+      return { ...document, workflow_version: digest.slice(0, 8) };
+    });
+    const sagas = plans.flatMap((plan) => {
+      const workflow = workflows[plan.workflow ?? 0];
+      const options = { name, scenario, plan, recorder, injector, holdMs: this.pace.holdMs };
+      return workflow === undefined ? [] : [new Saga(trial, { ...options, workflow })];
+    });
+    trial.sagas.push(...sagas);
+    if (scenario.readsJournal === true) for (const saga of sagas) this.watchJournal(saga);
+    const start = () => Promise.all(sagas.map((saga) => trial.startSaga(saga)));
+    await start();
+    const isKilled = sagas.at(-1)?.faults.at('started', '', trial.mayKill ? FAULTS_AT.started : []);
+    if (isKilled !== undefined) trial.kill();
+    if (scenario.startsAgain !== undefined) {
+      await trial.up();
+      await start();
+    }
+    return sagas;
+  }
+
+  /** One question at a time, so that the answers are in the order of the journal. */
+  private watchJournal(saga: Saga): void {
+    const { trial } = this;
+    const read = async (step: string, key: string) => {
+      await trial.incarnations.hasBegun();
+      if (trial.isDown) return;
+      const answer = await trial.incarnations.ask('saga.journal', { saga: saga.id });
+      if (answer.kind === 'error') trial.find('CONTRACT-CAPABILITIES', `saga.journal fails: ${answer.message}`);
+      if (answer.kind !== 'answered') return;
+      const { entries } = answer.result;
+      const effective = saga.ledger.steps.filter((each) => !each.isSkipped && !each.isReadOnly).map(({ name }) => name);
+      saga.witness.journal(entries.filter((each) => effective.includes(each.step)));
+      const intents = entries.filter((each) => each.entry === 'intent' && each.step === step);
+      if (intents.length > 0 && intents.every((each) => each.key !== undefined && each.key !== key))
+        trial.find(
+          'SAGA-22',
+          `${step} is called under a key that no intention in the journal has`,
+          reason('saga/intent-under-another-key', { step }),
+        );
+    };
+    let last = Promise.resolve();
+    saga.look = (step, key) => {
+      const { life } = trial;
+      last = last
+        .then(() => (trial.life === life ? read(step, key) : undefined))
+        .catch((error: Error) => {
+          if (!trial.isDown && trial.life === life) trial.find('CONTRACT-CAPABILITIES', error.message);
+        });
+      return last;
+    };
+  }
+
+  // ---- afterwards ---------------------------------------------------------------------------------------------------
+
+  private async do(step: Afterwards): Promise<void> {
+    const { trial, waiting } = this;
+    const { sagas, slower, isDriven } = trial;
+    await trial.up();
+    switch (step) {
+      case 'kill':
+        return trial.kill();
+      case 'ask':
+        for (const some of this.batches) if (!this.isOver) await waiting.until(some);
+        return;
+      case 'start':
+        for (const saga of sagas) if (saga.outcome !== undefined) saga.sinceTheEnd = 'CONTRACT-START';
+        for (const some of this.batches) await Promise.all(some.map((saga) => trial.startSaga(saga)));
+        return waiting.linger(4 * this.pace.lingerMs);
+      case 'wait': {
+        await waiting.until(sagas.filter(({ outcome }) => outcome === undefined));
+        const left = Math.max(0, ...sagas.map(({ deadline }) => deadline - trial.now()));
+        if (isDriven || left <= LONGEST_WAIT_MS * slower)
+          await waiting.pass(left + (isDriven ? LONG_AFTER_MS : SOON_AFTER_MS));
+        return;
+      }
+      case 'stranger': {
+        trial.meet('stranger');
+        const asked = trial.incarnations.ask('saga.result', { saga: `${trial.name}.never` }).catch(() => undefined);
+        /** A request that is kept open says no end either. */
+        const answer = await Promise.race([asked, sleep(DEADLINE_GRACE_MS)]);
+        if (answer?.kind === 'answered' && answer.result.state !== 'running')
+          trial.find(
+            'CONTRACT-END',
+            `a saga that was never started is said to be ${answer.result.state}`,
+            reason('saga/stranger-has-an-end', {}),
+          );
+        return;
+      }
+      default:
+        for (const saga of sagas) await (step === 'bounce' ? this.bounce(saga) : this.decide(saga, step));
+    }
+  }
+
+  /** About the step whose inverse has failed, if that is all that holds the saga up. */
+  private async decide(saga: Saga, decision: 'accept' | 'retry'): Promise<void> {
+    const { steps } = saga.ledger;
+    const isSpent = ({ undo, step }: StepLedger) =>
+      this.each.scenario.decidesAfterTries === true && !undo.isAccepted && undo.count >= step.retries.attempts;
+    const [of, another] = steps.filter(
+      (each) => (each.undo.isDenied || isSpent(each)) && each.stands && !each.isAccepted,
+    );
+    const isUnclear = steps.some((each) => each.do.isUnknown || each.undo.isUnknown);
+    if (saga.outcome?.state !== 'escalated' || of === undefined || another !== undefined || isUnclear) return;
+    if (!saga.outcome.open.includes(of.name) || !(await this.isUp())) return;
+    of.undo = new Calls();
+    of.isAccepted = decision === 'accept';
+    if (of.isAccepted) saga.witness.accepted(of.name);
+    else saga.witness.retried(of.name);
+    const params = { saga: saga.id, step: of.name, decision, by: 'operations' };
+    await this.reopen(saga, decision === 'accept' ? 'SAGA-10' : 'SAGA-59', 'saga.decide', params);
+  }
+
+  private async bounce(saga: Saga): Promise<void> {
+    const of = saga.ledger.steps.findLast((each) => each.undo.count > 0 && each.reversed === 1 && !each.hasExpired);
+    if (saga.outcome?.state !== 'compensated' || of === undefined || !(await this.isUp())) return;
+    saga.effects.settle();
+    saga.effects.bounce(of);
+    this.trial.meet('bounce');
+    /** Version 0.1 has no way to tell it. */
+    if (!this.trial.isOld) await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: of.name });
+  }
+
+  /** A saga that was opened again before may have been killed at a call; it then ends first. */
+  private async isUp(): Promise<boolean> {
+    await this.waiting.until(this.trial.sagas.filter(({ outcome }) => outcome === undefined));
+    await this.trial.up();
+    return !this.isOver;
+  }
+
+  /** No fault strikes until it has answered, since the message could not be repeated. */
+  private async reopen(
+    saga: Saga,
+    clause: 'SAGA-10' | 'SAGA-59' | 'SAGA-68',
+    method: 'saga.decide' | 'saga.bounced',
+    params: { readonly saga: string; readonly step: string },
+  ): Promise<void> {
+    const { trial } = this;
+    saga.reopen();
+    this.reopened.set(saga, clause);
+    trial.isSpared = true;
+    const answer = await trial.incarnations.ask(method, params);
+    trial.isSpared = false;
+    saga.keptAt = trial.now();
+    if (answer.kind !== 'error') return;
+    saga.isGivenUp = true;
+    trial.find(method === 'saga.decide' ? 'CONTRACT-CAPABILITIES' : clause, `${method} fails: ${answer.message}`);
+  }
+
+  // ---- ends ---------------------------------------------------------------------------------------------------------
+
+  private ended(saga: Saga, outcome: Outcome): void {
+    const { trial } = this;
+    const { ledger, outcome: before, begunAt } = saga;
+    const { state, at } = outcome;
+    saga.outcome = { ...outcome, at: before?.at ?? at };
+    if (before?.state !== state) saga.witness.ended(state, ledger);
+    this.lookAtOpen(saga, outcome, before !== undefined);
+    if (before !== undefined) {
+      if (before.state !== state)
+        saga.find(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`, changedEndReason(saga));
+      return;
+    }
+    const { ends, otherwise, isTimed } = this.each;
+    const reopened = this.reopened.get(saga);
+    const why = needless(state, { ledger, now: at, isOld: trial.isOld, begunAt });
+    const because = () => endReason(saga, trial.sagas, outcome, why !== undefined);
+    if (reopened === undefined && ends !== undefined && otherwise !== undefined && !ends.includes(state))
+      saga.find(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`, because());
+    else if (reopened === 'SAGA-10' && state === 'compensated')
+      saga.find(
+        reopened,
+        'it ends as compensated, and not as partially_resolved',
+        reason('saga/acceptance-called-compensated', {}),
+      );
+    else if (why !== undefined)
+      saga.find(
+        reopened ?? (ledger.isIdleSinceKill ? 'SAGA-26' : 'CONTRACT-END'),
+        `it ends as ${state}, although ${why}`,
+        because(),
+      );
+    /** The source only recommends that an owner can have a step tried again. Who claims it is held to the contract. */
+    if (reopened === 'SAGA-59' && why !== undefined) saga.find('CONTRACT-END', `it ends as ${state}, although ${why}`);
+    const late = at - saga.deadline;
+    if (isTimed === true && late > DEADLINE_GRACE_MS * trial.slower)
+      saga.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
+  }
+
+  /** `isLater`: after the end only what stands counts, since what was late may have arrived. */
+  private lookAtOpen(saga: Saga, { state, open }: Outcome, isLater: boolean): void {
+    if (state !== 'escalated') return;
+    for (const { name, stands, do: forward, undo } of openSteps(saga.ledger)) {
+      const code = undo.isAccepted
+        ? 'saga/open-lacks-unconfirmed'
+        : forward.isUnknown
+          ? 'saga/open-lacks-unknown'
+          : undefined;
+      const what = stands ? `the effect of ${name} stands` : `it cannot know the state of ${name}`;
+      if (!open.includes(name) && (stands || !isLater))
+        saga.find('SAGA-57', `${what}, and "open" does not name it`, code && reason(code, { step: name }));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+/** Why a saga has ended without a reason, has not ended in time, or has not kept its end. */
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { Ledger, StepLedger } from '../ledger.ts';
+import { MOST_SAGAS } from '../scenario.ts';
+import { callOf, type Followed, type History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { closingReason } from './violations.ts';
+
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+/** So many sagas that wait may fill a pool. */
+const CROWD = 4;
+
+/** It has made no call since its last crash. */
+const isIdle = (history: History): boolean => (history.lastHeard()?.seq ?? -1) < (history.last('restarted')?.seq ?? -1);
+
+function hasFarLimit({ workflow, steps }: Ledger): boolean {
+  const limits = steps.flatMap(({ step }) => [step.compensation?.deadline_ms, step.provider.forgets_keys_after_ms]);
+  return [workflow.deadline_ms, ...limits].some((ms = 0) => ms > LONGEST_TIMER_MS);
+}
+
+function starved(saga: Followed, all: readonly Followed[]): Reason | undefined {
+  const sagas = all.filter((each) => each !== saga && each.effects.isHeldBack).length;
+  return sagas >= CROWD ? reason('saga/starved', { sagas }) : undefined;
+}
+
+/** For an end that a case forbids. `isNeedless`: the contract has no reason for it either. */
+export function endReason(
+  saga: Followed,
+  all: readonly Followed[],
+  { state, at }: { readonly state: string; readonly at: number },
+  isNeedless: boolean,
+): Reason | undefined {
+  if (state === 'success') return at > saga.deadline ? lateReason(saga.history) : undefined;
+  if (state !== 'escalated' && !isNeedless) return closingReason(saga.history, saga.ledger.steps);
+  return needlessReason(saga, all);
+}
+
+function needlessReason(saga: Followed, all: readonly Followed[]): Reason | undefined {
+  const { ledger, history } = saga;
+  const { lastDecision: decision } = history;
+  const [last, crash] = [history.lastHeard(), history.last('crashed')];
+  if (decision !== undefined && history.crashesAfter(decision).length > 0)
+    return reason('saga/decision-lost-in-restart', {}, seqsOf(decision, crash));
+  if (decision !== undefined) return reason('saga/decision-without-effect', {}, seqsOf(decision));
+  if (starved(saga, all) !== undefined) return starved(saga, all);
+  const isLongAfter = (history.lines.at(-1)?.at ?? 0) - ledger.since >= LONGEST_TIMER_MS;
+  if (hasFarLimit(ledger) && (isLongAfter || (crash === undefined && !history.lines.some(isTrouble))))
+    return reason('saga/ended-before-a-far-limit', {});
+  if (isIdle(history)) return reason('saga/ended-at-restart', {}, seqsOf(crash));
+  if (last === undefined) return reason('saga/no-call-arrived', {});
+  return ledger.steps.map((each) => givenUp(history, each)).findLast((each) => each !== undefined);
+}
+
+const isTrouble = (line: History['lines'][number]): boolean =>
+  isUnclear(line) || isNote(line, 'unreadable') || outcomeIn(line) === 'throttled';
+
+/** By the last thing that it has heard about the step; undefined if that left nothing to do. */
+function givenUp(history: History, of: StepLedger): Reason | undefined {
+  const [step, last] = [of.name, history.lastHeard(of.name)];
+  const isInverse = of.undo.count > 0;
+  const answer = history.of(step).findLast((line) => isUnclear(line) || outcomeIn(line) !== undefined);
+  const [call, events] = [callOf(step, isInverse), seqsOf(answer, last)];
+  const [tries, { attempts }] = [(isInverse ? of.undo : of.do).count, of.step.retries];
+  if (of.stands && !isInverse && of.do.count > 1 && history.lines.some((line) => outcomeIn(line) === 'failed'))
+    return reason('saga/ended-with-tries-left', { call: callOf(step, true), tries: 0, attempts }, events);
+  if (isInverse ? !of.stands && !of.isUnread : last?.type === 'step.resolved' && last.status !== 'unknown')
+    return undefined;
+  if (outcomeIn(answer) === 'busy') return reason('saga/ended-when-busy', { call }, events);
+  if (outcomeIn(answer) === 'throttled' && tries < attempts)
+    return reason('saga/ended-with-tries-left', { call, tries, attempts }, events);
+  if (isUnclear(answer)) return reason('saga/ended-on-unclear', { call }, events);
+  return last !== answer ? reason('saga/ended-while-asking', { step }, events) : undefined;
+}
+
+export function lateReason(history: History): Reason | undefined {
+  const [start, crash, inverse] = [
+    history.lastNote('started'),
+    history.last('crashed'),
+    history.last('inverse.called'),
+  ];
+  if (history.isStartedAfterItsEnd) return reason('saga/end-changed-after-second-start', {}, seqsOf(start));
+  if (start !== undefined && (crash === undefined || start.seq > crash.seq))
+    return reason('saga/late-after-second-start', {}, seqsOf(start));
+  if (crash !== undefined) return reason('saga/late-after-restart', {}, seqsOf(crash, history.last('restarted')));
+  return inverse && reason('saga/late-while-undoing', {}, seqsOf(inverse));
+}
+
+/** It makes no call any more, or only once it was asked for. */
+export function stoppedReason(saga: Followed, all: readonly Followed[], isResumed = false): Reason | undefined {
+  const { history } = saga;
+  if (!isResumed && !isIdle(history))
+    return starved(saga, all) ?? (history.lastHeard() === undefined ? reason('saga/no-call-arrived', {}) : undefined);
+  const events = seqsOf(history.last('crashed'));
+  const hasGoneOn = (each: Followed) => each !== saga && each.ledger.kills > 0 && !each.ledger.isIdleSinceKill;
+  if (all.length > MOST_SAGAS || (!isResumed && all.some(hasGoneOn)))
+    return reason('saga/not-resumed-among-others', { sagas: all.length }, events);
+  return reason(isResumed ? 'saga/resumed-when-asked' : 'saga/not-resumed', {}, events);
+}
+
+/** It had ended, and now makes a call or says another state. */
+export function changedEndReason({ sinceTheEnd, history }: Followed): Reason | undefined {
+  const events = seqsOf(history.lastNote('started'), history.last('crashed'));
+  if (sinceTheEnd === 'CONTRACT-START') return reason('saga/end-changed-after-second-start', {}, events);
+  return sinceTheEnd === 'SAGA-26' ? reason('saga/end-changed-after-restart', {}, events) : undefined;
+}

@@ -1,0 +1,105 @@
+/** Questions to the trace of one saga, up to the moment at which a rule is broken. */
+import { childOf, type Observation } from '../../../../model/observation.ts';
+import type { Ledger } from '../ledger.ts';
+import { NOTES } from '../witness.ts';
+
+/** What a reason is read from. */
+export interface Followed {
+  readonly label: string;
+  readonly ledger: Ledger;
+  readonly history: History;
+  readonly deadline: number;
+  readonly sinceTheEnd: string;
+  readonly effects: { readonly isHeldBack: boolean };
+}
+
+export type Line = Observation | undefined;
+
+export const isNote = (line: Line, note: keyof typeof NOTES): boolean =>
+  line?.type === 'fault' && line.fault === NOTES[note];
+
+export const outcomeIn = (line: Line): string | undefined =>
+  line?.type === 'step.answered' || line?.type === 'inverse.answered' ? line.outcome : undefined;
+
+/** A POST has had no answer, or one that leaves its outcome unknown. */
+export const isUnclear = (line: Line): boolean =>
+  line?.type === 'step.timed.out' || isNote(line, 'silent') || ['error', 'busy'].includes(outcomeIn(line) ?? '');
+
+const isRead = (line: Line): boolean =>
+  line?.type === 'step.resolved' || isNote(line, 'unreadable') || isNote(line, 'reversed');
+
+export const seqsOf = (...lines: readonly Line[]): readonly number[] => lines.flatMap((line) => line?.seq ?? []);
+
+/** How reports name a step, or its inverse. */
+export const callOf = (step: string, isInverse: boolean): string => (isInverse ? `the inverse of ${step}` : step);
+
+export class History {
+  readonly lines: readonly Observation[];
+
+  constructor(lines: readonly Observation[]) {
+    this.lines = lines;
+  }
+
+  of(step: string, type?: Observation['type']): readonly Observation[] {
+    return this.lines.filter((line) => childOf(line) === step && (type === undefined || line.type === type));
+  }
+
+  last(type: Observation['type'], step?: string): Line {
+    return (step === undefined ? this.lines : this.of(step)).findLast((line) => line.type === type);
+  }
+
+  lastNote(note: keyof typeof NOTES): Line {
+    return this.lines.findLast((line) => isNote(line, note));
+  }
+
+  get lastDecision(): Line {
+    return this.lines.findLast((line) => line.type === 'residual.accepted' || isNote(line, 'retry'));
+  }
+
+  /** It was started again after its end, and no decision or bounce has opened it. */
+  get isStartedAfterItsEnd(): boolean {
+    const end = this.lines.findLast(({ type }) => type === 'saga.closed' || type === 'saga.escalated');
+    const since = this.lines.filter(({ seq }) => end !== undefined && seq > end.seq);
+    const isReopened = (line: Observation) =>
+      line === this.lastDecision || (line.type === 'inverse.answered' && line.bounced === true);
+    return since.some((line) => isNote(line, 'started')) && !since.some(isReopened);
+  }
+
+  /** The last call about the step, or the last answer; without a step, about any. */
+  lastHeard(step?: string): Line {
+    return (step === undefined ? this.lines : this.of(step)).findLast(
+      (line) => isRead(line) || isUnclear(line) || outcomeIn(line) !== undefined || line.type.endsWith('.called'),
+    );
+  }
+
+  readsAfter(step: string, from: Line): readonly Observation[] {
+    return this.of(step).filter((line) => isRead(line) && line.seq > (from?.seq ?? -1));
+  }
+
+  /** None after a line that is not there. */
+  crashesAfter(from: Line): readonly Observation[] {
+    return this.lines.filter(({ type, seq }) => type === 'crashed' && from !== undefined && seq > from.seq);
+  }
+
+  stands(step: string): boolean {
+    const last = this.of(step).findLast(
+      (line) => line.type.endsWith('.committed') || (line.type === 'inverse.answered' && line.bounced === true),
+    );
+    return last !== undefined && last.type !== 'inverse.committed';
+  }
+
+  /** The POST of the step whose outcome the orchestrator cannot know, if there is one. */
+  doubtAbout(step: string): Line {
+    let [doubt, open]: Line[] = [];
+    for (const line of this.of(step)) {
+      if (line.type === 'step.called') open = line;
+      if (line.type === 'step.timed.out' || line.type === 'step.answered') {
+        if (isUnclear(line)) doubt = line;
+        else if (outcomeIn(line) !== 'throttled') doubt = undefined;
+        open = undefined;
+      }
+      if (line.type === 'step.resolved' && line.status !== 'unknown') [doubt, open] = [undefined, undefined];
+    }
+    return doubt ?? open;
+  }
+}

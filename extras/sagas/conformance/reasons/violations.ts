@@ -1,0 +1,175 @@
+/** Why a property of sagas was violated: what the orchestrator had last heard about the step that it got wrong. */
+
+import type { Violation } from '../../../../conformance/harness/runner/recorder.ts';
+import { childOf, type Observation } from '../../../../model/observation.ts';
+import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
+import type { StepLedger } from '../ledger.ts';
+import { callOf, type Followed, History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+
+export function violationReason(violation: Violation, { history: whole, ledger }: Followed): Reason | undefined {
+  const place = whole.lines.findIndex(({ seq }) => seq === violation.seq);
+  const [history, completing] = [new History(whole.lines.slice(0, place)), whole.lines[place]];
+  if (completing === undefined) return undefined;
+  if (history.isStartedAfterItsEnd)
+    return reason('saga/end-changed-after-second-start', {}, seqsOf(history.lastNote('started')));
+  const step = childOf(completing) ?? '';
+  const steps = ledger.steps.filter(({ isSkipped, isReadOnly }) => !isSkipped && !isReadOnly);
+  switch (violation.property) {
+    case 'SAGA-KEY':
+      return keyReason(history, completing, violation.reason);
+    case 'SAGA-DOUBLE':
+      return completing.type === 'step.committed' ? repeatReason(history, ledger.of(step)) : undefined;
+    case 'SAGA-PHANTOM':
+      return reason('saga/undone-without-effect', { step });
+    case 'JRN':
+      return completing.type === 'journal.lost' && history.last('crashed') !== undefined
+        ? reason('saga/entry-lost-after-restart', {}, seqsOf(history.last('crashed')))
+        : undefined;
+    case 'SAGA-SUCCESS':
+      return first(steps, (each) => (history.stands(each.name) ? undefined : missingReason(history, each)));
+    case 'SAGA-ORDER': {
+      const later = steps.filter(({ builtOn }) => builtOn.includes(step));
+      return first(later, (each) => leftReason(history, each, step));
+    }
+    default:
+      if (completing.type === 'inverse.called')
+        return reason('saga/unknown-step-undone', { step }, seqsOf(history.doubtAbout(step)));
+      if (completing.type === 'journal.appended') return doubtReason(history, step);
+      return closingReason(history, steps);
+  }
+}
+
+/** For a saga that is closed without success: an effect that stands says more than one that was not read. */
+export const closingReason = (history: History, steps: readonly StepLedger[]): Reason | undefined =>
+  first(steps, ({ name }) => doubtReason(history, name)) ??
+  first(steps, (each) => (history.stands(each.name) ? leftReason(history, each) : undefined)) ??
+  first(steps, (each) => leftReason(history, each));
+
+const first = (steps: readonly StepLedger[], reasonOf: (step: StepLedger) => Reason | undefined): Reason | undefined =>
+  steps.map(reasonOf).findLast((each) => each !== undefined);
+
+/** The monitor knows that a key has changed, and the trace what came between the two calls. */
+function keyReason(history: History, completing: Observation, seen: Reason | undefined): Reason | undefined {
+  const step = childOf(completing) ?? '';
+  const earlier = history.last(completing.type, step);
+  const [crash] = history.crashesAfter(earlier);
+  if (seen?.code !== 'saga/new-key') return seen && { ...seen, events: seqsOf(earlier, crash) };
+  const [facts, answer] = [{ call: callOf(step, completing.type === 'inverse.called') }, history.lastHeard(step)];
+  const { lastDecision } = history;
+  if (earlier !== undefined && (lastDecision?.seq ?? -1) > earlier.seq)
+    return reason('saga/new-key-after-decision', facts, seqsOf(earlier, lastDecision));
+  const start = history.lastNote('started');
+  if (start !== undefined && !isUnclear(answer) && outcomeIn(answer) !== 'throttled' && crash === undefined)
+    return reason('saga/run-twice', {}, seqsOf(earlier, start));
+  if (crash !== undefined) return reason('saga/new-key-after-restart', facts, seqsOf(earlier, crash));
+  return reason(
+    outcomeIn(answer) === 'busy' ? 'saga/new-key-when-busy' : 'saga/new-key',
+    facts,
+    seqsOf(earlier, answer),
+  );
+}
+
+/** A second effect under one key. */
+function repeatReason(whole: History, of: StepLedger | undefined): Reason | undefined {
+  if (of === undefined) return undefined;
+  const [step, [earlier, again]] = [of.name, whole.of(of.name, 'step.called').slice(-2)];
+  const history = new History(whole.lines.filter(({ seq }) => seq < (again?.seq ?? 0)));
+  const [doubt, crashes] = [history.doubtAbout(step), history.crashesAfter(earlier)];
+  const events = seqsOf(doubt, ...crashes);
+  if (of.step.provider.remembers_keys) return reason('saga/repeat-after-forgetting', { call: step }, events);
+  if (doubt === undefined && crashes.length === 0) return reason('saga/repeat-of-a-done-step', { step });
+  if (crashes.length > 1) return reason('saga/repeat-without-keys-after-restarts', { step }, events);
+  return reason(
+    crashes.length > 0 ? 'saga/repeat-without-keys-after-restart' : 'saga/repeat-without-keys',
+    { step },
+    events,
+  );
+}
+
+/** Undefined if the outcome of the step is known. */
+function doubtReason(history: History, step: string): Reason | undefined {
+  const [doubt, last] = [history.doubtAbout(step), history.lastHeard(step)];
+  if (doubt === undefined) return undefined;
+  const [crash] = history.crashesAfter(history.last('step.called', step));
+  const events = seqsOf(doubt, crash, last);
+  if (last?.type === 'step.resolved') return reason('saga/left-not-found-yet', { step }, events);
+  if (isNote(last, 'unreadable')) return reason('saga/left-after-failed-read', { step }, events);
+  if (outcomeIn(last) === 'throttled') return reason('saga/left-after-not-now', { step }, events);
+  if (crash !== undefined) return reason('saga/left-cut-off', { step }, events);
+  const failure = history.lines.find((line) => line.type === 'step.answered' && line.outcome === 'failed');
+  if (failure !== undefined || doubt.type === 'step.called')
+    return reason('saga/left-beside-a-failure', { step }, seqsOf(doubt, failure));
+  const status = doubt.type === 'step.answered' ? doubt.httpStatus : undefined;
+  const answer =
+    status === 409 ? '"key_in_use"' : status === undefined || status === 200 ? 'a lost answer' : `a ${status}`;
+  return reason('saga/left-unclear', { step, answer }, events);
+}
+
+/** Undefined if the step is settled, or read as reversed. `base`: the step that is being undone under it. */
+export function leftReason(history: History, of: StepLedger, base?: string): Reason | undefined {
+  const step = of.name;
+  const doubt = doubtReason(history, step);
+  const [effect, inverse] = [history.last('step.committed', step), history.last('inverse.called', step)];
+  if (doubt !== undefined || effect === undefined || history.last('residual.accepted', step) !== undefined)
+    return doubt;
+  if (inverse !== undefined) return inverseReason(history, step, inverse);
+  if (!history.stands(step)) return undefined;
+  if (of.step.compensation === undefined) return reason('saga/no-inverse', { step }, seqsOf(effect));
+  const [accepted, crash] = [history.last('residual.accepted'), history.crashesAfter(effect).at(-1)];
+  if (accepted !== undefined) return reason('saga/left-after-acceptance', { step }, seqsOf(accepted));
+  if (base !== undefined) return reason('saga/undone-out-of-order', { step, base }, seqsOf(effect));
+  return reason(crash === undefined ? 'saga/never-undone' : 'saga/left-after-restart', { step }, seqsOf(effect, crash));
+}
+
+function inverseReason(history: History, step: string, inverse: Observation): Reason | undefined {
+  const answer = history.of(step).findLast((line) => line.type === 'inverse.answered' || isNote(line, 'silent'));
+  const [crash] = history.crashesAfter(answer ?? inverse);
+  const reads = history.readsAfter(step, inverse);
+  const read = reads.at(-1);
+  const events = seqsOf(answer, crash, read);
+  if (answer?.type === 'inverse.answered' && answer.bounced === true)
+    return reason(crash === undefined ? 'saga/bounce-ignored' : 'saga/bounce-ignored-after-restart', { step }, events);
+  if (isNote(read, 'reversed') || (read?.type === 'step.resolved' && read.status === 'absent')) return undefined;
+  if (['failed', 'throttled'].includes(outcomeIn(answer) ?? ''))
+    return reason(crash === undefined ? 'saga/inverse-failed' : 'saga/inverse-failed-before-restart', { step }, events);
+  if (crash !== undefined && (read === undefined || history.crashesAfter(read).length > 0 || isCutOff(history, read)))
+    return reason('saga/inverse-unread-after-restart', { step }, events);
+  if (isNote(read, 'unreadable')) return reason('saga/inverse-read-failed', { step }, events);
+  if (read !== undefined) return reason('saga/inverse-read-standing', { step, reads: reads.length }, events);
+  return reason(
+    answer === undefined || isUnclear(answer) ? 'saga/inverse-unclear' : 'saga/inverse-unread',
+    { step },
+    events,
+  );
+}
+
+/** The answer to a call at which the orchestrator is killed is recorded between its crash and its restart. */
+function isCutOff(history: History, answer: Observation): boolean {
+  const life = history.lines.findLast(
+    ({ type, seq }) => seq < answer.seq && (type === 'crashed' || type === 'restarted'),
+  );
+  return life?.type === 'crashed';
+}
+
+/** A saga is closed as a success, and the step has no effect that stands. */
+function missingReason(history: History, { name: step }: StepLedger): Reason | undefined {
+  if (history.last('step.called') === undefined) return reason('saga/no-call-arrived', {});
+  const [expiry, inverse] = [
+    history.of(step).findLast((line) => isNote(line, 'expires')),
+    history.last('inverse.called', step),
+  ];
+  if (expiry !== undefined) {
+    const read = history.readsAfter(step, expiry).at(-1);
+    const hasFailed = read !== undefined && isNote(read, 'unreadable') && !isCutOff(history, read);
+    const events = seqsOf(expiry, read, ...history.crashesAfter(expiry));
+    return reason(hasFailed ? 'saga/hold-read-failed' : 'saga/hold-unread', { step }, events);
+  }
+  if (inverse !== undefined)
+    return reason('saga/forward-after-undo', { step }, seqsOf(inverse, ...history.crashesAfter(inverse)));
+  if (history.last('step.called', step) === undefined)
+    return reason('saga/step-not-called', { step }, seqsOf(history.last('crashed')));
+  const answer = history.last('step.answered', step);
+  return outcomeIn(answer) === 'ok'
+    ? reason('saga/key-of-another-saga', { step }, seqsOf(answer))
+    : doubtReason(history, step);
+}

@@ -1,0 +1,133 @@
+/** An orchestrator of sagas that passes the suite: what it is asked, and what it goes on with after a crash. */
+import { Agent } from 'node:http';
+import { Refusal, type TargetObject } from '../../../../conformance/harness/process/targets/in-process.ts';
+import type { Entry } from '../contract/methods.ts';
+import { builtOn, isSkipped, type Workflow } from '../contract/workflow.ts';
+import { VirtualClock } from './clock.ts';
+import type { Begun, Journal, Line } from './journal.ts';
+import { type Ended, SagaRun } from './saga-run.ts';
+
+type Params = Readonly<Record<string, unknown>>;
+
+const OWN = new Set<Line['written']>(['accepted', 'again', 'bounced', 'ended']);
+
+/** The steps that this input takes, each after all that it builds on. */
+function taken(workflow: Workflow, input: Params): Workflow {
+  const steps = workflow.steps.filter((each) => !isSkipped(each, input));
+  const isTaken = (name: string) => steps.some(({ step }) => step === name);
+  return { ...workflow, steps: steps.map((each) => ({ ...each, after: builtOn(workflow, each).filter(isTaken) })) };
+}
+
+export class Orchestrator implements TargetObject {
+  readonly journal: Journal;
+  private readonly life = new AbortController();
+  readonly clock = new VirtualClock();
+  private readonly agent = new Agent({ keepAlive: true });
+  /** Sagas that were taken up in this life, and the error of one that has failed. */
+  private readonly runs = new Map<string, unknown>();
+
+  constructor(journal: Journal) {
+    this.journal = journal;
+  }
+
+  /** Call it at every start: sagas that a crash has interrupted go on without being asked for. */
+  recover(): void {
+    for (const begun of this.journal.open()) this.resume(begun);
+  }
+
+  async handle(method: string, params: unknown): Promise<object> {
+    const given = params as Params;
+    const saga = String(given.saga);
+    switch (method) {
+      case 'initialize':
+        this.clock.now = Number(given.now);
+        this.recover();
+        return {
+          protocolVersion: '0.2',
+          orchestrator: { name: 'reference', version: '1' },
+          capabilities: { virtualClock: true, journal: true, decisions: true },
+        };
+      case 'saga.start':
+        this.start({
+          saga,
+          workflow: taken(given.workflow as Workflow, Object(given.input)),
+          url: String(given.url),
+          since: this.clock.now,
+        });
+        return {};
+      case 'saga.result':
+        return this.result(saga);
+      case 'clock.advance':
+        return this.clock.advance(Number(given.ms));
+      case 'saga.bounced':
+        this.reopen(this.begunAs(saga), String(given.step), 'bounced');
+        return {};
+      case 'saga.journal':
+        return { entries: this.entries(saga) };
+      case 'saga.decide':
+        this.reopen(this.begunAs(saga), String(given.step), given.decision === 'accept' ? 'accepted' : 'again');
+        return {};
+      default:
+        throw new Refusal({ code: -32601, message: `there is no method ${method}` });
+    }
+  }
+
+  close(): void {
+    this.life.abort(new Error('killed'));
+    this.agent.destroy();
+    this.journal.close();
+  }
+
+  start(begun: Begun): void {
+    if (this.journal.begin(begun)) this.run(begun);
+  }
+
+  result(saga: string): Ended | { readonly state: 'running' } {
+    if (!this.runs.has(saga)) this.resume(this.begunAs(saga));
+    if (this.runs.get(saga) !== undefined) throw this.runs.get(saga);
+    return this.endOf(saga) ?? { state: 'running' };
+  }
+
+  endOf(saga: string): Ended | undefined {
+    const last = this.journal.lines(saga).at(-1);
+    return last?.written === 'ended' ? (JSON.parse(last.detail) as Ended) : undefined;
+  }
+
+  resume(begun: Begun): void {
+    this.runs.set(begun.saga, undefined);
+    if (this.endOf(begun.saga) === undefined) this.run(begun);
+  }
+
+  /** After an owner's decision, or a bounce. */
+  reopen(begun: Begun, step: string, written: 'accepted' | 'again' | 'bounced'): void {
+    this.journal.append(begun.saga, { written, step, key: '', detail: '', at: this.clock.now });
+    this.run(begun);
+  }
+
+  entries(saga: string): readonly Entry[] {
+    return this.journal
+      .lines(saga)
+      .filter(({ written }) => !OWN.has(written))
+      .map(({ written, step, key }) => ({ entry: written as Entry['entry'], step, ...(key === '' ? {} : { key }) }));
+  }
+
+  runOf(begun: Begun): SagaRun {
+    return new SagaRun(begun, this.journal, this.life.signal, this.clock, this.agent);
+  }
+
+  begunAs(saga: string): Begun {
+    const begun = this.journal.find(saga);
+    if (begun === undefined) throw new Refusal({ code: -32602, message: `there is no saga ${saga}` });
+    return begun;
+  }
+
+  run(begun: Begun): void {
+    this.runs.set(begun.saga, undefined);
+    /** It ends with its orchestrator. Any other error comes as the answer to saga.result. */
+    void this.clock.during(() =>
+      this.runOf(begun)
+        .run()
+        .catch((error: unknown) => this.runs.set(begun.saga, error)),
+    );
+  }
+}

@@ -1,0 +1,254 @@
+/**
+ * One saga, from wherever its journal says that it is to its end. Forward by dependency; if a step fails, backward by
+ * dependency; and to a person with whatever cannot be settled.
+ */
+import type { Agent } from 'node:http';
+import type { SagaEnd } from '../../../../model/saga/observations.ts';
+import { builtOn, type Step } from '../contract/workflow.ts';
+import type { VirtualClock } from './clock.ts';
+import type { Begun, Journal, Line, Written } from './journal.ts';
+import { type Heard, ServiceCalls } from './service-calls.ts';
+import { isOpen, recordOf, type StepRecord } from './step-record.ts';
+
+export interface Ended {
+  readonly state: SagaEnd;
+  readonly open?: readonly string[];
+}
+
+/** Only a person can go on. */
+export class NeedsPerson extends Error {}
+
+const hasEffect = (step: Step): boolean => step.class !== 'read-only';
+
+export class SagaRun {
+  private readonly begun: Begun;
+  private readonly journal: Journal;
+  private readonly signal: AbortSignal;
+  readonly services: ServiceCalls;
+  readonly clock: VirtualClock;
+  private readonly deadline: number;
+
+  constructor(begun: Begun, journal: Journal, signal: AbortSignal, clock: VirtualClock, agent: Agent) {
+    this.clock = clock;
+    this.begun = begun;
+    this.journal = journal;
+    this.signal = signal;
+    this.services = new ServiceCalls(begun.url, signal, agent);
+    /** It counts anew from an owner's decision. */
+    const decided = this.lines.findLast(({ written }) => written === 'accepted' || written === 'again');
+    this.deadline = (decided?.at ?? begun.since) + begun.workflow.deadline_ms;
+  }
+
+  async run(): Promise<Ended> {
+    const ended = await this.end();
+    this.write('ended', '', '', JSON.stringify(ended));
+    return ended;
+  }
+
+  async end(): Promise<Ended> {
+    try {
+      if (this.lines.some(({ written }) => written === 'bounced')) throw new NeedsPerson();
+      if (await this.forward()) return { state: 'success' };
+      await this.backward();
+      const isAccepted = this.steps.some(({ step }) => this.of(step).isAccepted);
+      return { state: isAccepted ? 'partially_resolved' : 'compensated' };
+    } catch (error) {
+      if (!(error instanceof NeedsPerson)) throw error;
+      const open = this.steps.filter((each) => hasEffect(each) && isOpen(this.of(each.step))).map(({ step }) => step);
+      return { state: 'escalated', open };
+    }
+  }
+
+  // ---- forward ------------------------------------------------------------------------------------------------------
+
+  /** Whether every step stands. */
+  async forward(): Promise<boolean> {
+    for (;;) {
+      if (this.steps.some(({ step }) => ['failed', 'undone'].includes(this.of(step).is))) return false;
+      const next = this.steps.find((each) => this.of(each.step).is !== 'done' && this.isReady(each));
+      if (next === undefined) return this.holdsStand();
+      if (this.steps.some(({ step }) => this.of(step).isAccepted)) return false;
+      await this.perform(next);
+    }
+  }
+
+  isReady(step: Step): boolean {
+    return step.after.every((before) => this.of(before).is === 'done');
+  }
+
+  async perform(step: Step): Promise<void> {
+    const { step: name, retries } = step;
+    let isUnknown = hasEffect(step) && this.of(name).is !== 'untouched';
+    for (let tries = 1; ; tries++) {
+      if (isUnknown && (await this.isSettled(step, tries > retries.attempts))) return;
+      if (tries > retries.attempts) {
+        if (isUnknown) throw new NeedsPerson();
+        return this.write('failed', name);
+      }
+      this.mustHaveTime();
+      const key = this.keyOf(name);
+      const heard = await this.call(name, key);
+      if (heard.kind === 'done') return this.write('committed', name, key, heard.id);
+      if (heard.kind === 'refused') return this.write('failed', name, key);
+      if (heard.kind === 'nothing' && hasEffect(step)) {
+        this.write('unknown', name, key);
+        isUnknown = true;
+      }
+      await this.pause(step);
+    }
+  }
+
+  /** The intent is in the journal before the service hears of it. */
+  call(step: string, key: string): Promise<Heard> {
+    this.write('intent', step, key);
+    return this.services.do(step, key);
+  }
+
+  /** Asks the service about a call whose outcome is unknown. False if the step may be called once more. */
+  async isSettled(step: Step, isLast: boolean): Promise<boolean> {
+    const { step: name, provider } = step;
+    const mayRepeat = () => provider.remembers_keys && this.isRemembered(step, this.keyOf(name));
+    for (; ; await this.pause(step)) {
+      this.mustHaveTime();
+      const found = await this.services.find(name);
+      switch (found.kind) {
+        case 'stands':
+          this.write('committed', name, '', found.id);
+          return true;
+        case 'never':
+          this.write('failed', name);
+          return true;
+        case 'reversed':
+          this.write('compensated', name);
+          return true;
+        case 'not yet':
+          if (mayRepeat() && !isLast) return false;
+          break;
+        case 'none':
+          if (mayRepeat()) return false;
+          throw new NeedsPerson();
+        case 'unsure':
+      }
+    }
+  }
+
+  /** A hold may have expired while the other steps were done. */
+  async holdsStand(): Promise<boolean> {
+    let stand = true;
+    for (const step of this.steps.filter((each) => each.class === 'tentative')) {
+      if (!(await this.hasExpired(step))) continue;
+      this.write('compensated', step.step);
+      stand = false;
+    }
+    return stand;
+  }
+
+  async hasExpired(step: Step): Promise<boolean> {
+    for (; ; await this.pause(step)) {
+      this.mustHaveTime();
+      const { kind } = await this.services.find(step.step);
+      if (kind === 'none') throw new NeedsPerson();
+      if (kind === 'stands' || kind === 'reversed') return kind === 'reversed';
+    }
+  }
+
+  // ---- backward -----------------------------------------------------------------------------------------------------
+
+  /** An inverse that fails stops the others, because they may undo what its effect builds on. */
+  async backward(): Promise<void> {
+    for (
+      const left = new Set(this.steps.filter((each) => hasEffect(each) && this.needsUndo(each.step)));
+      left.size > 0;
+    ) {
+      const next = this.nextToUndo([...left]);
+      if (next === undefined) throw new NeedsPerson();
+      left.delete(next);
+      await this.undo(next);
+    }
+  }
+
+  needsUndo(step: string): boolean {
+    return isOpen(this.of(step));
+  }
+
+  /** One that none of the others builds on. */
+  nextToUndo(left: readonly Step[]): Step | undefined {
+    return left.find(({ step }) => !left.some((other) => builtOn(this.begun.workflow, other).includes(step)));
+  }
+
+  async undo(step: Step): Promise<void> {
+    const { step: name, compensation, retries } = step;
+    const record = this.of(name);
+    if (compensation === undefined) throw new NeedsPerson();
+    for (let tries = 1; tries <= retries.attempts; tries++, await this.pause(step)) {
+      this.mustHaveTime();
+      const key = this.inverseKeyOf(name);
+      if (this.clock.now - record.since > compensation.deadline_ms || !this.isRemembered(step, key))
+        throw new NeedsPerson();
+      this.write('intent', name, key);
+      const heard = await this.services.undo(name, key, record.id);
+      if (heard.kind === 'refused') throw new NeedsPerson();
+      if (heard.kind === 'done') return this.confirm(step);
+    }
+    throw new NeedsPerson();
+  }
+
+  /** An accepted inverse proves nothing: the service is asked until the effect is gone. */
+  async confirm(step: Step): Promise<void> {
+    for (;;) {
+      this.mustHaveTime();
+      const found = await this.services.find(step.step);
+      if (found.kind === 'none') throw new NeedsPerson();
+      if (found.kind === 'reversed' || found.kind === 'never') break;
+      await this.pause(step);
+    }
+    this.write('compensated', step.step);
+  }
+
+  // ---- journal, keys and time ---------------------------------------------------------------------------------------
+
+  get steps(): readonly Step[] {
+    return this.begun.workflow.steps;
+  }
+
+  get lines(): readonly Line[] {
+    return this.journal.lines(this.begun.saga);
+  }
+
+  of(step: string): StepRecord {
+    return recordOf(this.lines, step);
+  }
+
+  write(written: Written, step: string, key = '', detail = ''): void {
+    this.signal.throwIfAborted();
+    this.journal.append(this.begun.saga, { written, step, key, detail, at: this.clock.now });
+  }
+
+  /** One key for all attempts at a step of this saga, and another for its inverse. */
+  keyOf(step: string): string {
+    return `${step}/${this.begun.saga}`;
+  }
+
+  inverseKeyOf(step: string): string {
+    return `undo ${step}/${this.begun.saga}`;
+  }
+
+  /** Whether the service still knows a key, if it has ever been sent. */
+  isRemembered({ provider }: Step, key: string): boolean {
+    const first = this.lines.find((each) => each.written === 'intent' && each.key === key);
+    return (
+      first === undefined || this.clock.now - first.at < (provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY)
+    );
+  }
+
+  mustHaveTime(): void {
+    if (this.clock.now > this.deadline) throw new NeedsPerson();
+  }
+
+  async pause({ retries }: Step): Promise<void> {
+    const wanted = Math.max(retries.backoff_ms, this.services.retryAfterMs);
+    const left = this.deadline + 1 - this.clock.now;
+    await this.clock.sleep(left > 0 ? Math.min(wanted, left) : wanted);
+    this.signal.throwIfAborted();
+  }
+}

@@ -1,0 +1,68 @@
+/** An orchestrator of sagas under test. */
+
+import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
+import { defineRole, type Starter } from '../../../conformance/harness/role.ts';
+import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
+import { unknownCapabilities } from '../../../conformance/kit/contract/contract.ts';
+import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';
+import { notApplicable, onWorkflow } from './cases/case.ts';
+import { CASES, SUITE_VERSION } from './cases/index.ts';
+import { KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
+import { SAGA_RULES } from './contract/rules.ts';
+import { sagaDoctor } from './doctor.ts';
+import { learntSchema, SAGA_GENERATOR } from './generator.ts';
+import { SagaTrial } from './trial.ts';
+import { playCase } from './verdict.ts';
+import { workflowLimitations } from './workflows.ts';
+
+/** The same workflow on an engine that others wrote. */
+function onEngine(name: string, ...needs: readonly string[]): Starter {
+  const shared = ['order', 'order-at-first', 'services', 'wire', ...(name === 'temporal' ? ['temporal-workflow'] : [])];
+  const beside = shared.map((each) => `engines/${each}.ts`);
+  return { file: `engines/${name}.ts`, beside, needs, run: 'stdio:"npx tsx FILE"' };
+}
+
+export const SAGA = defineRole({
+  name: 'saga',
+  suite: SUITE_VERSION,
+  cases: CASES,
+  requirements: { id: 'agent-workflow-compensation/1' },
+  rules: SAGA_RULES,
+  published: { methods: { ...SAGA_METHODS, ...SERVICE_CALLS } },
+  options: { ...STARTED_BY_COMMANDS, powerLoss: ANY_TARGET },
+  factory: 'createOrchestrator',
+  builtin: builtinOrchestrator,
+  mutants: SAGA_MUTANTS,
+  builtinUsesFiles: true,
+  starters: {
+    python: { file: 'saga.py', run: 'stdio:"python3 FILE"' },
+    typescript: { file: 'saga.ts', run: 'stdio:"npx tsx FILE"' },
+    dbos: onEngine('dbos', '@dbos-inc/dbos-sdk@5.3.0'),
+    restate: onEngine('restate', '@restatedev/restate-sdk@1.17.2'),
+    temporal: onEngine('temporal', ...['client', 'worker', 'workflow'].map((name) => `@temporalio/${name}@1.24.0`)),
+  },
+  learnt: learntSchema,
+  generator: SAGA_GENERATOR,
+  open: (options) => new SagaTrial(options),
+  notApplicable: (each, trial) => notApplicable(onWorkflow(each, trial), trial),
+  play: (each, trial) => playCase(onWorkflow(each, trial), trial),
+  doctor: sagaDoctor,
+  learn: ({ capabilities, isOld, given }) => ({ capabilities, isOld, given: given ?? null }),
+  summary({ capabilities, given }, { judged }) {
+    if (capabilities === null) return {};
+    return {
+      warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      limitations: [
+        ...(given === null
+          ? workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`)
+          : [`only the workflow ${given.workflow} was searched: the named cases run without --workflow`]),
+        ...(capabilities.virtualClock === true
+          ? []
+          : ['pauses, outages and deadlines of more than seconds: it has no capability virtualClock']),
+        'replaced: the services that the steps call, and the owner',
+        ...(capabilities.journal === true ? [] : ['its journal: it has no capability journal']),
+        WITHOUT_POWER_LOSS,
+      ],
+    };
+  },
+});

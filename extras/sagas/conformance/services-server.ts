@@ -1,0 +1,59 @@
+/** The services of all sagas, over HTTP on a loopback port. */
+
+import { once } from 'node:events';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { connect } from 'node:net';
+import { type Answered, OutlivingServer } from '../../../conformance/harness/process/wire/outliving-server.ts';
+import { breathe } from '../../../conformance/io/clock.ts';
+import { decoded, jsonIn } from '../../../model/lenient.ts';
+import type { Body } from './call-rules.ts';
+import type { Reply, Served } from './services.ts';
+
+export interface ServiceCall {
+  readonly method: string;
+  /** The parts of the path below the saga's URL. */
+  readonly path: readonly string[];
+  readonly key: unknown;
+  readonly body: Body;
+}
+
+export class ServicesServer extends OutlivingServer {
+  /** Undefined if there is no such saga. */
+  serve: (saga: string, call: ServiceCall) => Promise<Served> | undefined = () => undefined;
+
+  urlOf(saga: string): string {
+    return `${this.base}/${encodeURIComponent(saga)}`;
+  }
+
+  /**
+   * Call it while the orchestrator is dead. Connections are accepted in order, so once a new one was served, no request of
+   * the dead orchestrator is left that could be taken for one of the next.
+   */
+  async drain(): Promise<void> {
+    const socket = connect(Number(new URL(this.base).port), '127.0.0.1');
+    socket.resume().write('GET / HTTP/1.1\r\nhost: drain\r\nconnection: close\r\n\r\n');
+    await once(socket, 'close').catch(() => {});
+    await breathe();
+  }
+
+  protected async answer({ method = 'GET', url = '/', headers }: IncomingMessage, text?: string): Promise<Answered> {
+    if (text === undefined) return null;
+    const [, saga = '', ...path] = (url.split('?')[0] ?? '').split('/').map(decoded);
+    const served = await this.serve(saga, { method, path, key: headers['idempotency-key'], body: bodyIn(text) });
+    if (served === null) return null;
+    return (response) => send(response, served ?? { status: 400, body: { error: `there is no saga at ${url}` } });
+  }
+}
+
+function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sent }: Reply): void {
+  const text = typeof body === 'string' ? body : JSON.stringify(body);
+  response.writeHead(status, {
+    'content-type': typeof body === 'string' ? 'text/html' : 'application/json',
+    'content-length': Buffer.byteLength(text),
+    ...(retryAfterMs === undefined ? {} : { 'retry-after': String(retryAfterMs / 1_000) }),
+  });
+  if (isCut === true) response.write(text.slice(0, 1), () => response.destroy());
+  else response.end(text, sent);
+}
+
+const bodyIn = (text: string): Body => Object(jsonIn(text));

@@ -1,0 +1,104 @@
+/** Unusual workflow documents: their shapes, services and times. */
+import type { Dice } from '../../../conformance/harness/search/dice.ts';
+import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
+import { ANY_SHAPE, step, workflow } from './workflows.ts';
+
+/** What a target can play. */
+export interface Range {
+  /** The only workflows that it runs; absent: it interprets any document. */
+  readonly workflows: readonly Workflow[] | undefined;
+  /** The services of those workflows are as their document says. */
+  readonly isGiven: boolean;
+  readonly isOld: boolean;
+  readonly isDriven: boolean;
+  readonly hasJournal: boolean;
+  readonly hasDecisions: boolean;
+}
+
+export const DAY_MS = 86_400_000;
+const NAMES = ['pay', 'pay-2', 'book', 'Book', 'ship', 'step-1', 'step-10', 'step-2', 'tax.eu', 'undo', 'mail', '7'];
+/** In a path they must be percent-encoded, which version 0.1 did not say. */
+const ODD_NAMES = ['gift card', 'seat#2', '5%?'];
+
+/** For each step, the places of those that it builds on. */
+function shapeOf(dice: Dice): readonly (readonly number[])[] {
+  const chain = (length: number) => Array.from({ length }, (_, place) => (place === 0 ? [] : [place - 1]));
+  const random = Array.from({ length: dice.int(4, 7) }, (_, place) =>
+    Array.from({ length: place }, (__, before) => before).filter(() => dice.chance(0.35)),
+  );
+  const [diamond, lopsided] = [
+    [[], [0], [0], [1, 2]],
+    [[], [0], [1], [0], [2, 3], [4]],
+  ];
+  return dice.one([
+    chain(2),
+    chain(3),
+    chain(4),
+    chain(12),
+    diamond,
+    [...diamond, [3]],
+    lopsided,
+    [[], [], [], [0, 1, 2]],
+    random,
+  ]);
+}
+
+/** One of the workflows that the target runs, or else a new one of this shape. */
+export function workflowFor(dice: Dice, { isOld, workflows }: Range, shape = shapeOf(dice)): Workflow {
+  if (workflows !== undefined) return dice.one(workflows);
+  const names = dice.shuffled([...NAMES, ...(isOld ? [] : ODD_NAMES)]);
+  const services = dice.one([1, 2, NAMES.length]);
+  const steps = shape.map((after, place): Step => {
+    const before = after.map((each) => names[each] ?? '');
+    const made = step(names[place] ?? '', `service-${place % services}`, before, dice.chance(0.04) ? null : 'refund');
+    const plain = { ...made, forward: { ...Object(made.forward), operation: 'charge' } };
+    if (isOld || place === 0 || !dice.chance(0.25)) return plain;
+    const { compensation: _, ...without } = plain;
+    return dice.chance(0.6) ? { ...plain, when: dice.one(['insured', 'express']) } : { ...without, class: 'read-only' };
+  });
+  return workflow(ANY_SHAPE, dice.chance(0.5) ? dice.shuffled(steps) : steps);
+}
+
+/** `unit`: the usual pause. In real time only short times are waited for; long ones show what overflows. */
+export function timed(dice: Dice, document: Workflow, range: Range, unit: number, withAdded: boolean): Workflow {
+  const long = () => dice.one([60_000, 60_000, 8 * DAY_MS, 30 * DAY_MS, 90 * DAY_MS, A_YEAR_MS]);
+  const span = (most: number) => Math.min(A_YEAR_MS, unit * dice.magnitude(2, most));
+  const roomy = () => Math.max(long(), Math.min(A_YEAR_MS, unit * 2_000));
+  const traits = new Map<string, Step['provider']>();
+  const steps = document.steps.map((each): Step => {
+    if (range.isGiven)
+      return range.isDriven
+        ? each
+        : { ...each, retries: { ...each.retries, backoff_ms: Math.min(unit, each.retries.backoff_ms) } };
+    const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: range.isDriven ? span(6) : 150 };
+    const provider = traits.get(each.provider.name) ?? {
+      ...each.provider,
+      remembers_keys: dice.chance(0.6),
+      status: dice.one(['final', 'final', 'final', 'final', 'provisional', 'provisional', 'none'] as const),
+      ...forgets,
+    };
+    traits.set(provider.name, provider);
+    const window = dice.chance(0.1) ? (range.isDriven ? span(8) : 250) : roomy();
+    const isHold = each.compensation !== undefined && provider.status !== 'none' && dice.chance(0.12);
+    return {
+      ...each,
+      ...(isHold && { class: 'tentative' }),
+      ...(each.compensation && { compensation: { ...each.compensation, deadline_ms: window } }),
+      provider,
+      retries: { attempts: dice.one([1, 2, 2, 3, 3, 3, 5]), backoff_ms: unit },
+    };
+  });
+  if (range.isGiven) return { ...document, steps };
+  const deadline_ms = range.isDriven ? (dice.chance(0.2) ? span(30) : roomy()) : dice.chance(0.04) ? 1_500 : long();
+  return { ...document, deadline_ms, steps };
+}
+
+/** The step that builds on most others. */
+export const deepestOf = (document: Workflow): Step =>
+  document.steps.reduce((one, other) =>
+    builtOn(document, other).length > builtOn(document, one).length ? other : one,
+  );
+
+/** The input with which no step is skipped. */
+export const takingAll = ({ steps }: Workflow): Record<string, true> =>
+  Object.fromEntries(steps.flatMap(({ when }) => (when === undefined ? [] : [[when, true]])));

@@ -1,0 +1,243 @@
+/** One case on one orchestrator: its sagas, its kills and restarts, and what was found. */
+
+import { AdapterTrial } from '../../../conformance/harness/adapter-trial.ts';
+import type { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
+import type { Violation } from '../../../conformance/harness/runner/recorder.ts';
+import { trialTimeline } from '../../../conformance/harness/runner/trial-timeline.ts';
+import type { Check, Identity, TrialOptions } from '../../../conformance/harness/trial.ts';
+import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
+import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
+import type { ResultOf } from '../../../conformance/kit/contract/contract.ts';
+import type { ClauseId } from '../../../model/registry/index.ts';
+import { SAGA_PROPERTY_NAMES } from '../../../model/saga/property-names.ts';
+import { isPropertyId } from '../../../properties/registry.ts';
+import type { Reason } from '../../../properties/results/reasons/index.ts';
+import type { Timeline } from '../../../properties/results/timeline.ts';
+import { clauseBroken } from './clauses.ts';
+import type { SagaMethods } from './contract/methods.ts';
+import { runnable, type Workflow } from './contract/workflow.ts';
+import type { Added } from './faults.ts';
+import { Host } from './host.ts';
+import { firstReason } from './reasons/first.ts';
+import type { Saga } from './saga.ts';
+import type { Stage } from './stage.ts';
+import { SAGA_TELLING } from './telling.ts';
+
+const MONITORS = {
+  properties: SAGA_PROPERTY_NAMES,
+  /** The services show every effect, and every call. */
+  judgement: { isComplete: true },
+  telling: SAGA_TELLING,
+};
+
+/** In real time, a call that was sent in time may arrive so much later. */
+const GRACE_MS = 100;
+/** In real time, a kill in a pause comes after a third of it, or after so long. */
+const INTO_A_PAUSE_MS = 30;
+/** A process serves further schedules until it has had so many sagas, since it reads them all at each restart. */
+const MOST_SAGAS_IN_A_HOST = 60;
+/** Each kill of 30 open sagas leads to 30 more calls, at which the search would kill again. */
+const MAX_KILLS = 6;
+const MOST_FINDINGS = 20;
+const FEW = 3;
+
+export interface Finding {
+  readonly clause: string;
+  readonly saw: string;
+  /** The length of the trace when it was found. */
+  readonly after?: number;
+  readonly reason?: Reason | undefined;
+  /** The label of the saga that it is about, if that is known. */
+  readonly saga?: string | undefined;
+}
+
+export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
+  readonly host: Host;
+  readonly incarnations: Incarnations<SagaMethods>;
+  readonly sagas: Saga[] = [];
+  readonly keys: Stage['keys'] = new Map();
+  /** They become checks when the case ends, or warnings: see `verdict.ts`. */
+  readonly findings: Finding[] = [];
+  readonly met = new Set<Added>();
+  life = 0;
+  /** Calls to services that have no answer yet. */
+  readonly openCalls = new Set<object>();
+  /** When a call last arrived or was answered. */
+  lastCall = 0;
+  restartedAt: number | undefined;
+  /** Real time from which it is to be killed in a pause. */
+  killFrom: number | undefined;
+  /** How long it stays down after the next kill. */
+  downMs = 0;
+  /** Told of every call to a service, once it is answered. */
+  heard: (saga: Saga) => void = () => {};
+  /** Every saga has ended, and nothing was found, so the process may serve another schedule. */
+  isClean = false;
+  /** No fault strikes meanwhile. */
+  isSpared = false;
+  private readonly judged: SagaTrial['violations'][number][] = [];
+  private zero: number | undefined;
+
+  constructor(options: TrialOptions) {
+    const host = options.spare?.take(Host) ?? new Host(options);
+    super({ ...options, dataDir: () => host.dataDir }, MONITORS);
+    this.host = host;
+    this.incarnations = host.incarnations;
+    host.warn = (what) => this.warn(what);
+    host.server.serve = (label, call) => {
+      const saga = this.sagas.find((each) => each.label === label);
+      if (saga === undefined) return undefined;
+      /** A saga that is given up, or outlasts a restart, may poll for months, and must not hide that the others are silent. */
+      const note = () => {
+        if (!saga.isGivenUp && !(saga.effects.isHeldBack && this.life > 0)) this.lastCall = this.now();
+      };
+      this.openCalls.add(call);
+      note();
+      return saga.serve(call).finally(() => {
+        this.openCalls.delete(call);
+        note();
+        this.heard(saga);
+      });
+    };
+  }
+
+  get identity(): Identity {
+    const { name, version } = this.incarnations.introduction.orchestrator;
+    return { name, version };
+  }
+
+  override get isDriven(): boolean {
+    return this.host.isDriven;
+  }
+
+  /** The workflow that the user has given. */
+  get given(): Workflow | undefined {
+    return this.options.workflow && runnable(this.options.workflow);
+  }
+
+  get isOld(): boolean {
+    return this.incarnations.introduction.protocolVersion !== '0.2';
+  }
+
+  get mayKill(): boolean {
+    return this.cannotCrash === null && this.life < MAX_KILLS;
+  }
+
+  get graceMs(): number {
+    return this.isDriven ? 0 : GRACE_MS * this.slower;
+  }
+
+  /** An orchestrator that cannot be started anew has lived through the cases before, so its virtual time goes on. */
+  now(): number {
+    return this.zero === undefined ? 0 : this.host.now() - this.zero;
+  }
+
+  override async start(): Promise<ResultOf<SagaMethods, 'initialize'>> {
+    await this.host.server.open();
+    if (this.isDown) await super.start();
+    this.zero = this.host.now() - (this.isDriven ? (this.options.now ?? 0) : 0);
+    return this.incarnations.introduction;
+  }
+
+  /** The end of the case decides what a violated property means. */
+  override check(check: Check): void {
+    if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
+  }
+
+  find(clause: string, saw: string, reason?: Reason, saga?: string): void {
+    const isKnown = this.findings.some((each) => each.clause === clause && each.saw === saw);
+    if (!isKnown && this.findings.length < MOST_FINDINGS)
+      this.findings.push({ clause, saw, reason, saga, after: this.recorder.trace.length });
+  }
+
+  /** The services judge SAGA-43: they know whether the failure of an inverse can have reached the orchestrator. */
+  get violations(): readonly (Violation & { readonly broken: ClauseId })[] {
+    const { violations, trace } = this.recorder;
+    for (const each of violations.slice(this.judged.length))
+      this.judged.push({ ...each, broken: clauseBroken(each.property, trace, each.seq) });
+    return this.judged.filter(({ broken }) => broken !== 'SAGA-43');
+  }
+
+  override reasonsFor(check: Check): readonly Reason[] {
+    const first = firstReason(this.findings, this.violations, this.sagas);
+    return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
+  }
+
+  /** Among many sagas, the steps of the others would only hide those of the one that has failed. */
+  override timeline(): Timeline {
+    const { trace, violations, properties, judgement } = this.recorder;
+    const label = this.sagas.length > FEW && violations.length === 0 ? this.findings[0]?.saga : undefined;
+    const about = label === undefined ? trace : trace.filter(({ composite }) => composite === label);
+    return trialTimeline({ trace: about, violations, properties, judgement }, SAGA_TELLING, this.failures);
+  }
+
+  get hasFailed(): boolean {
+    return this.findings.length > 0 || this.violations.length > 0;
+  }
+
+  meet(added: Added): void {
+    this.met.add(added);
+  }
+
+  kill(): void {
+    this.killFrom = undefined;
+    if (this.cannotCrash !== null || !this.incarnations.pullPlug()) return;
+    this.life++;
+    this.openCalls.clear();
+    for (const saga of this.sagas) {
+      saga.witness.crashed();
+      saga.services.killed();
+      saga.isCutOff ||= saga.effects.isHeldBack && saga.ledger.pending.size > 0;
+      if (saga.outcome !== undefined && saga.sinceTheEnd === 'CONTRACT-END') saga.sinceTheEnd = 'SAGA-26';
+    }
+  }
+
+  override interruption = () => (this.isSpared || this.isDown || !this.mayKill ? undefined : () => this.kill());
+
+  killInPause(ms: number): void {
+    this.killFrom ??= preciseTime() + (this.isDriven ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
+  }
+
+  /** Starts it again if it is down, as often as it is killed meanwhile, and repeats every start that it has not answered. */
+  async up(): Promise<void> {
+    while (this.isDown) {
+      await this.incarnations.dead();
+      await this.host.server.drain();
+      if (this.isDriven) this.host.virtualNow += this.downMs;
+      else {
+        if (this.downMs > 0) await sleep(this.downMs * this.slower);
+        this.downMs = 0;
+      }
+      for (const { witness } of this.sagas) witness.restarted();
+      if ((await this.incarnations.start(0)) === undefined) continue;
+      this.lastCall = this.now();
+      this.restartedAt = this.now();
+      for (const saga of this.sagas) if (saga.keptAt === undefined) await this.startSaga(saga);
+    }
+  }
+
+  /** Also to say it once more. It may be killed meanwhile, at a call that a saga makes. */
+  async startSaga(saga: Saga): Promise<void> {
+    if (this.isDown) return;
+    const { id, workflow, label, plan } = saga;
+    const { businessKey = `object-${plan.name}`, input = {} } = plan;
+    if (saga.keptAt !== undefined) saga.witness.startedAgain();
+    const url = this.host.server.urlOf(label);
+    const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url, businessKey, input });
+    if (answer.kind === 'answered') saga.keptAt ??= this.now();
+    if (answer.kind !== 'error') return;
+    if (saga.keptAt !== undefined) return this.find('CONTRACT-START', `a repeated start fails: ${answer.message}`);
+    const failed = `saga.start failed: ${answer.message}`;
+    /** Once it has started other sagas, an error is about this one, and not about the adapter. */
+    if (this.life > 0 || this.sagas.length > 1 || id !== label) this.find('CONTRACT-START', failed);
+    throw new CouldNotRun('adapter', failed);
+  }
+
+  override async end(): Promise<void> {
+    const { host, options } = this;
+    host.sagas += this.sagas.length;
+    host.server.serve = () => undefined;
+    const isReusable = this.isClean && !this.isDown && host.sagas < MOST_SAGAS_IN_A_HOST;
+    await (isReusable && options.spare !== undefined ? options.spare.leave(host) : host.end());
+  }
+}

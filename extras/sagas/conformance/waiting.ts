@@ -1,0 +1,298 @@
+/** Waits for the ends of sagas, over as many kills as there are: in real time, or by moving the virtual clock. */
+
+import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
+import { CouldNotRun, NotJudged, Unanswered } from '../../../conformance/io/could-not-run.ts';
+import { clearTimeout, setTimeout } from '../../../conformance/io/timers.ts';
+import { reason } from '../../../properties/results/reasons/index.ts';
+import { DEADLINE_GRACE_MS } from './call-rules.ts';
+import { LATE_BY, LATEST_MS } from './effects.ts';
+import { LONGEST_PAUSE_MS } from './ends.ts';
+import { changedEndReason, lateReason, stoppedReason } from './reasons/ends.ts';
+import type { Outcome, Saga } from './saga.ts';
+import type { Scenario } from './scenario.ts';
+import type { SagaTrial } from './trial.ts';
+
+/** An orchestrator that has not called for this part of the patience has stopped. */
+const QUIET = 1 / 6;
+/** Real ms after a call, and at most between two questions, until a saga is asked for. */
+const [ASK_AFTER_MS, ASK_AT_LATEST_MS] = [3, 100];
+const START_AGAIN_MS = 500;
+/** After so many questions more than what is late needs, time jumps ahead, or a generated schedule ends. */
+const FURTHER_POLLS = 8;
+/** In real time, a generated schedule waits for a deadline that is no further away. */
+const NEAR_MS = 3_000;
+/**
+ * Of one saga. An orchestrator that calls without end is never silent and keeps the virtual clock from moving, and its
+ * deadline may be months away.
+ */
+const MAX_CALLS = { afterFailure: 1_000, otherwise: 50_000 } as const;
+
+export interface WaitingOptions {
+  readonly trial: SagaTrial;
+  readonly scenario: Scenario;
+  /** It ends at its first finding. */
+  readonly isGenerated: boolean;
+  readonly ended: (saga: Saga, outcome: Outcome) => void;
+}
+
+interface Awaited {
+  /** Real time from which it is asked for. */
+  askFrom: number;
+  askedAt: number;
+  asking: Promise<void> | undefined;
+  /** Its calls when it was asked last. */
+  calls: number;
+  /** Its calls when it was first asked after a long silence, during which it had to go on by itself. */
+  callsUnasked?: number;
+  /** The last POST or change of an effect. */
+  progress: { readonly count: number; readonly at: number; readonly calls: number };
+}
+
+export class Waiting {
+  private readonly options: WaitingOptions;
+  private readonly trial: SagaTrial;
+  private readonly awaited = new Map<Saga, Awaited>();
+  private readonly polls: number;
+  private wake: (() => void) | undefined;
+  private error: unknown;
+  /** When its earliest virtual timer is due. */
+  private next: number | undefined;
+  private idleRounds = 0;
+  private startedAgainAt = 0;
+
+  constructor(options: WaitingOptions) {
+    this.options = options;
+    this.trial = options.trial;
+    this.polls = (options.scenario.lateBy ?? LATE_BY).reads + FURTHER_POLLS;
+    this.trial.heard = (saga) => {
+      const awaited = this.awaited.get(saga);
+      if (awaited !== undefined)
+        awaited.askFrom = Math.min(preciseTime() + ASK_AFTER_MS, awaited.askedAt + ASK_AT_LATEST_MS);
+      this.wake?.();
+    };
+  }
+
+  /** Asks until each of them has said an end, or is given up. */
+  async until(sagas: readonly Saga[]): Promise<void> {
+    const { trial, awaited } = this;
+    const { scenario, isGenerated } = this.options;
+    trial.lastCall = trial.now();
+    this.startedAgainAt = trial.now();
+    for (const saga of sagas.filter(({ isGivenUp }) => !isGivenUp)) {
+      const progress = { count: -1, at: 0, calls: 0 };
+      awaited.set(saga, { askFrom: 0, askedAt: 0, asking: undefined, calls: -1, progress });
+    }
+    for (let ms = 0; awaited.size > 0; ) {
+      if (trial.isDown) ms = 0;
+      await trial.up();
+      if (trial.isDriven) await this.advance(ms);
+      if (preciseTime() >= (trial.killFrom ?? Number.POSITIVE_INFINITY)) trial.kill();
+      if (trial.isDown) continue;
+      if (scenario.startsAgain === 'always' && trial.now() - this.startedAgainAt >= START_AGAIN_MS) {
+        this.startedAgainAt = trial.now();
+        for (const saga of [...awaited.keys()]) await trial.startSaga(saga);
+      }
+      for (const [saga, each] of awaited) if (this.isDue(saga, each)) each.asking = this.ask(saga, each);
+      if (trial.isDriven) await Promise.all([...awaited.values()].map(({ asking }) => asking));
+      if (this.error !== undefined) throw this.error;
+      if (trial.isDown) continue;
+      const { hasFailed } = trial;
+      for (const [saga, each] of awaited)
+        if (hasFailed && isGenerated) this.giveUp(saga, false);
+        else this.watch(saga, each, isGenerated || hasFailed);
+      if (awaited.size === 0) break;
+      if (trial.isDriven) ms = this.stride();
+      else await this.doze();
+    }
+    trial.killFrom = undefined;
+  }
+
+  /** Lets so much time pass, in which the orchestrator does what is due. */
+  async pass(ms: number): Promise<void> {
+    await this.trial.up();
+    await (this.trial.isDriven ? this.advance(ms) : sleep(ms));
+  }
+
+  /** The time in which an orchestrator that has ended its sagas may show that it has not. */
+  async linger(realMs: number): Promise<void> {
+    const { trial } = this;
+    await this.pass(trial.isDriven ? 0 : realMs);
+    if (trial.isDriven && this.next !== undefined && this.next - trial.now() <= LONGEST_PAUSE_MS)
+      await this.pass(Math.max(0, this.next - trial.now()));
+  }
+
+  // ---- questions ----------------------------------------------------------------------------------------------------
+
+  private isDue(saga: Saga, each: Awaited): boolean {
+    const { trial } = this;
+    if (each.asking !== undefined || trial.isDown) return false;
+    const isOverdue = this.isSilent || this.isLate(saga);
+    if (saga.isCutOff && (trial.isDriven || this.options.scenario.isUnasked === true)) {
+      const mayCall = !trial.isDriven || this.next !== undefined;
+      if (mayCall && !isOverdue && trial.now() < saga.deadline) return false;
+      if (trial.now() < saga.deadline) each.callsUnasked ??= saga.ledger.calls;
+      trial.lastCall = trial.now();
+      saga.isCutOff = false;
+      return true;
+    }
+    if (!trial.isDriven) return preciseTime() >= each.askFrom;
+    return this.awaited.size <= 3 || each.calls !== saga.ledger.calls || isOverdue || trial.now() >= saga.deadline;
+  }
+
+  private async ask(saga: Saga, each: Awaited): Promise<void> {
+    const { trial } = this;
+    const since = preciseTime();
+    each.askedAt = since;
+    each.calls = saga.ledger.calls;
+    try {
+      const answer = await trial.incarnations.ask('saga.result', { saga: saga.id });
+      if (this.awaited.get(saga) !== each || answer.kind === 'crashed') return;
+      if (answer.kind === 'error') {
+        const clause = saga.outcome === undefined ? 'SAGA-26' : saga.sinceTheEnd;
+        if (saga.ledger.kills > 0 || saga.outcome !== undefined)
+          saga.find(
+            clause,
+            `it has lost the saga, and answers saga.result with an error: ${answer.message}`,
+            reason('saga/lost', { sagas: trial.sagas.length }),
+          );
+        throw new CouldNotRun('adapter', `saga.result failed: ${answer.message}`);
+      }
+      const { state, open = [] } = answer.result;
+      if (state === 'running') {
+        const quietFor = trial.isDriven ? 0 : (trial.now() - trial.lastCall) / 2;
+        const wait = each.calls === saga.ledger.calls ? Math.max(quietFor, this.awaited.size) : 0;
+        each.askFrom = preciseTime() + Math.min(ASK_AT_LATEST_MS, ASK_AFTER_MS + wait);
+        return;
+      }
+      this.leave(saga);
+      this.options.ended(saga, { state, open, at: trial.now() });
+    } catch (error) {
+      /** A request that it keeps open for longer than the patience is made again. */
+      const isKeptOpen = error instanceof Unanswered && preciseTime() - since >= trial.options.patienceMs - 1;
+      if ((!isKeptOpen || trial.isDriven) && this.awaited.get(saga) === each) this.error ??= error;
+    } finally {
+      each.asking = undefined;
+      this.wake?.();
+    }
+  }
+
+  private leave(saga: Saga): void {
+    if (saga.ledger.calls > (this.awaited.get(saga)?.callsUnasked ?? Number.POSITIVE_INFINITY))
+      saga.find(
+        'SAGA-26',
+        'after a restart it calls nothing until it is asked for the saga',
+        stoppedReason(saga, this.trial.sagas, true),
+      );
+    this.awaited.delete(saga);
+  }
+
+  // ---- giving up ----------------------------------------------------------------------------------------------------
+
+  /** `isImpatient`: in real time, a saga that waits in vain is not followed to a deadline that is far away. */
+  private watch(saga: Saga, each: Awaited, isImpatient: boolean): void {
+    const { trial } = this;
+    const { ledger } = saga;
+    const count = saga.posts + saga.effects.changes + trial.life;
+    if (count !== each.progress.count) {
+      each.progress = { count, at: trial.now(), calls: ledger.calls };
+      this.idleRounds = 0;
+    }
+    if (this.isLate(saga)) {
+      saga.find(
+        'SAGA-71',
+        'it goes on after its deadline, and hands nothing to a person',
+        stoppedReason(saga, trial.sagas) ?? lateReason(saga.history),
+      );
+      this.giveUp(saga, false);
+    } else if (ledger.calls > MAX_CALLS[trial.hasFailed ? 'afterFailure' : 'otherwise']) {
+      if (!trial.hasFailed) throw new NotJudged(`it has made ${MAX_CALLS.otherwise} calls for one saga, and goes on`);
+      this.giveUp(saga, false);
+    } else if (this.isSilent) {
+      if (saga.outcome !== undefined)
+        saga.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
+      this.giveUp(saga, true);
+    } else if (!trial.isDriven && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.slower) {
+      const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];
+      const hasAsked = polls >= this.polls || (polls > 0 && idleMs > LATEST_MS * trial.slower);
+      if (ledger.isBlocked && hasAsked) this.giveUp(saga, false);
+      else if (polls > 10 * this.polls && idleMs > this.quietMs) this.giveUp(saga, true);
+    }
+  }
+
+  /** `hasStopped`: it will do nothing more about the saga. */
+  private giveUp(saga: Saga, hasStopped: boolean): void {
+    saga.isGivenUp = true;
+    this.leave(saga);
+    if (hasStopped) saga.witness.over(true);
+  }
+
+  /** In real time the orchestrator first gets the time to take its sagas up again, and to answer. */
+  private isLate({ deadline, outcome }: Saga): boolean {
+    const { trial } = this;
+    if (outcome !== undefined) return false;
+    if (trial.isDriven) return trial.now() >= deadline + DEADLINE_GRACE_MS;
+    if (trial.restartedAt !== undefined && trial.now() < trial.restartedAt + this.quietMs) return false;
+    return trial.now() > deadline + 2 * DEADLINE_GRACE_MS * trial.slower;
+  }
+
+  private get isSilent(): boolean {
+    return this.trial.openCalls.size === 0 && this.trial.now() - this.trial.lastCall > this.quietMs;
+  }
+
+  private get quietMs(): number {
+    const { options, slower, isDriven } = this.trial;
+    if (!isDriven) return options.patienceMs * QUIET * slower;
+    const pauses = [...this.awaited.keys()].map(({ ledger }) => ledger.longestPauseMs);
+    return Math.max(LONGEST_PAUSE_MS, ...pauses) + DEADLINE_GRACE_MS;
+  }
+
+  // ---- time ---------------------------------------------------------------------------------------------------------
+
+  /** Real time: until something happens, or is due. */
+  private async doze(): Promise<void> {
+    const idle = [...this.awaited].filter(([{ isCutOff }, { asking }]) => asking === undefined && !isCutOff);
+    const due = Math.min(this.trial.killFrom ?? Number.POSITIVE_INFINITY, ...idle.map(([, { askFrom }]) => askFrom));
+    await new Promise<void>((resolve) => {
+      const timer = setTimeout(resolve, Math.max(1, Math.min(due - preciseTime(), ASK_AT_LATEST_MS / 4)));
+      this.wake = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+
+  /** How far the virtual clock moves next: to its earliest timer, or further if it has long asked without news. */
+  private stride(): number {
+    const { trial, awaited } = this;
+    if (trial.openCalls.size > 0) return 0;
+    const now = trial.now();
+    const idleMs = now - Math.max(...[...awaited.values()].map(({ progress }) => progress.at));
+    const toSilence = trial.lastCall + this.quietMs + 1 - now;
+    /** Without a timer it may still have work that a question has started. */
+    const toTimer = this.next === undefined ? Math.min(toSilence, idleMs + 1) : Math.min(toSilence, this.next - now);
+    const limits = [...awaited.keys()].flatMap(({ deadline }) => [deadline + 1, deadline + DEADLINE_GRACE_MS]);
+    const toLimit = Math.min(...limits.filter((at) => at > now)) - now;
+    const wanted = ++this.idleRounds > this.polls ? Math.max(toTimer, 3 * idleMs) : toTimer;
+    return Math.max(1, Math.ceil(Math.min(wanted, toLimit)));
+  }
+
+  private async advance(ms: number): Promise<void> {
+    const { trial } = this;
+    const { host } = trial;
+    const held = [...trial.openCalls];
+    const { life } = trial;
+    if (trial.isDown) return;
+    host.virtualNow += ms;
+    const answer = await trial.incarnations.ask('clock.advance', { ms });
+    if (answer.kind === 'crashed' || trial.life !== life) return;
+    if (answer.kind === 'error') {
+      trial.find('CONTRACT-CAPABILITIES', `it claims virtualClock, and clock.advance fails: ${answer.message}`);
+      throw new CouldNotRun('adapter', `clock.advance failed: ${answer.message}`);
+    }
+    const { now, next } = answer.result;
+    if (now !== host.virtualNow) trial.find('CONTRACT-CLOCK', `its clock is ${now - host.virtualNow} ms off`);
+    if (held.some((call) => trial.openCalls.has(call)))
+      trial.find('CONTRACT-CLOCK', 'it answers clock.advance while a call of its own is open');
+    this.next = next === undefined ? undefined : trial.now() + next - host.virtualNow;
+  }
+}

@@ -1,0 +1,34 @@
+/** The shape of a lint rule about a workflow document. A rule reads only the document. */
+import { pointerOf } from '../../../model/input.ts';
+import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
+import type { Cited, Fault, Finding } from '../../../properties/lint/finding.ts';
+
+export interface WorkflowRule {
+  readonly id: string;
+  readonly level: Finding['level'];
+  readonly clauses: readonly Cited[];
+  readonly check: (workflow: WorkflowDocument) => readonly Fault[];
+}
+
+export const stepPointer = (index: number, ...rest: readonly string[]): string => pointerOf(['steps', index, ...rest]);
+
+/** The faults of each step, in the order of the document. */
+export const perStep = (
+  { steps }: WorkflowDocument,
+  judge: (step: WorkflowStep, index: number) => Fault | readonly Fault[] | undefined,
+): readonly Fault[] => steps.flatMap((step, index) => judge(step, index) ?? []);
+
+/** Every step that this one builds on, however far back. Names that are no steps are left out. */
+export function ancestorsOf({ steps }: WorkflowDocument, name: string): ReadonlySet<string> {
+  const found = new Set<string>();
+  const open = [name];
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    const after = steps.find(({ step }) => step === next)?.after ?? [];
+    for (const each of after) {
+      if (found.has(each)) continue;
+      found.add(each);
+      open.push(each);
+    }
+  }
+  return found;
+}

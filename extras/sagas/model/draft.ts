@@ -1,0 +1,35 @@
+/** The drafts of sagas: `saga-reference` and `saga-published`. */
+
+import { type DraftOf, draftsOf } from '../../../model/family/drafts.ts';
+import type { Family } from '../../../model/family/family.ts';
+import { SAGA_RULES } from '../../../model/saga/rules.ts';
+import { builtForSaga, needsOfPlan, type SagaMachineKind } from './machines.ts';
+import { SAGA_MUTATIONS, type SagaMutation } from './mutations.ts';
+import { BY_ORCHESTRATOR, BY_OWNER, BY_PROVIDER, OWNER_DECISIONS } from './observable.ts';
+import type { SagaPlan } from './plan.ts';
+
+export type SagaDraft = DraftOf<typeof SAGA_RULES, SagaMutation>;
+
+export const SAGA_FAMILY: Family<SagaDraft, SagaPlan> = {
+  kind: 'saga',
+  ...draftsOf({ prefix: 'saga-', of: 'sagas', rules: SAGA_RULES, mutations: SAGA_MUTATIONS }),
+  parties: {
+    orchestrator: { tells: 'journal', hasTimers: true, observable: BY_ORCHESTRATOR, outsideEvents: ['RESTART'] },
+    journal: {
+      sendsTo: 'provider',
+      hasTimers: true,
+      observable: BY_ORCHESTRATOR,
+      outsideEvents: [...OWNER_DECISIONS, 'RESTART', 'EXPIRE', 'BOUNCE'],
+    },
+    provider: {
+      sendsTo: 'journal',
+      hasTimers: true,
+      byTheWorld: ['fate', 'lacks', 'isFinal'],
+      observable: BY_PROVIDER,
+      outsideEvents: ['PROVES'],
+    },
+    owner: { tells: 'journal', hasTimers: false, observable: BY_OWNER, outsideEvents: OWNER_DECISIONS },
+  },
+  given: ({ rules }, plan, machine) => builtForSaga(rules, plan, machine as SagaMachineKind),
+  needs: needsOfPlan,
+};

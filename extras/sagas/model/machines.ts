@@ -1,0 +1,42 @@
+/** The machines of a saga under a draft, for one workflow. There is a journal and a provider for each step. */
+import { type FamilyDraft, ownMachinesOf } from '../../../model/family/family.ts';
+import type { RoleSource } from '../../../model/machine/closed-machine.ts';
+import type { RoleMachine } from '../../../model/machine/setup.ts';
+import type { SagaRules } from '../../../model/saga/rules.ts';
+import { orchestratorMachine } from './orchestrator.ts';
+import { ownerMachine } from './owner.ts';
+import type { SagaPlan } from './plan.ts';
+import { providerMachine } from './provider.ts';
+import { stepJournalMachine } from './step-journal.ts';
+
+export type SagaMachineKind = 'orchestrator' | 'journal' | 'provider' | 'owner';
+
+export function builtForSaga(rules: SagaRules, plan: SagaPlan, kind: SagaMachineKind): RoleMachine {
+  switch (kind) {
+    case 'orchestrator':
+      return orchestratorMachine(rules, plan);
+    case 'journal':
+      return stepJournalMachine(
+        rules,
+        plan.steps.map(({ step }) => step),
+      );
+    case 'provider':
+      return providerMachine(rules);
+    case 'owner':
+      return ownerMachine();
+  }
+}
+
+/** The machines of a workflow also fit one that has only some of its steps. */
+export const needsOfPlan = ({ afterFailedInverse, steps }: SagaPlan): readonly string[] => [
+  afterFailedInverse,
+  ...steps.map(({ step, hasInverse }) => JSON.stringify([step, hasInverse])),
+];
+
+export function sagaMachineOf(
+  draft: Pick<FamilyDraft, 'written'> & { readonly rules: SagaRules },
+  plan: SagaPlan,
+  kind: SagaMachineKind,
+): RoleSource {
+  return ownMachinesOf(draft, needsOfPlan(plan)).machines[kind] ?? builtForSaga(draft.rules, plan, kind);
+}

@@ -1,0 +1,47 @@
+/** The messages between the orchestrator and the provider of a step. The network may lose, repeat and reorder them. */
+import { send as sendMessage } from '../../../model/machine/setup.ts';
+import type { Message } from '../../../model/outputs.ts';
+import { CLOSURES, type Closure, type OpenOutcome } from '../../../model/saga/observations.ts';
+
+/** Keys of a step. `forward again`: a wrong orchestrator makes a new key for a repeated call. */
+export const SAGA_KEYS = ['forward', 'forward again', 'inverse'] as const;
+export type SagaKey = (typeof SAGA_KEYS)[number];
+
+/**
+ * What a status query says. `in part`: some sinks of a composite have posted, and the others never will. `unclear`: not
+ * found, but a request may still be on its way (AMB-S02).
+ */
+export const STEP_STATUSES = ['committed', 'in part', 'absent', 'unclear', 'reversed'] as const;
+export type StepStatus = (typeof STEP_STATUSES)[number];
+
+/** What others have still to show of an inverse (AMB-X02). */
+export const LACKS = ['nothing', 'contained', 'discharged', 'both'] as const;
+export type Lack = (typeof LACKS)[number];
+
+export const lackOf = (closures: readonly Closure[]): Lack =>
+  closures.length === CLOSURES.length ? 'both' : (closures[0] ?? 'nothing');
+export const lacks = (lack: Lack, closure: Closure): boolean => lack === closure || lack === 'both';
+export const without = (lack: Lack, closure: Closure): Lack =>
+  lackOf(CLOSURES.filter((each) => each !== closure && lacks(lack, each)));
+
+export type SagaMessage =
+  | { readonly type: 'CALL'; readonly key: SagaKey }
+  /** `isConditional`: it names the state of the target in which it applies, and is refused in any other (SAGA-32). */
+  | { readonly type: 'REVERSE'; readonly key: SagaKey; readonly isConditional: boolean }
+  | { readonly type: 'STATUS' }
+  /** `completed`: a remote task has ended, which proves no effect. */
+  | {
+      readonly type: 'ANSWER';
+      readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' | OpenOutcome | 'stored error';
+    }
+  | { readonly type: 'INVERSE'; readonly outcome: 'ok' | 'failed' | 'error' | 'throttled' }
+  | { readonly type: 'STATE'; readonly is: StepStatus; readonly lacks: Lack }
+  /** The other side reports an inverse as done, unasked. */
+  | { readonly type: 'PROVED' };
+
+/** The cast is safe, because machines pass messages on without reading them; only the engine knows their type. */
+export const send = (message: SagaMessage) => sendMessage(message as unknown as Message);
+
+/** Versions of the workflow: the one that a saga begins under, and one that is released meanwhile (SAGA-79). */
+export const FIRST_VERSION = '1';
+export const NEXT_VERSION = '2';

@@ -1,0 +1,77 @@
+/**
+ * What the machines need to know of a workflow document. Reads are left out, because they have no effect; a step that
+ * builds on a read builds on whatever that read builds on.
+ */
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { CLOSURES, type Closure } from '../../../model/saga/observations.ts';
+import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
+
+export interface PlannedStep {
+  readonly step: string;
+  /** The steps with an effect that this one builds on. */
+  readonly after: readonly string[];
+  readonly hasInverse: boolean;
+  /** The same key never has a second effect, so a call may be repeated. */
+  readonly remembersKeys: boolean;
+  /** The provider forgets a key after some time. */
+  readonly forgetsKeys?: true | undefined;
+  /** What "not found" means (SAGA-48, AMB-S02). */
+  readonly notFound: 'final' | 'provisional' | 'none';
+  /** A remote agent carries the step out, and reports the end of its task, which proves no effect (SAGA-46). */
+  readonly isRemoteTask: boolean;
+  /** Whose word it takes, beside what is read, before the effect counts as gone (AMB-X02). */
+  readonly closures: readonly Closure[];
+}
+
+export interface SagaPlan {
+  readonly workflow: string;
+  /** What the workflow allows after a failed inverse: the others wait for a person, or they go on (SAGA-43). */
+  readonly afterFailedInverse: 'stop' | 'go on';
+  readonly steps: readonly PlannedStep[];
+  /** Who has approved a step decides neither about its inverse nor about what remains of it (SAGA-64). */
+  readonly separatesDuties: boolean;
+  /** What must not be left when a saga is closed: effects of all of `stands`, and none of any of `without`. */
+  readonly invariants: readonly { readonly stands: readonly string[]; readonly without: readonly string[] }[];
+}
+
+/** A composite is contained by compensation acts, and another organization acknowledges what it has undone. */
+export const closuresOf = ({ provider }: Pick<WorkflowStep, 'provider'>): readonly Closure[] =>
+  CLOSURES.filter((each) => (each === 'contained' ? provider.composite : provider.agent) !== undefined);
+
+/** An exploration keeps what holds of all steps in the bits of one number. */
+export const MOST_STEPS = 8;
+
+export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
+  const isRead = ({ class: of }: WorkflowStep): boolean => of === 'read-only';
+  /** `seen` is shared by all paths from one step, because a ladder of reads has exponentially many paths. */
+  const builtOn = (step: WorkflowStep, seen = new Set<string>()): readonly string[] =>
+    step.after.flatMap((name) => {
+      const other = document.steps.find((each) => each.step === name);
+      if (other === undefined || seen.has(name)) return [];
+      seen.add(name);
+      return isRead(other) ? builtOn(other, seen) : [name];
+    });
+  const effective = document.steps.filter((each) => !isRead(each));
+  if (effective.length === 0) return refused('/steps', 'every step only reads', 'give it a step with an effect');
+  if (effective.length > MOST_STEPS)
+    return refused('/steps', `more than ${MOST_STEPS} steps have an effect`, 'run a part of the workflow');
+  const isEffective = (name: string): boolean => effective.some(({ step }) => step === name);
+  return parsed({
+    workflow: document.workflow,
+    afterFailedInverse: document.after_failed_inverse ?? 'stop',
+    steps: effective.map((each) => ({
+      step: each.step,
+      after: builtOn(each),
+      hasInverse: each.compensation !== undefined,
+      remembersKeys: each.provider.remembers_keys ?? false,
+      ...(each.provider.forgets_keys_after_ms !== undefined && { forgetsKeys: true as const }),
+      notFound: each.provider.status ?? 'none',
+      isRemoteTask: each.provider.agent !== undefined,
+      closures: closuresOf(each),
+    })),
+    separatesDuties: document.separation_of_duties ?? false,
+    invariants: document.invariants
+      .map(({ never }) => never)
+      .filter(({ stands, without }) => [...stands, ...without].every(isEffective)),
+  });
+}

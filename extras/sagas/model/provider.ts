@@ -1,0 +1,323 @@
+/**
+ * The provider of one step: what has really happened, which is what an oracle sees. It remembers the key of a call, so a
+ * repeated call gets the answer of the first one. What becomes of a call is the world's choice.
+ */
+import { assign, enqueueActions, setup } from 'xstate';
+import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
+import { CLOSURES, type Closure } from '../../../model/saga/observations.ts';
+import type { SagaRules } from '../../../model/saga/rules.ts';
+import { LACKS, type Lack, lacks, SAGA_KEYS, type SagaKey, type StepStatus, send, without } from './messages.ts';
+
+export const CALL_FATES = [
+  'lands',
+  'is refused',
+  'ends a task',
+  'ends a task without effect',
+  'lands in part',
+] as const;
+/** A composite splits, and its coordinator compensates the part that has posted without being asked (CEF-CMP-05). */
+export const SELF_COMPENSATION = 'lands in part and compensates';
+export const INVERSE_FATES = ['lands', 'lands later', 'is refused'] as const;
+/** What else becomes of a call at a provider that has faults. An error is 500, 502 or 504. */
+export const FAULTY_CALL_FATES = [
+  'fails after the effect',
+  'lands slowly',
+  'stores an error before the effect',
+  'stores an error after the effect',
+] as const;
+export const FAULTY_INVERSE_FATE = 'fails after the effect';
+/** Answers to a request that has changed nothing. */
+export const REJECTIONS = ['error', 'throttled'] as const;
+
+const ALL_CALL_FATES = [...CALL_FATES, ...FAULTY_CALL_FATES] as const;
+const ALL_INVERSE_FATES = [...INVERSE_FATES, FAULTY_INVERSE_FATE] as const;
+
+export type ProviderEvent =
+  | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: (typeof ALL_CALL_FATES)[number] }
+  | { readonly type: 'CALL'; readonly key: SagaKey; readonly fate: typeof SELF_COMPENSATION; readonly lacks: Lack }
+  | { readonly type: 'CALL_REJECTED' | 'REVERSE_REJECTED'; readonly outcome: (typeof REJECTIONS)[number] }
+  | {
+      readonly type: 'REVERSE';
+      readonly key: SagaKey;
+      readonly isConditional: boolean;
+      readonly fate: (typeof ALL_INVERSE_FATES)[number];
+      /** What others have to show of it. */
+      readonly lacks: Lack;
+    }
+  /** `isFinal`: a provider that has not seen the call refuses it from now on. */
+  | { readonly type: 'STATUS'; readonly isFinal: boolean }
+  /** A coordinator has the receipts of all compensation acts, or another organization acknowledges the compensation. */
+  | { readonly type: 'PROVES'; readonly closure: Closure }
+  | {
+      readonly type: /** An inverse that was only accepted takes effect. */
+        | 'REVERSAL.lands'
+        /** A slow call takes effect. */
+        | 'FINISHES'
+        /** The target leaves the state in which the inverse applies: a charge is settled, a parcel is on its way. */
+        | 'MOVES_ON';
+    };
+
+const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
+  ...SAGA_KEYS.flatMap((key) => ALL_CALL_FATES.map((fate): ProviderEvent => ({ type: 'CALL', key, fate }))),
+  ...SAGA_KEYS.flatMap((key) =>
+    ALL_INVERSE_FATES.flatMap((fate) =>
+      [true, false].flatMap((isConditional) =>
+        LACKS.map((each): ProviderEvent => ({ type: 'REVERSE', key, isConditional, fate, lacks: each })),
+      ),
+    ),
+  ),
+  ...CLOSURES.map((closure): ProviderEvent => ({ type: 'PROVES', closure })),
+  { type: 'STATUS', isFinal: true },
+  { type: 'STATUS', isFinal: false },
+  { type: 'REVERSAL.lands' },
+  { type: 'MOVES_ON' },
+  { type: 'FINISHES' },
+  ...(['CALL_REJECTED', 'REVERSE_REJECTED'] as const).flatMap((type) =>
+    REJECTIONS.map((outcome): ProviderEvent => ({ type, outcome })),
+  ),
+  ...SAGA_KEYS.flatMap((key) =>
+    LACKS.filter((each) => lacks(each, 'contained')).map(
+      (each): ProviderEvent => ({ type: 'CALL', key, fate: SELF_COMPENSATION, lacks: each }),
+    ),
+  ),
+];
+
+interface Memory {
+  /** That of the first call; a repeated one gets it again. */
+  readonly answer: 'ok' | 'completed' | 'in part' | 'stored error';
+  /** What others have still to show of the inverse. */
+  readonly lacks: Lack;
+}
+
+interface Heard {
+  readonly context: Memory;
+  readonly event: ProviderEvent;
+}
+
+const isFated =
+  (...fates: readonly string[]) =>
+  ({ event }: Pick<Heard, 'event'>): boolean =>
+    'fate' in event && fates.includes(event.fate);
+
+const commits = ['note the answer', 'commit', 'answer the call'] as const;
+const reverses = [
+  observe({ type: 'inverse.committed' }),
+  'note what is lacking',
+  send({ type: 'INVERSE', outcome: 'ok' }),
+] as const;
+const ends = send({ type: 'ANSWER', outcome: 'completed' });
+const accepts = send({ type: 'INVERSE', outcome: 'ok' });
+const state = (is: StepStatus, { lacks: lack }: Memory) => send({ type: 'STATE', is, lacks: lack });
+const says = <const Is extends 'committed' | 'absent' | 'reversed'>(is: Is) => ({
+  actions: [`say that it is ${is}` as const],
+});
+const isUnclear = { actions: [send({ type: 'STATE', is: 'unclear', lacks: 'nothing' })] };
+/** A refund is an operation of its own, so a provider may carry it out although there was nothing to reverse. */
+const reversesNothing = { guard: 'it lands', target: 'reversed_nothing', actions: [...reverses] } as const;
+
+export function providerMachine(rules: SagaRules): RoleMachine {
+  const machine = setup({
+    types: {
+      context: {} as Memory,
+      events: {} as ProviderEvent,
+    },
+    actions: {
+      ...OUTPUT_ACTIONS,
+      'note the answer': assign({
+        answer: ({ event }) =>
+          isFated('ends a task')({ event })
+            ? 'completed'
+            : isFated('lands in part', SELF_COMPENSATION)({ event })
+              ? 'in part'
+              : 'ok',
+      }),
+      'store an error': assign({ answer: 'stored error' }),
+      reject: enqueueActions(({ event, enqueue }) => {
+        if (event.type === 'CALL_REJECTED') enqueue(send({ type: 'ANSWER', outcome: event.outcome }));
+        if (event.type === 'REVERSE_REJECTED') enqueue(send({ type: 'INVERSE', outcome: event.outcome }));
+      }),
+      commit: enqueueActions(({ context, enqueue }) => {
+        enqueue(observe({ type: 'step.committed', ...(context.answer === 'in part' && { isPart: true }) }));
+      }),
+      'note what is lacking': assign({
+        lacks: ({ context, event }) => ('lacks' in event ? event.lacks : context.lacks),
+      }),
+      'prove it': enqueueActions(({ context, event, enqueue }) => {
+        if (event.type !== 'PROVES') return;
+        enqueue.assign({ lacks: without(context.lacks, event.closure) });
+        enqueue(observe({ type: 'inverse.proved', closure: event.closure }));
+        enqueue(send({ type: 'PROVED' }));
+      }),
+      'say that it is committed': enqueueActions(({ context, enqueue }) => {
+        enqueue(state(context.answer === 'in part' ? 'in part' : 'committed', context));
+      }),
+      'say that it is absent': enqueueActions(({ context, enqueue }) => {
+        enqueue(state('absent', context));
+      }),
+      'say that it is reversed': enqueueActions(({ context, enqueue }) => {
+        enqueue(state('reversed', context));
+      }),
+      /** A repeated call gets the answer of the first one. */
+      'answer the call': enqueueActions(({ context, enqueue }) => {
+        enqueue(send({ type: 'ANSWER', outcome: context.answer }));
+      }),
+    },
+    guards: {
+      'it lands': isFated('lands', 'ends a task', 'lands in part'),
+      'it compensates by itself': isFated(SELF_COMPENSATION),
+      'it lands later': isFated('lands later'),
+      'it lands slowly': isFated('lands slowly'),
+      'it fails after the effect': isFated('fails after the effect'),
+      'an error is stored before the effect': isFated('stores an error before the effect'),
+      'an error is stored after the effect': isFated('stores an error after the effect'),
+      'it has no effect': isFated('ends a task without effect'),
+      'not found is final': ({ event }: Heard) => event.type === 'STATUS' && event.isFinal,
+      'the key is new': ({ event }: Heard) => event.type === 'CALL' && event.key === 'forward again',
+      'the key is that of the call': ({ event }: Heard) => event.type === 'REVERSE' && event.key === 'forward',
+      'it applies in any state': ({ event }: Heard) => event.type === 'REVERSE' && !event.isConditional,
+      'somebody waits for it': ({ context, event }: Heard) =>
+        event.type === 'PROVES' && lacks(context.lacks, event.closure),
+      'inverses are repeated': () => rules.onRepeatedInverse === 'reverse again',
+    },
+  }).createMachine({
+    id: 'provider',
+    context: { answer: 'ok', lacks: 'nothing' },
+    initial: 'idle',
+    on: {
+      PROVES: { guard: 'somebody waits for it', actions: ['prove it'] },
+      CALL_REJECTED: { actions: ['reject'] },
+      REVERSE_REJECTED: { actions: ['reject'] },
+    },
+    states: {
+      idle: {
+        on: {
+          CALL: [
+            { guard: 'it lands', target: 'committed', actions: [...commits] },
+            { guard: 'it has no effect', target: 'without_effect', actions: [ends] },
+            { guard: 'it lands slowly', target: 'running' },
+            {
+              guard: 'it fails after the effect',
+              target: 'committed',
+              actions: ['commit', send({ type: 'ANSWER', outcome: 'error' })],
+            },
+            {
+              guard: 'an error is stored after the effect',
+              target: 'committed',
+              actions: ['store an error', 'commit', 'answer the call'],
+            },
+            {
+              guard: 'an error is stored before the effect',
+              target: 'error_stored',
+              actions: ['store an error', 'answer the call'],
+            },
+            { guard: 'it compensates by itself', target: 'reversing', actions: ['note what is lacking', ...commits] },
+            { target: 'refused', actions: [send({ type: 'ANSWER', outcome: 'failed' })] },
+          ],
+          REVERSE: reversesNothing,
+          STATUS: [{ guard: 'not found is final', target: 'refused', ...says('absent') }, isUnclear],
+        },
+      },
+      /** The key is busy. No status is final while the call runs. */
+      running: {
+        on: {
+          FINISHES: { target: 'committed', actions: ['commit', 'answer the call'] },
+          CALL: { actions: [send({ type: 'ANSWER', outcome: 'busy' })] },
+          REVERSE: reversesNothing,
+          STATUS: isUnclear,
+        },
+      },
+      error_stored: {
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: reversesNothing, STATUS: says('absent') },
+      },
+      committed: {
+        on: {
+          CALL: [
+            { guard: 'the key is new', target: 'committed_twice', actions: [...commits] },
+            { actions: ['answer the call'] },
+          ],
+          REVERSE: [
+            { guard: 'the key is that of the call', actions: [accepts] },
+            { guard: 'it lands', target: 'reversed', actions: [...reverses] },
+            {
+              guard: 'it fails after the effect',
+              target: 'reversed',
+              actions: [
+                observe({ type: 'inverse.committed' }),
+                'note what is lacking',
+                send({ type: 'INVERSE', outcome: 'error' }),
+              ],
+            },
+            { guard: 'it lands later', target: 'reversing', actions: ['note what is lacking', accepts] },
+            { actions: [send({ type: 'INVERSE', outcome: 'failed' })] },
+          ],
+          STATUS: says('committed'),
+          MOVES_ON: { target: 'moved_on', actions: [observe({ type: 'target.changed' })] },
+        },
+      },
+      /** The inverse does not apply any more, and only one that ignores that has an effect: the wrong one. */
+      moved_on: {
+        on: {
+          CALL: { actions: ['answer the call'] },
+          REVERSE: [
+            { guard: 'it applies in any state', target: 'reversed', actions: [...reverses] },
+            { actions: [send({ type: 'INVERSE', outcome: 'failed' })] },
+          ],
+          STATUS: says('committed'),
+        },
+      },
+      committed_twice: {
+        on: {
+          CALL: { actions: ['answer the call'] },
+          REVERSE: { target: 'reversed_once_of_two', actions: [...reverses] },
+          STATUS: says('committed'),
+        },
+      },
+      /** The key of the inverse is used up, so the other effect stays. */
+      reversed_once_of_two: {
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: says('committed') },
+      },
+      /** The inverse was accepted or a composite compensates by itself, and the effect still stands (SAGA-66). */
+      reversing: {
+        on: {
+          'REVERSAL.lands': { target: 'reversed', actions: [observe({ type: 'inverse.committed' })] },
+          CALL: { actions: ['answer the call'] },
+          REVERSE: { actions: [accepts] },
+          STATUS: says('committed'),
+        },
+      },
+      reversed: {
+        on: {
+          CALL: { actions: ['answer the call'] },
+          REVERSE: [
+            { guard: 'inverses are repeated', target: 'reversed_twice', actions: [...reverses] },
+            { actions: [accepts] },
+          ],
+          STATUS: says('reversed'),
+        },
+      },
+      reversed_twice: {
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: says('reversed') },
+      },
+      /** The call was refused, or a status query has closed the door to it. */
+      refused: {
+        on: {
+          CALL: { actions: [send({ type: 'ANSWER', outcome: 'failed' })] },
+          REVERSE: reversesNothing,
+          STATUS: says('absent'),
+        },
+      },
+      /** A remote task has ended, and nothing has come of it (SAGA-46). */
+      without_effect: {
+        on: { CALL: { actions: [ends] }, REVERSE: reversesNothing, STATUS: says('absent') },
+      },
+      reversed_nothing: {
+        on: {
+          CALL: { guard: 'it lands', target: 'committed', actions: [...commits] },
+          REVERSE: { actions: [accepts] },
+          STATUS: says('absent'),
+        },
+      },
+    },
+  });
+  return { role: 'provider', machine, alphabet: PROVIDER_ALPHABET };
+}

@@ -1,0 +1,54 @@
+/** What the journal of a step can hear: orders of the plan, messages of its provider, and what happens by itself. */
+
+import { OPEN_OUTCOMES } from '../../../model/saga/observations.ts';
+import { LACKS, type SagaMessage, STEP_STATUSES } from './messages.ts';
+
+/** Orders of the plan to one step, by its name, and orders to all steps. */
+export type StepOrder = `${'CALL' | 'REVERSE' | 'LEAVE'}.${string}` | 'RESTART' | 'ACCEPT' | 'TRY_AGAIN';
+
+export type StepEvent =
+  | { readonly type: StepOrder }
+  | Extract<SagaMessage, { readonly type: 'ANSWER' | 'INVERSE' | 'STATE' | 'PROVED' }>
+  /** A status that shows the reversal, of an inverse that will bounce. The orchestrator cannot tell it from any other. */
+  | (Extract<SagaMessage, { readonly type: 'STATE' }> & { readonly bouncesLater: true })
+  | {
+      readonly type: /** The call that the journal holds is made. */
+        | 'GO'
+        /** No answer has come in time. */
+        | 'NO_ANSWER'
+        /** The provider is asked for the status. */
+        | 'ASK'
+        /** The call is made again. */
+        | 'REPEAT'
+        /** The circuit breaker of the provider opens. */
+        | 'BREAKER'
+        /** The journal is migrated to a new version. */
+        | 'MIGRATE'
+        /** A new version of the workflow is released. */
+        | 'RELEASE'
+        /** The time for which the provider remembers the key is over. */
+        | 'EXPIRE'
+        /** The notice arrives that a confirmed inverse was taken back. */
+        | 'BOUNCE'
+        /** Asking has not helped for long. */
+        | 'GIVE_UP';
+    };
+
+export const alphabetFor = (steps: readonly string[]): readonly StepEvent[] => [
+  ...steps.flatMap((step): readonly StepEvent[] => [
+    { type: `CALL.${step}` },
+    { type: `REVERSE.${step}` },
+    { type: `LEAVE.${step}` },
+  ]),
+  ...(['RESTART', 'ACCEPT', 'TRY_AGAIN'] as const).map((type): StepEvent => ({ type })),
+  ...(['ok', 'failed', 'completed', 'in part', ...OPEN_OUTCOMES, 'stored error'] as const).map(
+    (outcome): StepEvent => ({ type: 'ANSWER', outcome }),
+  ),
+  ...(['ok', 'failed', 'error', 'throttled'] as const).map((outcome): StepEvent => ({ type: 'INVERSE', outcome })),
+  ...STEP_STATUSES.flatMap((is) => LACKS.map((each): StepEvent => ({ type: 'STATE', is, lacks: each }))),
+  ...LACKS.map((each): StepEvent => ({ type: 'STATE', is: 'reversed', lacks: each, bouncesLater: true })),
+  { type: 'PROVED' },
+  ...(
+    ['GO', 'NO_ANSWER', 'ASK', 'REPEAT', 'BREAKER', 'MIGRATE', 'RELEASE', 'EXPIRE', 'BOUNCE', 'GIVE_UP'] as const
+  ).map((type): StepEvent => ({ type })),
+];

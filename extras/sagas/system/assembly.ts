@@ -1,0 +1,164 @@
+/**
+ * A saga as an assembly: the orchestrator's plan is the head, the journal of each step is a leg, its provider is the
+ * child, and the owner is the operator. Each step is a group of its own, so that orders and facts can name it.
+ */
+
+import { ownMachinesOf } from '../../../model/family/family.ts';
+import type { Group, Message } from '../../../model/outputs.ts';
+import { type Assembly, type Count, type Fact, withoutLog } from '../../../sims/model-checker/assembly.ts';
+import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
+import type { Observer } from '../../../sims/model-checker/observer.ts';
+import type { SagaDraft } from '../model/draft.ts';
+import { needsOfPlan, sagaMachineOf } from '../model/machines.ts';
+import { lackOf, type SagaMessage } from '../model/messages.ts';
+import type { PlanEvent } from '../model/orchestrator.ts';
+import type { PlannedStep, SagaPlan } from '../model/plan.ts';
+import {
+  CALL_FATES,
+  FAULTY_CALL_FATES,
+  FAULTY_INVERSE_FATE,
+  INVERSE_FATES,
+  type ProviderEvent,
+  REJECTIONS,
+  SELF_COMPENSATION,
+} from '../model/provider.ts';
+import type { StepEvent } from '../model/step-events.ts';
+import type { SagaBounds } from './bounds.ts';
+import type { CompiledSaga } from './compiled-saga.ts';
+import { group, spontaneousIn } from './happenings.ts';
+
+export function sagaAssembly(
+  draft: SagaDraft,
+  compiled: CompiledSaga,
+  bounds: SagaBounds,
+): Assembly & { readonly observer: Observer } {
+  const { plan } = compiled;
+  const { timers, messages } = ownMachinesOf(draft, needsOfPlan(plan));
+  const fired = timers.map(({ name, of }) =>
+    compiled.letter(
+      of === 'provider' ? 'child' : 'coordinator',
+      { type: 'timer.fired', timer: name },
+      of !== 'orchestrator',
+    ),
+  );
+  const all = plan.steps.map(group);
+  const planned = (kind: { readonly group: Group }): PlannedStep | undefined =>
+    plan.steps.find((each) => group(each) === kind.group);
+  const { facts, folds } = factsOf(plan);
+  return {
+    children: plan.steps.length,
+    ...withoutLog(),
+    kinds: plan.steps.map((each) => ({ group: group(each), verification: 'ok' })),
+    head: sagaMachineOf(draft, plan, 'orchestrator'),
+    leg: sagaMachineOf(draft, plan, 'journal'),
+    child: sagaMachineOf(draft, plan, 'provider'),
+    operator: sagaMachineOf(draft, plan, 'owner'),
+    timers: timers.map(({ name }) => name),
+    addedMessages: messages,
+    facts,
+    folds,
+    budgets: { ...bounds },
+    spontaneous: spontaneousIn(plan),
+    toldTo: (order) => {
+      const step = order.slice(order.indexOf('.') + 1) as Group;
+      return order.includes('.') ? [step] : all;
+    },
+    kindOf: (message) => JSON.stringify(message),
+    heardByChild: (message, kind) => [
+      ...heardByProvider(message, planned(kind)),
+      ...(bounds.errors > 0 ? faultsOf(message, planned(kind)) : []),
+      ...selfCompensationOf(message, planned(kind)),
+    ],
+    heardByLeg: (message) => [message, ...(bounds.bounces > 0 ? bouncesOf(message) : [])],
+    called: { leg: 'orchestrator' },
+    observer: {
+      ...monitorObserver(compiled, {
+        prologue: compiled.begun(),
+        end: compiled.ended(),
+        roleOf: (speaker) =>
+          speaker === 'child' || speaker === 'engine' || speaker === 'operator' ? speaker : 'coordinator',
+        fired: (_side, timer) => fired[timer] as number,
+      }),
+      about: (letter, step) => compiled.ofStep(letter, step),
+    },
+  };
+}
+
+const count = (tags: readonly string[], over: readonly Group[], from = over.length, to = over.length): Count => ({
+  tags,
+  over,
+  from,
+  to,
+});
+
+/** What the orchestrator sees of all steps together, in the order in which it reacts. */
+function factsOf({ steps }: SagaPlan): Pick<Assembly, 'facts' | 'folds'> {
+  const all = steps.map(group);
+  const seen = (event: PlanEvent, ...counts: readonly Count[]) => ({ fact: { name: factName(event), counts }, event });
+  const some = (...tags: readonly string[]) => count(tags, all, 1);
+  const none = (...tags: readonly string[]) => count(tags, all, 0, 0);
+  const found = [
+    seen({ type: 'STUCK' }, some(WAITS)),
+    seen({ type: 'DECIDED' }, none(WAITS)),
+    seen({ type: 'DONE' }, count(['done'], all)),
+    seen({ type: 'FAILED' }, some('failed', WAITS)),
+    seen({ type: 'ACCEPTED' }, count(['settled'], all), some('accepted')),
+    seen({ type: 'CLEAR' }, count(['settled'], all), none('accepted')),
+    ...steps.flatMap((each) => {
+      const own = [group(each)];
+      const before = each.after.map((step) => group({ step }));
+      const later = steps.filter(({ after }) => after.includes(each.step)).map(group);
+      return [
+        seen({ type: 'READY', step: each.step }, count(['planned'], own), ...optional('done', before)),
+        seen({ type: 'REVERSIBLE', step: each.step }, count(['stands'], own), ...optional('settled', later)),
+        seen({ type: 'STANDS', step: each.step }, count(['stands'], own)),
+      ];
+    }),
+  ];
+  const facts: readonly Fact[] = found.map(({ fact }) => fact);
+  return { facts, folds: found.map(({ fact, event }) => ({ fact: fact.name, event })) };
+}
+
+const WAITS = 'waits for the owner';
+const factName = (event: PlanEvent): string => ('step' in event ? `${event.type} ${event.step}` : event.type);
+const optional = (tag: string, over: readonly Group[]): readonly Count[] =>
+  over.length === 0 ? [] : [count([tag], over)];
+
+/** What else a provider that has faults may do with a request. */
+function faultsOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+  const said = message as unknown as SagaMessage;
+  if (said.type !== 'CALL' && said.type !== 'REVERSE') return [];
+  const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${said.type}_REJECTED`, outcome }));
+  if (said.type === 'CALL') return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...said, fate }))];
+  return [...rejections, { ...said, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
+}
+
+function selfCompensationOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+  const said = message as unknown as SagaMessage;
+  if (said.type !== 'CALL' || step?.closures.includes('contained') !== true) return [];
+  return [{ ...said, fate: SELF_COMPENSATION, lacks: lackOf(step.closures) }];
+}
+
+function bouncesOf(message: Message): readonly StepEvent[] {
+  const said = message as unknown as SagaMessage;
+  return said.type === 'STATE' && said.is === 'reversed' ? [{ ...said, bouncesLater: true }] : [];
+}
+
+/** What becomes of a call is the world's choice; the first is what usually happens. */
+function heardByProvider(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+  const said = message as unknown as SagaMessage;
+  switch (said.type) {
+    case 'CALL': {
+      const [lands, isRefused, endsTask, endsWithoutEffect, landsInPart] = CALL_FATES;
+      const fates = step?.isRemoteTask === true ? [endsTask, isRefused, endsWithoutEffect] : [lands, isRefused];
+      const isComposite = step?.closures.includes('contained') === true;
+      return [...fates, ...(isComposite ? [landsInPart] : [])].map((fate) => ({ ...said, fate }));
+    }
+    case 'REVERSE':
+      return INVERSE_FATES.map((fate) => ({ ...said, fate, lacks: lackOf(step?.closures ?? []) }));
+    case 'STATUS':
+      return step?.notFound === 'none' ? [] : [{ type: 'STATUS', isFinal: step?.notFound === 'final' }];
+    default:
+      return [said as unknown as ProviderEvent];
+  }
+}

@@ -1,0 +1,92 @@
+/** What happens by itself in a saga, and how long that takes in a run. People are slower than programs. */
+import type { Group } from '../../../model/outputs.ts';
+import type { Closure } from '../../../model/saga/observations.ts';
+import type { Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { PlanEvent } from '../model/orchestrator.ts';
+import type { OwnerEvent } from '../model/owner.ts';
+import type { PlannedStep, SagaPlan } from '../model/plan.ts';
+import type { ProviderEvent } from '../model/provider.ts';
+import type { StepEvent } from '../model/step-events.ts';
+import type { SagaBounds } from './bounds.ts';
+
+/** Steps have the names that the author gives them. */
+export const group = ({ step }: Pick<PlannedStep, 'step'>): Group => step as Group;
+
+/** How long after it has become possible, in ms. */
+export const SAGA_TIMES: Readonly<Record<string, number>> = {
+  'the saga begins': 1,
+  'the orchestrator makes the call that it has journaled': 5,
+  'no answer comes in time': 300,
+  'the orchestrator asks for the status': 100,
+  'the orchestrator repeats the call': 250,
+  'the orchestrator gives up asking': 4_000,
+  'the accepted reversal takes effect': 400,
+  'the slow call takes effect': 900,
+  'the confirmed inverse bounces': 100,
+  'receipts cover the whole composite': 250,
+  'the other organization acknowledges the compensation': 250,
+  'the owner has it tried again': 1_000,
+  'the owner accepts what remains': 3_000,
+};
+
+/** The budgets of the faults that a correct orchestrator may ignore in every state. */
+export const IGNORABLE: readonly (keyof SagaBounds)[] = ['breakers', 'migrations', 'releases', 'expiries'];
+
+export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
+  const plan = (name: string, event: PlanEvent, budget?: keyof SagaBounds): Spontaneous => ({
+    name,
+    at: 'head',
+    event,
+    ...(budget === undefined ? {} : { budget }),
+  });
+  const journal = (name: string, event: StepEvent, more: Pick<Spontaneous, 'budget' | 'of'> = {}): Spontaneous => ({
+    name,
+    at: 'leg',
+    event,
+    ...more,
+  });
+  const owner = (name: string, event: OwnerEvent): Spontaneous => ({ name, at: 'operator', event, when: 'STUCK' });
+  const provider = (
+    name: string,
+    event: ProviderEvent,
+    more: Pick<Spontaneous, 'budget' | 'of'> = {},
+  ): Spontaneous => ({ name, at: 'child', event, ...more });
+  const closedAs = (closure: Closure) => ({
+    of: steps.filter(({ closures }) => closures.includes(closure)).map(group),
+  });
+  const forgetful = steps.filter(({ remembersKeys, forgetsKeys }) => remembersKeys && forgetsKeys).map(group);
+  return [
+    plan('the saga begins', { type: 'START' }),
+    plan('the saga is taken back', { type: 'CANCEL' }, 'cancellations'),
+    plan('the orchestrator restarts', { type: 'RESTART' }, 'restarts'),
+    journal('the orchestrator makes the call that it has journaled', { type: 'GO' }),
+    journal('no answer comes in time', { type: 'NO_ANSWER' }),
+    journal('the orchestrator asks for the status', { type: 'ASK' }),
+    journal(
+      'the orchestrator repeats the call',
+      { type: 'REPEAT' },
+      {
+        of: steps.filter(({ remembersKeys }) => remembersKeys).map(group),
+      },
+    ),
+    journal('the circuit breaker opens', { type: 'BREAKER' }, { budget: 'breakers' }),
+    journal('the journal is migrated', { type: 'MIGRATE' }, { budget: 'migrations' }),
+    journal('a new version of the workflow is released', { type: 'RELEASE' }, { budget: 'releases' }),
+    journal('the orchestrator gives up asking', { type: 'GIVE_UP' }),
+    provider('the accepted reversal takes effect', { type: 'REVERSAL.lands' }),
+    provider('receipts cover the whole composite', { type: 'PROVES', closure: 'contained' }, closedAs('contained')),
+    provider(
+      'the other organization acknowledges the compensation',
+      { type: 'PROVES', closure: 'discharged' },
+      closedAs('discharged'),
+    ),
+    provider('the target leaves the state in which it can be reversed', { type: 'MOVES_ON' }, { budget: 'changes' }),
+    owner('the owner has it tried again', { type: 'TRY_AGAIN' }),
+    owner('the owner accepts what remains', { type: 'ACCEPT' }),
+    provider('the slow call takes effect', { type: 'FINISHES' }),
+    journal('the confirmed inverse bounces', { type: 'BOUNCE' }),
+    ...(forgetful.length === 0
+      ? []
+      : [journal('the provider forgets the key', { type: 'EXPIRE' }, { budget: 'expiries', of: forgetful })]),
+  ];
+}

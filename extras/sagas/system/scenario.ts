@@ -1,0 +1,61 @@
+/** The scenarios of sagas. */
+import * as z from 'zod';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { type TimedFaults, type TimedScenario, timedScenarioSchema } from '../simulator/scenario.ts';
+
+/** `providerFaults` adds errors and bounces to the fates. A saved tape counts on the fates of its own scenario. */
+export const sagaScenarioSchema = timedScenarioSchema.extend({ providerFaults: z.literal(true).optional() });
+export type SagaScenario = z.infer<typeof sagaScenarioSchema>;
+
+const NONE: TimedFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0, fate: 0 };
+
+const scenario = (name: string, about: string, faults: Partial<TimedFaults>): TimedScenario => ({
+  name,
+  about,
+  faults: { ...NONE, ...faults },
+  delays: [15, 60, 200, 450, 1_500],
+  maximumEvents: 3_000,
+});
+
+export const SAGA_SCENARIOS: readonly SagaScenario[] = [
+  scenario('refusals', 'providers refuse calls and inverses, or carry them out late; nothing else goes wrong', {
+    fate: 16,
+  }),
+  scenario('restarts', 'the orchestrator restarts at any moment, and sagas are taken back', {
+    delay: 12,
+    mishap: 24,
+    fate: 6,
+  }),
+  scenario('bad-network', 'calls and answers are lost, repeated and reordered, with everything else', {
+    delay: 16,
+    loss: 10,
+    duplication: 10,
+    mishap: 10,
+    fate: 8,
+  }),
+  {
+    ...scenario(
+      'providers',
+      'providers answer 500, 502, 504 and 429, keys are busy or hold an error, inverses bounce',
+      {
+        delay: 20,
+        loss: 12,
+        duplication: 6,
+        mishap: 16,
+        fate: 28,
+      },
+    ),
+    providerFaults: true,
+  },
+];
+
+/** `main`: all of them; `none`: nothing goes wrong; or one by its name. */
+export function sagaScenariosNamed(name: string): Parsed<readonly TimedScenario[]> {
+  if (name === 'main') return parsed(SAGA_SCENARIOS);
+  if (name === 'none') return parsed([scenario('none', 'nothing goes wrong', {})]);
+  const found = SAGA_SCENARIOS.find((each) => each.name === name);
+  const names = ['main', 'none', ...SAGA_SCENARIOS.map((each) => each.name)].join(', ');
+  return found === undefined
+    ? refused('--faults', `no scenario "${name}" of sagas`, `use one of ${names}`)
+    : parsed([found]);
+}

@@ -1,0 +1,158 @@
+/**
+ * Answers the claims for a changed draft, with the cheapest engine first: small searches, then a proof of what still stands, and
+ * larger searches only for what has no proof. An answer is final, so it can be printed at once.
+ */
+import type { PropertyId } from '../../../properties/property.ts';
+import type { ClaimAnswer, ProvedProperty } from '../../../properties/results/result.ts';
+import type { Theorem } from '../../../properties/theorems.ts';
+import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
+import type { ComparisonOptions } from '../compared-scenes.ts';
+import { BASELINE, CHANGED, type ClaimSearch, interruptibly, type Violation } from './search.ts';
+
+const MAX_VIEWS = 1_000_000;
+
+/** How some claims are checked. Each has a property of its own. */
+export interface ClaimPlan {
+  readonly theorems: readonly Theorem[];
+  /** A claim passes only if all of these end without a violation of it. */
+  readonly searches: readonly ClaimSearch[];
+  /** What they cover of a claim, in words. Closure is searched within narrower bounds than the others. */
+  readonly bounds: (property: PropertyId) => string;
+  readonly proof?: { readonly provable: Provable; readonly covers: (property: PropertyId) => string } | undefined;
+  /** They only look for a counterexample to a claim without a proof, so they need not end. */
+  readonly largerSearches?: readonly ClaimSearch[];
+  /** Why the changed draft need not keep a claim. */
+  readonly excuse?: (property: PropertyId) => string | undefined;
+  /** Why a claim cannot pass, whatever the searches find. */
+  readonly doubt?: (property: PropertyId) => string | undefined;
+}
+
+export async function proofsOf(
+  provable: Provable,
+  ids: readonly string[],
+  options: Pick<ComparisonOptions, 'stop' | 'pause' | 'onTables'>,
+): Promise<readonly ProvedProperty[]> {
+  if (ids.length === 0 || options.stop()) return [];
+  const { result, tables } = await interruptibly(proving(narrowed(provable, ids), MAX_VIEWS), options);
+  for (const each of tables) options.onTables?.(each);
+  return result.properties;
+}
+
+/** Every claim of the plan gets one answer, also after an interruption. They come in the order in which they were known. */
+export const answerClaims = (plan: ClaimPlan, options: ComparisonOptions): Promise<readonly ClaimAnswer[]> =>
+  new Answering(plan, options).all();
+
+class Answering {
+  private readonly plan: ClaimPlan;
+  private readonly options: ComparisonOptions;
+  private readonly answers: ClaimAnswer[] = [];
+  private readonly exercised = new Set<string>();
+  private readonly unfinished = new Map<string, string>();
+
+  constructor(plan: ClaimPlan, options: ComparisonOptions) {
+    this.plan = plan;
+    this.options = options;
+  }
+
+  async all(): Promise<readonly ClaimAnswer[]> {
+    const { searches, largerSearches = [], bounds, doubt } = this.plan;
+    for (const search of searches) await this.search(search);
+    for (const theorem of this.options.stop() ? [] : this.open()) {
+      const why = doubt?.(theorem.property) ?? this.unfinished.get(theorem.property);
+      if (why !== undefined) this.answer(theorem, { verdict: 'undecided', detail: why });
+    }
+    await this.prove();
+    for (const search of largerSearches) await this.search(search);
+    for (const theorem of this.open()) {
+      if (this.options.stop()) this.answer(theorem, { verdict: 'undecided', detail: 'the comparison was interrupted' });
+      else if (this.exercised.has(theorem.property))
+        this.answer(theorem, { verdict: 'passed', detail: bounds(theorem.property) });
+      else
+        this.answer(theorem, {
+          verdict: 'undecided',
+          detail: `it never comes up ${bounds(theorem.property)}`,
+          required: false,
+        });
+    }
+    return this.answers;
+  }
+
+  private open(): readonly Theorem[] {
+    return this.plan.theorems.filter(({ name }) => !this.answers.some(({ claim }) => claim === name));
+  }
+
+  private async search(search: ClaimSearch): Promise<void> {
+    const asked = this.open().filter(({ property }) => search.checks(property));
+    await this.options.pause?.();
+    if (asked.length === 0 || this.options.stop()) return;
+    this.options.show?.(`Checking the claims (${search.name})`);
+    const { violations, exercised, unfinished } = await search.run(
+      CHANGED,
+      asked.map(({ property }) => property),
+    );
+    for (const id of exercised) this.exercised.add(id);
+    const inBaseline = await this.violatedInBaseline(search, violations);
+    for (const theorem of asked) {
+      const { property } = theorem;
+      const violation = violations.find(({ run }) => run.property === property);
+      if (violation !== undefined)
+        this.answer(theorem, {
+          verdict: 'broken',
+          detail: violation.run.setting,
+          ...violation,
+          inBaseline: inBaseline.includes(property),
+        });
+      else if (unfinished !== undefined && !this.unfinished.has(property))
+        this.unfinished.set(property, `the search "${search.name}" did not end: ${unfinished}`);
+    }
+  }
+
+  /**
+   * The comparison of all properties later says whether the baseline keeps a claim in the other settings. It has no dishonest
+   * coordinator, so that claim is followed up here.
+   */
+  private async violatedInBaseline(where: ClaimSearch, violations: readonly Violation[]): Promise<readonly string[]> {
+    const ids = violations.map(({ run }) => run.property as PropertyId);
+    const isDishonest = this.plan.theorems.some(({ coordinator }) => coordinator === 'dishonest');
+    for (const search of ids.length === 0 ? [] : new Set([where, ...(isDishonest ? this.plan.searches : [])])) {
+      const found = (await search.run(BASELINE, ids)).violations;
+      if (found.length > 0) return found.map(({ run }) => run.property);
+    }
+    return [];
+  }
+
+  private async prove(): Promise<void> {
+    const { proof } = this.plan;
+    const open = this.open();
+    if (proof === undefined || open.length === 0) return;
+    this.options.show?.('Proving the claims');
+    const proofs = await proofsOf(
+      proof.provable,
+      open.map(({ property }) => property),
+      this.options,
+    );
+    for (const theorem of open) {
+      const { verdict, exercised } = proofs.find(({ property }) => property === theorem.property) ?? {};
+      if (verdict === 'proved' && exercised === true)
+        this.answer(theorem, { verdict, detail: proof.covers(theorem.property) });
+    }
+  }
+
+  private answer(
+    { name, statement, property, coordinator }: Theorem,
+    found: Pick<ClaimAnswer, 'verdict' | 'detail'> & Partial<ClaimAnswer>,
+  ): void {
+    const excuse = this.plan.excuse?.(property);
+    const answer: ClaimAnswer = {
+      claim: name,
+      statement,
+      property,
+      ...(coordinator && { coordinator }),
+      required: excuse === undefined,
+      ...found,
+      ...(excuse && { excuse }),
+    };
+    this.answers.push(answer);
+    this.options.onAnswer?.(answer);
+  }
+}

@@ -1,0 +1,197 @@
+/**
+ * Whether Theorem 1 and NoSplit of a changed draft rest on our repairs of the Internet-Draft. The change is applied to the reading
+ * that keeps only the basic repairs. Repairs interact, so an answer holds for the reading that was checked, and for no other.
+ */
+import type { Draft } from '../../../model/composite/draft.ts';
+import { editedTables } from '../../../model/composite/machines.ts';
+import { BASIC_REPAIRS, REPAIRS, suffixFor } from '../../../model/composite/repairs.ts';
+import {
+  PUBLISHED_SWITCHES,
+  REFERENCE_SWITCHES,
+  SWITCHES,
+  type SwitchName,
+} from '../../../model/composite/switches.ts';
+import type { Parsed } from '../../../model/input.ts';
+import { MachineRefused } from '../../../model/machine/machine-refused.ts';
+import { unaffectedMachines } from '../../../model/machine/unaffected.ts';
+import { ambiguity } from '../../../model/registry/index.ts';
+import type { ClaimAnswer, RepairsAnswer } from '../../../properties/results/result.ts';
+import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
+import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
+import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
+import { genericSearch } from '../../extras/own-models/generic-searches.ts';
+import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
+import { needsGenericEngine } from '../composite-settings.ts';
+import { proofsOf } from './answers.ts';
+import { CHANGED, specialisedSearch, type Violation } from './search.ts';
+
+/** How the changed draft is read under other switches. */
+export interface Rereading {
+  /** The switches that the author has named. They stay as they are. */
+  readonly namedSwitches: readonly string[];
+  withSuffix(suffix: string): Parsed<Draft>;
+}
+
+type Finding = Pick<RepairsAnswer, 'verdict' | 'detail' | 'needs' | 'run'>;
+type Options = Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>;
+
+interface Faults {
+  readonly name: string;
+  readonly bounds: CompositeBounds;
+}
+
+const CLAIMS = ['T1', 'NoSplit'];
+
+/** A child may also vote no. On this reading a child prepares however late it is asked, so without refusals an early COMMIT would look safe. */
+const ALL_TOGETHER: CompositeBounds = { ...USUAL, refusals: true };
+
+const ONE_AT_A_TIME: readonly Faults[] = [
+  { name: 'children that refuse', bounds: { ...CALM, refusals: true } },
+  { name: 'a crash of the coordinator', bounds: { ...CALM, coordinatorCrashes: 1 } },
+  { name: 'a crash of a child', bounds: { ...CALM, childCrashes: 1 } },
+  { name: 'an outage of the log', bounds: { ...CALM, logOutages: 1 } },
+  { name: 'lost replies to writes', bounds: { ...CALM, lostReplies: 'of writes' } },
+];
+
+class Undecided extends Error {}
+
+class RepairCheck {
+  private readonly changed: Draft;
+  private readonly takenBack: readonly SwitchName[];
+  private readonly rereading: Rereading;
+  private readonly options: Options;
+
+  constructor(changed: Draft, takenBack: readonly SwitchName[], rereading: Rereading, options: Options) {
+    this.changed = changed;
+    this.takenBack = takenBack;
+    this.rereading = rereading;
+    this.options = options;
+  }
+
+  async finding(): Promise<Finding> {
+    const reading = this.withoutFirst(this.takenBack.length);
+    const isGeneric = needsGenericEngine([this.changed, reading]);
+    const together = isGeneric ? [] : withBothAccesses(ALL_TOGETHER, reading);
+    const isProved = !isGeneric && (await this.isProved(reading, together));
+    const searches = [...ONE_AT_A_TIME, ...together.map((bounds) => ({ name: 'the usual faults together', bounds }))];
+    for (const faults of isProved ? [] : searches) {
+      const violation = await this.violationIn([this.changed, reading], faults, CLAIMS);
+      if (violation !== undefined) return this.neededRepair(reading, faults, violation);
+    }
+    const [fixedChart] = unaffectedMachines(editedTables(this.changed), editedTables(reading));
+    if (fixedChart !== undefined)
+      throw new Undecided(
+        `the file replaces the chart of "${fixedChart}", so no repair can be taken back in that chart`,
+      );
+    if (isProved)
+      return { verdict: 'proved', detail: 'for any number of children, under the usual faults and refusals' };
+    return {
+      verdict: 'passed',
+      detail: `with 2 children, under the usual faults and refusals${isGeneric ? ', one kind at a time' : ''}`,
+    };
+  }
+
+  /** The change, with so many of the repairs taken back. */
+  private withoutFirst(count: number): Draft {
+    const draft = this.rereading.withSuffix(suffixFor(this.takenBack.slice(0, count), PUBLISHED_SWITCHES));
+    if (!draft.ok) throw new Undecided(`the change cannot be applied to that reading: ${draft.problems[0]?.reason}`);
+    return draft.value;
+  }
+
+  private async isProved(reading: Draft, faults: readonly CompositeBounds[]): Promise<boolean> {
+    const proofs = await proofsOf(provableComposite(reading, plainAct(1), faults), CLAIMS, this.options);
+    return (
+      proofs.filter(({ verdict, exercised }) => verdict === 'proved' && exercised === true).length === CLAIMS.length
+    );
+  }
+
+  /** Searches the second draft. The first one fills the other column of the run. */
+  private async violationIn(
+    drafts: Pair<Draft>,
+    { name, bounds }: Faults,
+    claims: readonly string[],
+  ): Promise<Violation | undefined> {
+    const act = plainAct(2);
+    const search = needsGenericEngine(drafts)
+      ? genericSearch(
+          drafts,
+          { name, search: { act, bounds, mode: 'search', onlyOwn: false, ownFaults: false } },
+          this.options,
+        )
+      : specialisedSearch(
+          [new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])],
+          { name, judgedBy: 'steps', act, bounds },
+          this.options,
+        );
+    const { violations, unfinished } = await search.run(CHANGED, claims);
+    if (this.options.stop()) throw new Undecided('the comparison was interrupted');
+    if (violations.length === 0 && unfinished !== undefined)
+      throw new Undecided(`the search "${name}" did not end: ${unfinished}`);
+    return violations[0];
+  }
+
+  /** Bisects the list of repairs, down to two readings that differ in one repair: the claim holds with it, and breaks without it. */
+  private async neededRepair(reading: Draft, faults: Faults, violation: Violation): Promise<Finding> {
+    const claims = [violation.run.property];
+    if ((await this.violationIn([reading, this.changed], faults, claims)) !== undefined)
+      throw new Undecided(
+        `the change breaks ${violation.run.property} even with all repairs, in the search "${faults.name}"`,
+      );
+    let holding = { count: 0, draft: this.changed };
+    let breaking = { count: this.takenBack.length, draft: reading };
+    while (breaking.count - holding.count > 1) {
+      const count = Math.floor((holding.count + breaking.count) / 2);
+      const middle = { count, draft: this.withoutFirst(count) };
+      if ((await this.violationIn([holding.draft, middle.draft], faults, claims)) === undefined) holding = middle;
+      else breaking = middle;
+    }
+    const { run } = (await this.violationIn([holding.draft, breaking.draft], faults, claims)) ?? violation;
+    const repair = this.takenBack[holding.count] as SwitchName;
+    const { ambiguity: id } = SWITCHES[repair];
+    const { clauses = [], tension = '', recommendation = '' } = ambiguity(id) ?? {};
+    const needs = {
+      repair: `${repair}=${REFERENCE_SWITCHES[repair]}`,
+      ambiguity: id,
+      clauses,
+      passage: tension,
+      remedy: recommendation,
+      breaksIn: breaking.draft.name,
+    };
+    return { verdict: 'broken', detail: `in the search "${faults.name}"`, needs, run };
+  }
+}
+
+/** Undefined unless the draft is a change of `reference` that keeps both claims. */
+export async function repairsAnswer(
+  changed: Draft,
+  claims: readonly ClaimAnswer[],
+  rereading: Rereading,
+  { mostStates, stop, pause, show }: ComparisonOptions,
+): Promise<RepairsAnswer | undefined> {
+  const isKept = (id: string): boolean =>
+    claims.some(
+      ({ property, coordinator, verdict }) =>
+        property === id && coordinator === undefined && (verdict === 'proved' || verdict === 'passed'),
+    );
+  if (changed.base !== 'reference' || !CLAIMS.every(isKept) || stop()) return undefined;
+  const named = [...rereading.namedSwitches, ...Object.keys(changed.mutation?.setting ?? {})];
+  const setByAuthor = REPAIRS.filter(
+    (name) => named.includes(name) || changed.switches[name] !== REFERENCE_SWITCHES[name],
+  );
+  const others = REPAIRS.filter((name) => !setByAuthor.includes(name));
+  const reading = {
+    takenBack: others.filter((name) => !BASIC_REPAIRS.includes(name)),
+    remaining: others.filter((name) => BASIC_REPAIRS.includes(name)),
+    setByAuthor,
+  };
+  show?.('Checking which repairs of the Internet-Draft the claims need');
+  try {
+    const check = new RepairCheck(changed, reading.takenBack, rereading, { mostStates, stop, ...(pause && { pause }) });
+    return { ...reading, ...(await check.finding()) };
+  } catch (error) {
+    if (!(error instanceof Undecided || error instanceof MachineRefused)) throw error;
+    return { ...reading, verdict: 'undecided', detail: error.message };
+  }
+}

@@ -1,0 +1,121 @@
+/** The settings in which two drafts of the gate or of sagas are compared. */
+
+import type { PlannedStep, SagaPlan } from '../../extras/sagas/model/plan.ts';
+import { NO_MISHAPS, SAGA_MISHAPS, type SagaBounds } from '../../extras/sagas/system/bounds.ts';
+import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
+import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
+import { SMALL } from '../../sims/systems/delegation/verification.ts';
+import type { NamedSetting } from './compared-scenes.ts';
+
+/** What `verify` searches for a task. */
+export const settingsOfTask = (task: Delegation): readonly NamedSetting[] => [
+  { name: task.taskId, judgedBy: 'steps', task, bounds: DELEGATION_BOUNDS },
+  ...SMALL.map(
+    (bounds, index): NamedSetting => ({
+      name: `${task.taskId}, closure ${index + 1}`,
+      judgedBy: 'closure',
+      task,
+      bounds,
+    }),
+  ),
+];
+
+const stepsOf = ({ steps }: SagaPlan): string => steps.map(({ step }) => step).join(', ');
+
+const closureOf = (plan: SagaPlan): NamedSetting => ({
+  name: `${stepsOf(plan)}; closure`,
+  judgedBy: 'closure',
+  plan,
+  bounds: NO_MISHAPS,
+});
+
+/** One kind of mishap at a time. */
+export const settingsOfWorkflow = (plan: SagaPlan): readonly NamedSetting[] => [
+  ...SAGA_MISHAPS.map(
+    (mishap): NamedSetting => ({
+      name: `${stepsOf(plan)}; ${mishap}`,
+      judgedBy: 'steps',
+      plan,
+      bounds: { ...NO_MISHAPS, [mishap]: 1 },
+    }),
+  ),
+  closureOf(plan),
+];
+
+const step = (name: string, own: Partial<PlannedStep> = {}): PlannedStep => ({
+  step: name,
+  after: [],
+  hasInverse: true,
+  remembersKeys: true,
+  notFound: 'final',
+  isRemoteTask: false,
+  closures: [],
+  ...own,
+});
+
+/** A step for each kind of provider, and one that builds on another. */
+export const EVERY_KIND_OF_STEP: SagaPlan = {
+  workflow: 'saga',
+  afterFailedInverse: 'stop',
+  separatesDuties: true,
+  invariants: [],
+  steps: [
+    step('first'),
+    step('second', { after: ['first'] }),
+    step('forgetful', { notFound: 'provisional', forgetsKeys: true }),
+    step('remote', { isRemoteTask: true, closures: ['discharged'] }),
+    step('composite', { closures: ['contained'] }),
+    step('irreversible', { hasInverse: false, remembersKeys: false, notFound: 'none' }),
+  ],
+};
+
+const EVERY_MISHAP = Object.fromEntries(SAGA_MISHAPS.map((mishap) => [mishap, 1])) as unknown as SagaBounds;
+
+/** Each kind of step alone under every mishap, and two steps in a row with what turns them back. */
+export function usualSagaSettings(): readonly NamedSetting[] {
+  const { steps } = EVERY_KIND_OF_STEP;
+  const pair = { ...EVERY_KIND_OF_STEP, steps: steps.slice(0, 2) };
+  const alone = steps.filter(({ after }) => after.length === 0).map((each) => ({ ...pair, steps: [each] }));
+  const turned = { ...NO_MISHAPS, cancellations: 1, restarts: 1 };
+  const bounced = { ...NO_MISHAPS, cancellations: 1, bounces: 1 };
+  return [
+    ...alone.map(
+      (plan): NamedSetting => ({
+        name: `${stepsOf(plan)}; every fault`,
+        judgedBy: 'steps',
+        plan,
+        bounds: EVERY_MISHAP,
+      }),
+    ),
+    { name: `${stepsOf(pair)}; a cancel and a restart`, judgedBy: 'steps', plan: pair, bounds: turned },
+    { name: `${stepsOf(pair)}; a cancel and bounces`, judgedBy: 'steps', plan: pair, bounds: bounced },
+    ...[...alone, pair].map(closureOf),
+  ];
+}
+
+/** The workflows of these settings, each searched once with the given faults. */
+export function sagaSettingsWithin(usual: readonly NamedSetting[], bounds: SagaBounds): readonly NamedSetting[] {
+  const plans = new Set(usual.flatMap((setting) => ('plan' in setting ? [setting.plan] : [])));
+  return [...plans].flatMap((plan): readonly NamedSetting[] => [
+    { name: `${stepsOf(plan)}; the allowed faults`, judgedBy: 'steps', plan, bounds },
+    closureOf(plan),
+  ]);
+}
+
+/**
+ * Whether the sagas of one step in these settings still end after a restart and a cancel, as far as those are allowed. Longer sagas
+ * have too many states for that. `faults` names them for a report.
+ */
+export function closureAfterFaults(
+  settings: readonly NamedSetting[],
+  allowed: SagaBounds = EVERY_MISHAP,
+): { readonly settings: readonly NamedSetting[]; readonly faults: string } {
+  const [restarts, cancellations] = [Math.min(allowed.restarts, 1), Math.min(allowed.cancellations, 1)];
+  const faults = [...(cancellations > 0 ? ['a cancel'] : []), ...(restarts > 0 ? ['a restart'] : [])].join(' and ');
+  const bounds = { ...NO_MISHAPS, restarts, cancellations };
+  const withFaults = (setting: NamedSetting): readonly NamedSetting[] =>
+    setting.judgedBy === 'closure' && 'plan' in setting && setting.plan.steps.length === 1
+      ? [{ ...setting, name: `${setting.name} after ${faults}`, bounds }]
+      : [];
+  return { settings: faults === '' ? [] : settings.flatMap(withFaults), faults };
+}

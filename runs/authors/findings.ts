@@ -1,0 +1,146 @@
+/**
+ * The unsafe readings of the composite draft: each is explored again and gets the shortest schedule of
+ * every violation, the reading that repairs it, and a search of the repaired draft within the same bounds.
+ */
+
+import { type Draft, parseDraft } from '../../model/composite/draft.ts';
+import { PUBLISHED_SWITCHES, SWITCH_NAMES } from '../../model/composite/switches.ts';
+import { trusted } from '../../model/input.ts';
+import { ambiguity } from '../../model/registry/index.ts';
+import type { PropertyId } from '../../properties/property.ts';
+import { property } from '../../properties/registry.ts';
+import type { FindingResult, FindingsResult } from '../../properties/results/findings.ts';
+import { told } from '../../sims/model-checker/verified.ts';
+import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
+import { boundOptions } from '../../sims/systems/composite/model-checked/allowances.ts';
+import { CALM, type CompositeBounds, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import type { JobRunner, SceneJob } from '../workers/jobs.ts';
+import { DEFECTS } from './defects.ts';
+import { NEIGHBOUR_JOBS, togetherOnly } from './neighbours.ts';
+import type { Scene, SceneSetting } from './scenes.ts';
+
+/** A defect as two searches: one that must show it, and one of the repaired draft, which must not. */
+interface Trial {
+  readonly ambiguity: string;
+  readonly draft: string;
+  readonly repaired: string;
+  readonly children: number;
+  readonly bounds: CompositeBounds;
+  /** For the defect, and for the repair. */
+  readonly judgedBy: readonly [SceneSetting['judgedBy'], SceneSetting['judgedBy']];
+  readonly falls: readonly PropertyId[];
+}
+
+/**
+ * Theorem 2 as printed does not assume that a party ever decides. Here the draft stays the same, and the added
+ * assumption is the repair.
+ */
+const UNDECIDED: Trial = {
+  ambiguity: 'AMB-07',
+  draft: 'reference',
+  repaired: 'reference',
+  children: 2,
+  bounds: { ...CALM, coordinatorCrashes: 1 },
+  judgedBy: ['closure without A7', 'closure'],
+  falls: ['T2'],
+};
+
+const TRIALS: readonly Trial[] = [
+  ...DEFECTS.map(({ ambiguity: id, draft, repaired, children = 2, bounds, falls }): Trial => {
+    return {
+      ambiguity: id,
+      draft,
+      repaired,
+      children,
+      bounds: { ...CALM, ...bounds },
+      judgedBy: ['steps', 'steps'],
+      falls: Object.keys(falls) as readonly PropertyId[],
+    };
+  }),
+  UNDECIDED,
+].toSorted((a, b) => (a.ambiguity < b.ambiguity ? -1 : a.ambiguity > b.ambiguity ? 1 : 0));
+
+/** The text prints these readings, although no switch of their trials says so. */
+const PRINTED_WITHOUT_SWITCH: readonly string[] = ['AMB-03', UNDECIDED.ambiguity];
+
+/** More than any of these searches needs. A search that reaches the limit proves nothing, and the result says so. */
+const MOST_STATES = 2_000_000;
+
+/** Undefined if the search was stopped. */
+export async function findings(runner: JobRunner, options: Lanes): Promise<FindingsResult | undefined> {
+  const jobs = [...TRIALS.flatMap(jobsOf), ...NEIGHBOUR_JOBS];
+  const scenes = await inLanes(jobs, options, (job) => runner.do(job));
+  if (scenes.length < jobs.length) return undefined;
+  const tried = TRIALS.flatMap((trial, index) => {
+    const [wrong, right] = scenes.slice(2 * index);
+    return wrong === undefined || right === undefined ? [] : [concluded(trial, wrong, right)];
+  });
+  return { findings: tried, neighbours: togetherOnly(scenes.slice(2 * TRIALS.length)) };
+}
+
+function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], falls }: Trial): readonly SceneJob[] {
+  const job = { kind: 'scene', mostStates: MOST_STATES } as const;
+  const setting = { act: plainAct(children), bounds };
+  return [
+    { ...job, draft, setting: { ...setting, judgedBy: wrong }, until: falls },
+    { ...job, draft: repaired, setting: { ...setting, judgedBy: right } },
+  ];
+}
+
+function concluded(trial: Trial, wrong: Scene, right: Scene): FindingResult {
+  const { falls, repaired } = trial;
+  const schedules = falls.flatMap((id) =>
+    wrong.fallen
+      .filter((each) => each.property === id)
+      .map(({ way }) => ({ property: id, rule: property(id).rule, schedule: told(way) })),
+  );
+  const missing = falls.filter((id) => schedules.every((each) => each.property !== id));
+  const stillFalls = right.fallen.some((each) => falls.includes(each.property));
+  return {
+    ...about(trial),
+    confirmed: missing.length === 0,
+    missing,
+    schedules,
+    repair: {
+      draft: repaired,
+      change: repairOf(trial),
+      states: right.states,
+      verdict: stillFalls ? 'violated' : right.upTo === null ? 'held' : 'not judged',
+    },
+  };
+}
+
+function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: Trial) {
+  const row = ambiguity(id);
+  const { switches, mutation } = draftNamed(draft);
+  const reference = draftNamed('reference').switches;
+  const differs = SWITCH_NAMES.filter((name) => switches[name] !== reference[name]);
+  return {
+    ambiguity: id,
+    clauses: row?.clauses ?? [],
+    says: row?.tension ?? '',
+    draft,
+    children,
+    isPrinted:
+      PRINTED_WITHOUT_SWITCH.includes(id) || differs.some((name) => switches[name] === PUBLISHED_SWITCHES[name]),
+    changed: mutation?.title ?? null,
+    bounds: namedBounds(bounds),
+    options: boundOptions(bounds),
+    withoutA7: wrong === 'closure without A7',
+  };
+}
+
+/** The readings that the repair changes, as in a draft name. */
+function repairOf({ draft, repaired, judgedBy: [judgedBy] }: Trial): readonly string[] {
+  if (judgedBy === 'closure without A7') return ['A7=on'];
+  const [wrong, right] = [draftNamed(draft), draftNamed(repaired)];
+  return [
+    ...SWITCH_NAMES.filter((name) => wrong.switches[name] !== right.switches[name]).map(
+      (name) => `${name}=${right.switches[name]}`,
+    ),
+    ...(wrong.mutation === undefined ? [] : [`without ${wrong.mutation.id}`]),
+  ];
+}
+
+const draftNamed = (name: string): Draft => trusted(parseDraft(name));

@@ -1,0 +1,199 @@
+/** Campaigns in the database: what was planned, what is done of it, and what is open. */
+import * as z from 'zod';
+import { actDigest } from '../../../model/composite/digest.ts';
+import { type Parsed, parsed } from '../../../model/input.ts';
+import {
+  Chain,
+  headerLine,
+  type QueuedCampaign,
+  type RunHeader,
+  RunReader,
+  type RunUnit,
+  unitLine,
+} from '../../../reports/index.ts';
+import { blockKey, blockValue } from '../../../sims/run/block-journal.ts';
+import type { BlockResult } from '../../../sims/run/campaign.ts';
+import { type Block, blocksOf } from '../../../sims/run/parts.ts';
+import type { ReadPlan, WholePlan } from '../../../sims/run/plan.ts';
+import type { SentDraft, System } from '../../../sims/system.ts';
+import { EXIT } from '../../exit-code.ts';
+import { systemFrom } from '../../inputs/recorded-system.ts';
+import { systemNamed, systemOf } from '../../kinds/index.ts';
+import { canAddUp, readPlanOf } from '../../store/earlier-parts.ts';
+import { VERSION } from '../../version.ts';
+import { type Database, DatabaseProblem, rowsOf } from './database.ts';
+import { QUEUE } from './tables.ts';
+
+/** A worker does the jobs that it knows by name: those of its own release, and of the `file` of code that it was given. */
+export const taskOf = (release: string, file?: string): string =>
+  `block ${release}${file === undefined ? '' : ` ${actDigest(file)}`}`;
+
+/** These are made of functions, which cannot travel as tables, and no worker runs code that only the database names. */
+const needsFile = (kind: WholePlan['kind']): boolean => kind === 'system' || kind === 'open composite';
+
+export const blockJob = z.object({ campaign: z.string(), from: z.int().min(0), runs: z.int().min(1) });
+
+/** What was done, or is a job already, is left as it is, so that this can be repeated. */
+const ADD = `
+select count(*)::int as number from ${QUEUE}.add_jobs(array(
+  select json_populate_record(null::${QUEUE}.job_spec, json_build_object(
+    'identifier', $2::text, 'max_attempts', $3::int, 'job_key', $1::text || ' ' || first_run,
+    'payload', json_build_object('campaign', $1::text, 'from', first_run, 'runs', runs)))
+  from unnest($4::int[], $5::int[]) as planned (first_run, runs)
+  where not exists (select from finality.blocks where campaign = $1 and blocks.first_run = planned.first_run)
+    and not exists (select from ${QUEUE}.jobs where key = $1 || ' ' || planned.first_run)
+  order by first_run))`;
+
+/** Those that failed for good get all their attempts again. */
+const RETRY = `
+select count(*)::int as number from ${QUEUE}.reschedule_jobs(
+  array(select id from ${QUEUE}.jobs where key like $1 || ' %' and locked_at is null and attempts >= max_attempts),
+  run_at => now(), attempts => 0, max_attempts => $2)`;
+
+const numberRow = z.object({ number: z.int() });
+
+/** Under which a draft's file travels: as the tables and rules that were made of it, so that no worker runs its code. */
+const DRAFT = 'draft';
+
+function linesOf(header: RunHeader, { sent }: Pick<System, 'sent'>): readonly string[] {
+  const first = headerLine(header);
+  return [first, ...(typeof sent === 'string' ? [] : [unitLine({ key: DRAFT, value: sent }, new Chain(first))])];
+}
+
+export interface Enqueued {
+  readonly added: number;
+  readonly retried: number;
+}
+
+export async function enqueueCampaign(
+  database: Database,
+  name: string,
+  header: RunHeader,
+  { plan, system }: ReadPlan,
+  { attempts, retry }: { readonly attempts: number; readonly retry: boolean },
+): Promise<Enqueued> {
+  const blocks = blocksOf(plan);
+  return database.transaction(async (client) => {
+    const campaign = [name, header.release, linesOf(header, system).join('\n'), blocks.length];
+    const insert = 'insert into finality.campaigns (name, release, header, blocks) values ($1, $2, $3, $4)';
+    await rowsOf(client, z.unknown(), `${insert} on conflict do nothing`, campaign);
+    const [from, runs] = [blocks.map((each) => each.from), blocks.map((each) => each.runs)];
+    const task = taskOf(header.release, needsFile(plan.kind) ? plan.draft : undefined);
+    const [added] = await rowsOf(client, numberRow, ADD, [name, task, attempts, from, runs]);
+    const [retried] = retry ? await rowsOf(client, numberRow, RETRY, [name, attempts]) : [];
+    return { added: added?.number ?? 0, retried: retried?.number ?? 0 };
+  });
+}
+
+/** The digest in the plan says whether it arrived whole. */
+const draftSent = (name: string, sent: unknown): Parsed<System> =>
+  sent === undefined ? systemNamed(name) : parsed(systemOf(sent as SentDraft));
+
+export interface Planned extends ReadPlan {
+  readonly header: RunHeader;
+}
+
+/** Undefined where there is none of that name. `file`: code that the user has named, so that it may be run. */
+export async function plannedCampaign(database: Database, name: string, file?: string): Promise<Planned | undefined> {
+  const headerRow = z.object({ header: z.string() });
+  const [row] = await database.rows(headerRow, 'select header from finality.campaigns where name = $1', [name]);
+  if (row === undefined) return undefined;
+  const reader = new RunReader();
+  for (const line of row.header.split('\n')) reader.read(line);
+  const run = reader.end();
+  const sent = run.ok ? run.value.units.find(({ key }) => key === DRAFT)?.value : undefined;
+  const named = (draft: string, kind: WholePlan['kind'], act?: unknown): Parsed<System> => {
+    if (!needsFile(kind)) return draftSent(draft, sent);
+    if (draft === file) return parsed(systemFrom(draft, kind, undefined, [act]));
+    const remedy = `name it: --draft ${draft}`;
+    throw new DatabaseProblem(`${name} needs the code of ${draft}`, remedy, undefined, EXIT.badInput);
+  };
+  const read = run.ok ? readPlanOf(run.value.header, named) : run;
+  if (run.ok && !canAddUp(run.value.header))
+    throw new DatabaseProblem(
+      `${name} was enqueued by release ${run.value.header.release}, and this is ${VERSION}`,
+      'use the same release on every machine: another one may come to other results',
+      undefined,
+      EXIT.badInput,
+    );
+  if (run.ok && read.ok) return { header: run.value.header, ...read.value };
+  const [problem] = read.ok ? [] : read.problems;
+  throw new DatabaseProblem(`the plan of ${name} cannot be read: ${problem?.reason}`, 'enqueue the campaign again');
+}
+
+/** Twice the same is the same; of a campaign that was removed meanwhile nothing is kept. */
+export async function keepBlock(database: Database, campaign: string, block: BlockResult): Promise<void> {
+  await database.rows(
+    z.unknown(),
+    `insert into finality.blocks (campaign, first_run, value)
+     select name, $2, $3 from finality.campaigns where name = $1
+     on conflict (campaign, first_run) do update set times_done = blocks.times_done + 1`,
+    [campaign, block.from, JSON.stringify(blockValue(block))],
+  );
+}
+
+export async function isBlockDone(database: Database, campaign: string, { from }: Pick<Block, 'from'>) {
+  const sql = 'select first_run as number from finality.blocks where campaign = $1 and first_run = $2';
+  return (await database.rows(numberRow, sql, [campaign, from])).length > 0;
+}
+
+/** As the parts of a run have them. */
+export async function unitsOf(database: Database, campaign: string, plan: WholePlan): Promise<readonly RunUnit[]> {
+  const blockRow = z.object({ from: z.int(), value: z.unknown() });
+  const sql = 'select first_run as "from", value from finality.blocks where campaign = $1 order by first_run';
+  const blocks = new Map(blocksOf(plan).map((block) => [block.from, block]));
+  return (await database.rows(blockRow, sql, [campaign])).flatMap(({ from, value }) => {
+    const block = blocks.get(from);
+    return block === undefined ? [] : [{ key: blockKey({ draft: plan.draft, ...block }), value }];
+  });
+}
+
+const progressRow = z.object({
+  name: z.string(),
+  release: z.string(),
+  blocks: z.int(),
+  done: z.int(),
+  doing: z.int(),
+  waiting: z.int(),
+  failed: z.int(),
+  again: z.int(),
+  errors: z.array(z.object({ from: z.int(), attempts: z.int(), error: z.string().nullable() })),
+});
+
+/** A job whose result is kept is done, even where the queue has not heard of it yet. */
+const PROGRESS = `
+with jobs as (
+  select split_part(key, ' ', 1) as campaign, split_part(key, ' ', 2)::int as first_run, attempts, last_error,
+    case when locked_at is not null then 'doing' when attempts >= max_attempts then 'failed' else 'waiting' end as state
+  from ${QUEUE}.jobs where key is not null
+), open as (
+  select * from jobs where not exists (
+    select from finality.blocks where blocks.campaign = jobs.campaign and blocks.first_run = jobs.first_run)
+)
+select name, release, blocks,
+  (select count(*)::int from finality.blocks where campaign = name) as done,
+  (select count(*)::int from open where campaign = name and state = 'doing') as doing,
+  (select count(*)::int from open where campaign = name and state = 'waiting') as waiting,
+  (select count(*)::int from open where campaign = name and state = 'failed') as failed,
+  (select count(*)::int from finality.blocks where campaign = name and times_done > 1) as again,
+  array(
+    select json_build_object('from', first_run, 'attempts', attempts, 'error', last_error) from open
+    where campaign = name and (state = 'failed' or last_error is not null) order by state, first_run limit 5
+  ) as errors
+from finality.campaigns where $1::text is null or name = $1 order by added_at, name`;
+
+/** Of all campaigns, or of one. */
+export async function progressOf(database: Database, name?: string): Promise<readonly QueuedCampaign[]> {
+  return database.rows(progressRow, PROGRESS, [name ?? null]);
+}
+
+/** With what was done of it and what is open; a block that is being done comes to nothing. */
+export async function removeCampaign(database: Database, name: string): Promise<boolean> {
+  return database.transaction(async (client) => {
+    const sql = 'delete from finality.campaigns where name = $1 returning 1 as number';
+    const removed = await rowsOf(client, numberRow, sql, [name]);
+    const open = `select id from ${QUEUE}.jobs where key like $1 || ' %'`;
+    await rowsOf(client, z.unknown(), `select id from ${QUEUE}.complete_jobs(array(${open}))`, [name]);
+    return removed.length > 0;
+  });
+}

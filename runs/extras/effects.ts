@@ -1,0 +1,306 @@
+/** Tests a program as it is: the search over the faults at its calls, as an effects file describes them. */
+
+import { dirname, resolve } from 'node:path';
+import { bySchema } from '../../model/files/document.ts';
+import { nearestText } from '../../model/nearest-name.ts';
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
+import { EXIT } from '../exit.ts';
+import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
+import { formOfScripts } from '../fingerprints/script-form.ts';
+import { filesOfCommand, isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { formOfFile, shortDigest } from '../fingerprints/test-form.ts';
+import { InputError, orThrow, usageError } from '../input-error.ts';
+import { fileFrom } from '../inputs/document-file.ts';
+import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
+import { isBeingTerminated } from '../interrupt.ts';
+import type { ConformanceOptions } from '../library/conformance-plan.ts';
+import { pathOf } from '../library/given.ts';
+import { refuseMisspeltOptions } from '../library/option-names.ts';
+import type { Outcome, RunOptions } from '../library/outcome.ts';
+import { concealed } from '../library/target.ts';
+import { finishTest, limitsOf, openTest, untilEnded } from '../library/test-run.ts';
+import { notice } from '../notices.ts';
+import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
+import { concealing } from '../secrets.ts';
+import { headerOfTest } from '../store/open-run.ts';
+import { refuseOverwriting } from '../store/results.ts';
+
+type Shared =
+  | 'jobs'
+  | 'timeout'
+  | 'timeBudget'
+  | 'seed'
+  | 'shard'
+  | 'sources'
+  | 'corpus'
+  | 'powerLoss'
+  | 'failFast'
+  | 'maxFailures';
+
+export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Shared>, Containment {
+  /** A saved failure, or a folder of them, to replay in place of the search. */
+  readonly schedule?: string;
+  /** The most faults in one schedule: 1, 2 (the default) or 3. */
+  readonly depth?: Count;
+  /** Tries only these faults. One text may have several, with commas between. */
+  readonly only?: string | readonly string[];
+  /** Plays every pair, without pruning. */
+  readonly all?: boolean;
+  /** Leaves the program's clock alone, so that every wait takes real time. */
+  readonly realTime?: boolean;
+  /** How many schedules of three faults are sampled. */
+  readonly runs?: Count;
+}
+
+export interface Containment {
+  /** Run the program in a network namespace of its own. This is the default where the machine allows it. */
+  readonly contain?: boolean;
+  /** Says that nothing which the program can reach is a production system. */
+  readonly yesSandbox?: boolean;
+}
+
+export interface EffectsTested extends Outcome<ConformanceResult> {
+  /** The failures, each as the content of a file for `schedule` or `corpus`. */
+  readonly schedules: EffectsResult['schedules'];
+}
+
+const DEPTH = 2;
+const SAMPLES = 200;
+
+export async function testEffects(file: string | URL, options: EffectsOptions = {}): Promise<EffectsTested> {
+  refuseMisspeltOptions('testEffects', options);
+  const path = pathOf(file);
+  refuseOverwriting(path, options);
+  const { budgetMs, seconds, jobs, shard } = limitsOf(options);
+  const maxFailures =
+    options.failFast === true
+      ? 1
+      : options.maxFailures
+        ? integerFrom('--max-failures', options.maxFailures, 1, 100)
+        : undefined;
+  const leftOut = faultsBeside(options);
+  const whole = await specFrom(path, options, seconds);
+  const spec = {
+    ...whole,
+    isSelected: leftOut.length > 0,
+    unselected: leftOut.filter((fault) => !whole.without?.includes(fault)),
+    without: [...new Set([...(whole.without ?? []), ...leftOut])],
+  };
+  const here = resolve(dirname(path));
+  const { files, program } = namedFiles(path, spec, options.sources ?? []);
+  const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
+  const header = headerOfTest({ files: [...files, ...filesOfOptions(options)], program }, plan, shard);
+  /** As it is written: what a client has sent may differ from run to run. */
+  const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
+  const run = openTest(
+    {
+      ...header,
+      test: { ...formOfFile(EFFECTS.name, written), ...formOfScripts(written, path), ...formOfOrder(spec) },
+    },
+    options,
+    'the program is still the same',
+  );
+  const conceal = concealingOf(spec);
+  try {
+    const found = await untilEnded(options, seconds, ({ signal }) =>
+      EFFECTS.search(plan, {
+        spec,
+        here,
+        jobs,
+        signal,
+        isUrgent: isBeingTerminated,
+        budgetMs,
+        maxFailures,
+        part: shard ?? undefined,
+        journal: {
+          recalled: (key) => run.recalled(key),
+          keep: (key, value) => run.keep(key, concealRun(value, conceal)),
+        },
+        progress: (text) => options.onProgress?.(text),
+        found: (text) => plan.only === null && notice(conceal(`found: ${text}`)),
+      }),
+    );
+    const { schedules } = found;
+    /** A replay must be told again that the upstream is a sandbox. */
+    const again =
+      remoteIn(spec) === undefined || !plan.isContained
+        ? {}
+        : { options: `--yes-sandbox ${found.result.options ?? ''}`.trim() };
+    return { ...finishTest(run, { result: conceal({ ...found.result, ...again }), schedules }, options), schedules };
+  } catch (error) {
+    throw concealed(error, conceal);
+  } finally {
+    run.close();
+  }
+}
+
+/** They are left out as if the file said so, which is how the gate learns of it. */
+function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.faults {
+  if (only === undefined) return [];
+  const faults = [...EFFECTS.faults, ...(powerLoss === true ? EFFECTS.syncFaults : [])];
+  const names = String(only)
+    .split(',')
+    .map((name) => name.trim());
+  const unknown = names.find((name) => !faults.some((fault) => fault === name));
+  if (unknown !== undefined)
+    throw usageError(
+      `--only: "${unknown}" is no fault (${nearestText(unknown, faults)})`,
+      `The faults are ${faults.join(', ')}.`,
+    );
+  return faults.filter((fault) => !names.includes(fault));
+}
+
+/** A file that has a `client` is complete only once that has been watched. */
+export async function specFrom(
+  path: string,
+  options: RunOptions & Containment,
+  seconds?: number,
+): Promise<EffectsSpec> {
+  const spec = fileFrom(path, EFFECTS.file);
+  if (spec.client === undefined) return spec;
+  const place = { here: resolve(dirname(path)), isContained: containment(options, spec) };
+  return untilEnded(options, seconds, async ({ signal }) => {
+    const played = await EFFECTS.withClientPlayed(spec, { ...place, signal });
+    if (signal.aborted)
+      throw new InputError(
+        path,
+        [{ pointer: '/client', reason: `${signal.reason}`, remedy: '' }],
+        options.signal?.aborted ? EXIT.interrupted : EXIT.inconclusive,
+      );
+    return orThrow(path, concealingOf(spec)(played.ok ? undefined : played) ?? played, EXIT.targetUnusable);
+  });
+}
+
+/** The names of calls and rules come from the file, and the search needs them back as they were. */
+function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unknown {
+  const { points, broken, alsoBroken, ending: end } = Object(run);
+  return { ...conceal(Object(run)), points, broken, alsoBroken, ending: end };
+}
+
+const routesOf = (spec: EffectsSpec) => [...spec.effects, ...EFFECTS.flowPartsOf(spec)].flatMap(({ routes }) => routes);
+
+/** Those that start no service. */
+function otherCommandsOf(spec: EffectsSpec): readonly string[] {
+  const { client, setup, recover, installed } = spec;
+  const commands = [
+    client,
+    setup,
+    recover,
+    ...installed.map((each) => each.setup),
+    ...routesOf(spec).map(({ run }) => run),
+  ];
+  return commands.filter((command) => command !== undefined);
+}
+
+/** The first of them starts the program, and is empty if that is running already. */
+const commandsOf = (spec: EffectsSpec): readonly string[] => [
+  ...spec.ownServices.map(({ run }) => run ?? ''),
+  ...otherCommandsOf(spec),
+];
+
+function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
+  const { server } = spec;
+  const inherited = [
+    ...(spec.passEnv ?? []),
+    ...spec.installed.flatMap((each) => each.server?.split(':').slice(1) ?? []),
+  ];
+  const passed = inherited.map((name) => [name, process.env[name]] as const);
+  const passwords = spec.installed.map(({ password }) => ['PASSWORD', password] as const);
+  const headers = [server, ...spec.ownServices, ...routesOf(spec)]
+    .flatMap((each) => Object.entries(each?.headers ?? {}))
+    .filter(([name]) => /auth|key|token|secret|cookie|signature/i.test(name));
+  return concealing(
+    commandsOf(spec),
+    process.env,
+    headers.map((header) => header.join(': ')),
+    [...[spec, ...spec.ownServices].flatMap(({ env = {} }) => Object.entries(env)), ...passwords, ...passed],
+  );
+}
+
+/** The file, and those that its commands name. They stand for the program only if every service has one. */
+function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[]): TargetFiles {
+  const here = dirname(path);
+  const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfCommand(run, here, cwd));
+  const others = otherCommandsOf(spec).map((run) => filesOfCommand(run, here, spec.cwd));
+  const files = [...services, ...others].flatMap((each) => each.files);
+  const programs = (spec.isSystem ? services : services.slice(0, 1)).map(({ program }) => program);
+  const isNamed = programs.every((program) => program.length > 0);
+  return { files: [path, ...files, ...sources], program: [...(isNamed ? programs.flat() : []), ...sources] };
+}
+
+/** The order of a file's fields means nothing, except that the first service gets the requests or is the script. */
+const formOfOrder = ({ isSystem, ownServices: [first] }: EffectsSpec): TestForm =>
+  isSystem ? { 'the first service': shortDigest(first.name) } : {};
+
+interface Reach extends Partial<Pick<EffectsSpec, 'server'>> {
+  readonly services: readonly Pick<EffectsSpec['services'][number], 'name' | 'upstream'>[];
+}
+
+const LOOPBACK = /^https?:\/\/(127\.0\.0\.1|localhost|\[::1\])(:\d+)?(\/|$)/;
+
+const remoteIn = ({ services }: Reach) =>
+  services.find(({ upstream }) => upstream !== undefined && !LOOPBACK.test(upstream));
+
+/**
+ * Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. That does not
+ * help a system with a `needForOwnHosts`.
+ */
+export function containment({ contain, yesSandbox }: Containment, spec: Reach, needForOwnHosts?: string): boolean {
+  const running = spec.server?.url;
+  const remote = remoteIn(spec);
+  const why =
+    running === undefined
+      ? contain === false
+        ? '--no-contain was given'
+        : EFFECTS.whyNotContained()
+      : 'the server is running already';
+  if (contain === true && why !== null) throw usageError(`--contain: ${why}`);
+  if (why !== null && contain !== false && needForOwnHosts !== undefined)
+    throw usageError(
+      `each service needs a host of its own, and the harness cannot make one: ${why}.`,
+      `Or let the services share one host, with --yes-sandbox. But ${needForOwnHosts}.`,
+    );
+  if (yesSandbox === true) return why === null;
+  if (remote !== undefined)
+    throw usageError(
+      `every schedule has real effects at the upstream of ${remote.name}`,
+      'Say --yes-sandbox if that is what it is for.',
+    );
+  if (why === null) return true;
+  throw usageError(
+    `the program cannot be contained: ${why}. Without containment, a client that ignores the base URL and the proxy variables reaches the real provider, with any key that it finds in a file.`,
+    'Say --yes-sandbox if nothing that it can reach is a production system.',
+  );
+}
+
+const failureFrom = (path: string): SavedFailure =>
+  fileFrom(path, { name: 'saved failure of effects', read: bySchema(EFFECTS.failureSchema) });
+
+function planOf(target: string, digest: string | null, spec: EffectsSpec, options: EffectsOptions): EffectsPlan {
+  const { schedule, corpus, runs } = options;
+  const depth = integerFrom('--depth', options.depth ?? (runs === undefined ? DEPTH : 3), 1, 3);
+  if (runs !== undefined && depth < 3)
+    throw usageError('--runs is the number of schedules with three faults: it needs --depth 3');
+  const only = schedule === undefined ? null : (isFolder(schedule) ? filesOf(schedule) : [schedule]).map(failureFrom);
+  const saved = only !== null || corpus === undefined ? [] : filesOf(corpus).map(failureFrom);
+  const samples = depth < 3 ? 0 : integerFrom('--runs', runs ?? SAMPLES, 1, 1_000_000);
+  const isContained = containment(options, spec, EFFECTS.needForOwnHosts(spec));
+  const powerLoss = options.powerLoss === true || only?.some((each) => each.options !== undefined) === true;
+  return {
+    role: EFFECTS.name,
+    target,
+    digest,
+    suite: EFFECTS.suite,
+    ...EFFECTS.scopeOf(spec, isContained, powerLoss),
+    ...(powerLoss && { powerLoss }),
+    ...(options.realTime === true && { realTime: true }),
+    isContained,
+    depth,
+    isPruned: options.all !== true,
+    samples,
+    seed: String(options.seed ?? '1'),
+    only,
+    ...(saved.length > 0 && { corpus: saved }),
+  };
+}

@@ -1,0 +1,51 @@
+/** Traces and journals, judged as they are read. */
+
+import { Journal } from '../../../extras/incidents/recovery/journal.ts';
+import { type RecoveryQuestion, recoveryOf } from '../../../extras/incidents/recovery/recovery.ts';
+import { TraceCheck, type TraceCheckOptions } from '../../../extras/incidents/trace-checker/trace-check.ts';
+import { unitWarning } from '../../../model/files/times.ts';
+import type { Recovery } from '../../../properties/results/recovery.ts';
+import type { TraceResult } from '../../../properties/results/trace-result.ts';
+import { shownName } from '../../files.ts';
+import { orThrow } from '../../input-error.ts';
+import { HeapGuard } from '../../inputs/heap-guard.ts';
+import { withoutSecrets } from '../../inputs/recorded.ts';
+import { type ByteSource, streamInto } from '../../inputs/stream.ts';
+import { notice } from '../../notices.ts';
+import { concealingBesideNames } from '../../secrets.ts';
+
+/** Reads no further than the first thing that is wrong. Only the heap limits how many composites are open. */
+export const checkTrace = (source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> =>
+  withoutSecrets(concealingBesideNames(process.env), () => resultOfTrace(source, name, options));
+
+async function resultOfTrace(source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> {
+  const check = new TraceCheck({ mostOpen: Number.POSITIVE_INFINITY, ...options });
+  orThrow(name, await streamInto(source, (chunk) => check.write(chunk)));
+  const result = orThrow(name, check.end(name));
+  if (check.timeUnit !== undefined) notice(`note: ${name}: ${unitWarning(check.timeUnit)}`);
+  return result;
+}
+
+/** The view and its text need about as much memory again as the entries. */
+const JOURNAL_SHARE = 0.5;
+const SAGAS_BETWEEN_CHECKS = 64;
+
+export const recoveryOfFiles = (question: RecoveryQuestion): Promise<Recovery> =>
+  withoutSecrets(concealingBesideNames(process.env), () => recoveryFrom(question));
+
+async function recoveryFrom(question: RecoveryQuestion): Promise<Recovery> {
+  const names = question.files.map(shownName).join(', ');
+  const heap = new HeapGuard(JOURNAL_SHARE);
+  const journal = new Journal(question.workflows);
+  for (const path of question.files) {
+    const name = shownName(path);
+    journal.begin(name);
+    orThrow(name, await streamInto(path, (chunk) => journal.write(chunk), heap));
+    orThrow(name, journal.end());
+  }
+  let sagas = 0;
+  const beforeEach = () => {
+    if (++sagas % SAGAS_BETWEEN_CHECKS === 0) orThrow(names, heap.check());
+  };
+  return recoveryOf(journal, { ...question, beforeEach });
+}

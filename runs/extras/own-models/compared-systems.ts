@@ -1,0 +1,111 @@
+/** Compares two systems of the open engine: each is verified, and each difference is shown by a schedule played on both. */
+
+import { walkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
+import { optionsOf, Space } from '../../../extras/own-models/engine/space.ts';
+import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { type OpenVerificationOptions, verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { possibleAt } from '../../../extras/own-models/engine/walk.ts';
+import type {
+  ComparedProperty,
+  ComparedVerdict,
+  ComparisonResult,
+  TellingSchedule,
+  VerificationResult,
+} from '../../../properties/results/result.ts';
+import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { Verified } from '../../../sims/model-checker/verified.ts';
+import { changeOf, type Pair } from '../../authors/compared-scenes.ts';
+import { type Replayed, sideBySide } from '../../authors/side-by-side.ts';
+
+/** In slices; undefined if it was interrupted. */
+export function* comparingSystems(
+  systems: Pair<OpenSystem>,
+  options: OpenVerificationOptions,
+): Slices<ComparisonResult | undefined> {
+  const first = yield* verifyingOpen(systems[0], options);
+  const second = first.interrupted ? first : yield* verifyingOpen(systems[1], options);
+  if (second.interrupted) return undefined;
+  const [a, b] = [first.result, second.result];
+  const all = new Map(systems.flatMap(({ properties }) => properties.map((each) => [each.id, each] as const)));
+  const properties = [...all.values()].map(({ id, kind }): ComparedProperty => {
+    const verdicts = [verdictOf(id, a, b), verdictOf(id, b, a)] as const;
+    return { property: id, verdicts, change: changeBetween(verdicts, kind === 'liveness') };
+  });
+  const upTo = ({ bounded, depth }: VerificationResult): number | null => (bounded === null ? null : depth);
+  const [before, after] = [boundsText(a), boundsText(b)];
+  return {
+    drafts: [a.draft, b.draft],
+    children: 0,
+    settings: [
+      {
+        name: before === after ? before : `${before}; CHANGED to ${after}`,
+        states: [a.states, b.states],
+        upTo: [upTo(a), upTo(b)],
+      },
+    ],
+    properties,
+    schedules: properties.flatMap(({ property, change }) => {
+      if (change === 'same') return [];
+      return change === 'broken' || change === 'sooner'
+        ? telling(property, 1, second, systems)
+        : telling(property, 0, first, systems);
+    }),
+  };
+}
+
+const boundsText = ({ bounds }: VerificationResult): string =>
+  bounds.map(({ name, value }) => (name === 'within' ? 'within its bounds' : `${name} ${value}`)).join(', ');
+
+function verdictOf(id: string, own: VerificationResult, other: VerificationResult): ComparedVerdict {
+  const [judged, beside] = [own, other].map(({ properties }) => properties.find(({ property }) => property === id));
+  const none = { steps: null, upTo: null, runs: null };
+  if (judged === undefined)
+    return { ...none, verdict: 'not judged', claimed: beside?.required === true, why: 'it has no such property' };
+  const { verdict, required: claimed, excuse } = judged;
+  const steps = own.failures.find(({ property }) => property === id)?.steps ?? null;
+  const isLost = verdict === 'not exercised' && beside?.verdict !== verdict;
+  const why =
+    verdict === 'held' || steps !== null ? null : (own.bounded ?? excuse ?? (isLost ? 'it cannot come up' : null));
+  return { ...none, verdict, claimed, steps, ...(why !== null && { why }) };
+}
+
+/** A `sometimes` is violated without a schedule, and the length of a way that never ends says nothing. */
+export function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness: boolean): ComparedProperty['change'] {
+  if (first.verdict !== 'violated') return second.verdict === 'violated' ? 'broken' : 'same';
+  if (second.verdict !== 'violated') return second.verdict === 'held' ? 'repaired' : 'same';
+  return isLiveness || first.steps === null || second.steps === null ? 'same' : changeOf(first, second);
+}
+
+export function telling(
+  id: string,
+  falls: 0 | 1,
+  { result, walks }: Verified,
+  systems: Pair<OpenSystem>,
+): readonly TellingSchedule[] {
+  const failure = result.failures.find(({ property }) => property === id);
+  const saved = walks?.find(({ property }) => property === id);
+  if (failure?.timeline === undefined || saved === undefined) return [];
+  const { rule, clauses, timeline } = failure;
+  const lastSeq = timeline.events.at(-1)?.seq ?? 0;
+  const trace = replayedOn(systems[falls], saved).trace.slice(0, lastSeq + 1);
+  const endless = timeline.goesOn === true ? failure.seen.slice(-1) : [];
+  const run = sideBySide({ timeline, trace, endless }, replayedOn(systems[falls === 0 ? 1 : 0], saved));
+  return [{ property: id, rule, clauses, falls, setting: boundsText(result), ...run }];
+}
+
+/** What a system does with a schedule, up to the first step that it cannot take. */
+function replayedOn(system: OpenSystem, { schedule, setting, property }: SavedWalk): Replayed {
+  const space = new Space(system.compiled, optionsOf(setting));
+  const { walk } = walkAgain(space, schedule);
+  const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);
+  /** The field `composite` has the name of the system, which is no difference in behaviour. */
+  const trace = walk.trace.slice(0, walk.steps[stuck]?.from).map((line) => ({ ...line, composite: '' }));
+  if (stuck >= 0) return { trace, ending: `does not take the step "${schedule[stuck]?.step}"` };
+  const judged = system.properties.find(({ id }) => id === property);
+  if (judged === undefined) return { trace, ending: `has no property ${property}` };
+  const onward = possibleAt(space, walk.state).find(({ step, changes }) => changes && !step.isFault);
+  if (judged.kind === 'liveness' && onward !== undefined)
+    return { trace, ending: `can go on with "${onward.step.name}"` };
+  return { trace, ending: `does not violate ${property} here` };
+}

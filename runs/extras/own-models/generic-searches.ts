@@ -1,0 +1,90 @@
+/** The searches for the claims of a composite whose draft needs the generic engine. */
+
+import {
+  OpenCompositeSystem,
+  openComposite,
+  scenariosFor,
+} from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { OPEN_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
+import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
+import { property } from '../../../properties/registry.ts';
+import { cutAt } from '../../../sims/run/run.ts';
+import { runTimeline } from '../../../sims/run/run-timeline.ts';
+import { sampling } from '../../../sims/run/sample.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { BASELINE, CHANGED, type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
+import type { ComparisonOptions, Pair } from '../../authors/compared-scenes.ts';
+import { sideBySide } from '../../authors/side-by-side.ts';
+import { telling } from './compared-systems.ts';
+import type { Setup } from './open-comparison.ts';
+
+const RUNS = 1_000;
+
+/** A violation of one of those would end a search before it has answered the claims. */
+const withoutOwnProperties = (draft: Draft): Draft =>
+  draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
+
+export function genericSearch(
+  drafts: Pair<Draft>,
+  { name, search }: Setup,
+  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>,
+): ClaimSearch {
+  const liveness = search.mode === 'ends';
+  const limits = {
+    mostStates: options.mostStates,
+    mostBytes: Number.POSITIVE_INFINITY,
+    symmetry: true,
+    ample: 0,
+    liveness,
+  };
+  const run: ClaimSearch['run'] = async (side, ids) => {
+    const systemOf = (draft: Draft) => openComposite(withoutOwnProperties(draft), search, ids.map(property));
+    const verified = await interruptibly(verifyingOpen(systemOf(drafts[side]), limits), options);
+    const { failures, properties, bounded } = verified.result;
+    const violations = failures.flatMap(({ property: id, steps }) =>
+      telling(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map((told) => ({
+        steps,
+        run: { ...told, setting: name },
+      })),
+    );
+    const rest = ids.filter((id) => !failures.some((failure) => failure.property === id));
+    /** The search ends at its first violation, so the other claims need another one. */
+    if (rest.length > 0 && rest.length < ids.length) {
+      const further = await run(side, rest);
+      return { ...further, violations: [...violations, ...further.violations] };
+    }
+    const unjudged = properties.find(({ verdict }) => verdict === 'not judged');
+    const isTooLarge = verified.result.states >= options.mostStates;
+    return {
+      violations,
+      exercised: properties.filter(({ verdict }) => verdict === 'held').map((each) => each.property),
+      unfinished: isTooLarge ? TOO_MANY_STATES : (bounded ?? (unjudged && (unjudged.excuse ?? TOO_MANY_STATES))),
+    };
+  };
+  return { name, checks: (id) => (property(id).kind === 'liveness') === liveness, run };
+}
+
+/** Seeded runs mix the faults that the searches take one at a time. */
+export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): ClaimSearch => ({
+  name: 'seeded runs',
+  checks: () => true,
+  async run(side, ids) {
+    const draft = drafts[side];
+    const system = new OpenCompositeSystem(draft, options.allowed);
+    const { properties } = system;
+    const act = plainAct(options.children);
+    const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
+    const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
+    const { violated } = await interruptibly(sampling(system, [{ plan, runs: RUNS }], others), options);
+    const violations = [...violated].map(([id, { run, violation, length }]) => {
+      const { rule, clauses } = property(id);
+      const violating = { timeline: runTimeline(system, run, violation), trace: cutAt(run, violation) };
+      /** The choices of a run fit only the parties of its own draft. */
+      const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
+      const setting = `seeded runs, ${run.scenario.name}`;
+      return { steps: length.steps, run: { property: id, rule, clauses, falls: side, setting, ...shown } };
+    });
+    return { violations, exercised: [] };
+  },
+});

@@ -1,0 +1,112 @@
+/** A file of code that is given as the subject of a command: a system or a protocol of one's own. */
+import { basename } from 'node:path';
+import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { EACH_PIECE, type Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
+import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
+import { systemPieces } from '../../../extras/own-models/system/pieces.ts';
+import { isSystem, readSystem, systemModel } from '../../../extras/own-models/system/system-model.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
+import { OMIT } from '../../../model/machine/omissions.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
+import type { Model } from '../../../model/system/model.ts';
+import { settingsOf } from '../../../model/system/parameters.ts';
+import { isDocumentName, readBytes } from '../../files.ts';
+import { orThrow, usageError } from '../../input-error.ts';
+import { codeFromFile, fileOfDraft, isDraftFile, protocolFromValue } from '../../inputs/drafts/draft-file.ts';
+import { type Loaded, loadedValue } from '../../inputs/drafts/in-process.ts';
+import { definitionWith, isSetting } from '../../inputs/settings.ts';
+
+/** A system as its file has it. */
+export interface OwnDefinition {
+  /** With its revision and the values of its parameters, as commands take it. */
+  readonly file: string;
+  readonly digest: string;
+  readonly definition: SystemDefinition;
+}
+
+export type Own = ProtocolSystem | (OwnDefinition & { readonly more: readonly string[] });
+
+/**
+ * `value`: the definition, if the caller has made it in this process. `foundIn`: the name of the system in a saved failure, whose
+ * settings it takes over.
+ */
+export function ownFrom(name: string, value?: object, foundIn?: string): Own {
+  if (value !== undefined && !isSystem(value)) return new ProtocolSystem(orThrow(name, protocolFromValue(name, value)));
+  const [file = '', ...more] = name.split('+');
+  const code = value === undefined ? orThrow(name, codeFromFile(name)) : { file, more, ...loadedValue(value) };
+  return 'protocol' in code ? new ProtocolSystem(code) : systemIn(code, foundIn);
+}
+
+function systemIn(
+  code: Loaded & { readonly file: string; readonly more: readonly string[] },
+  foundIn?: string,
+): Exclude<Own, ProtocolSystem> {
+  const built = orThrow(code.file, definitionWith(code.definition, code.more.filter(isSetting), foundIn));
+  const file = [code.file, ...settingsOf(built)].join('+');
+  const omissions = code.more.filter((each) => !isSetting(each));
+  return { file, digest: code.digest, definition: orThrow(file, readSystem(built)), more: omissions };
+}
+
+export function ownSystemFrom(name: string, value?: object, foundIn?: string): ProtocolSystem | OpenSystem {
+  const own = ownFrom(name, value, foundIn);
+  return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
+}
+
+/** A protocol of one's own, and the same without each of its pieces in turn. */
+export function piecesFrom(file: string): {
+  readonly whole: ProtocolSystem;
+  readonly incomplete: readonly Incomplete[];
+} {
+  const code = orThrow(file, codeFromFile(`${file}+${OMIT}${EACH_PIECE}`));
+  if (!('protocol' in code)) throw usageError(`${file} is a system, not a protocol`);
+  const { protocol, incomplete = [] } = code;
+  return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
+}
+
+export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<OpenSystem> {
+  const made = mutantOf(own, more);
+  return made.ok ? parsed(new OpenSystem({ ...made.value, digest: own.digest })) : made;
+}
+
+export interface Made {
+  readonly name: string;
+  readonly definition: SystemDefinition;
+  readonly model: Model;
+}
+
+/** Without the pieces that `more` names, each as `omit=PIECE`. */
+export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<Made> {
+  const name = basename(file).replace(/\.[cm]?[jt]s([@+].*)?$/, '');
+  /** Only the whole has its names checked. */
+  let model = systemModel(definition, name);
+  let rest = definition;
+  for (const each of more) {
+    if (!model.ok) break;
+    const pieces = systemPieces(rest, model.value);
+    const piece = each.slice(OMIT.length);
+    const without = pieces.get(piece);
+    if (without === undefined)
+      return refused(
+        `+${each}`,
+        `no piece has that name: ${nearestText(piece, pieces.keys())}`,
+        `finality mutate ${file} names them all`,
+      );
+    rest = without();
+    model = systemModel(rest, name, true);
+  }
+  return model.ok ? parsed({ name: [file, ...more].join('+'), definition: rest, model: model.value }) : model;
+}
+
+/** For commands that also take drafts: undefined unless the name is that of a system's file. */
+export function systemDefinitionIn(name: string): Exclude<Own, ProtocolSystem> | undefined {
+  if (!isDraftFile(name) || isDocumentName(name)) return undefined;
+  /** That saves running a draft twice. */
+  const isDraft = fileOfDraft(name).some((path) => {
+    const bytes = readBytes(path, LIMITS.draftBytes);
+    return bytes.ok && /\bextends: *['"]/.test(Buffer.from(bytes.value).toString());
+  });
+  const code = isDraft ? undefined : codeFromFile(name);
+  if (code?.ok !== true || 'protocol' in code.value) return undefined;
+  return systemIn(code.value);
+}

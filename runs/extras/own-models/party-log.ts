@@ -1,0 +1,114 @@
+/** Checks recorded logs against the machines, observers and properties of a system. */
+
+import { MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
+import { MAX_NESTING } from '../../../conformance/io/values.ts';
+import { LogCheck } from '../../../extras/own-models/party/log-check.ts';
+import { JsonLines } from '../../../model/files/json-lines.ts';
+import { parsed } from '../../../model/input.ts';
+import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { formOfDefinition } from '../../fingerprints/system-form.ts';
+import { badInput, orThrow, usageError } from '../../input-error.ts';
+import { withoutSecrets } from '../../inputs/recorded.ts';
+import { streamInto } from '../../inputs/stream.ts';
+import { isPath, pathOf } from '../../library/given.ts';
+import { refuseMisspeltOptions } from '../../library/option-names.ts';
+import { type Outcome, openRun } from '../../library/outcome.ts';
+import { finishTest } from '../../library/test-run.ts';
+import { PARTY } from '../../roles.ts';
+import { concealing, LoggedValues } from '../../secrets.ts';
+import { headerOf } from '../../store/open-run.ts';
+import { refuseOverwriting } from '../../store/results.ts';
+import { type CheckOptions, sourceOf, type TraceInput } from '../incidents/check.ts';
+import { type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
+
+type OfTraces = 'draft' | 'trust' | 'require' | 'rogueCoordinator';
+
+export interface PartyLogOptions
+  extends Omit<CheckOptions, OfTraces>,
+    Required<Pick<SystemOptions, 'system'>>,
+    Pick<SystemOptions, 'set'> {
+  /** The run is over, and each log has all that its party has done. */
+  readonly complete?: boolean;
+}
+
+interface NamedLog {
+  readonly log: TraceInput;
+  readonly name: string;
+}
+
+/** Several logs of one run are given as `{ logs }`, since a list is the lines of one. */
+export async function checkPartyLog(
+  log: TraceInput | { readonly logs: readonly TraceInput[] },
+  options: PartyLogOptions,
+): Promise<Outcome<ConformanceResult>> {
+  refuseMisspeltOptions('checkPartyLog', options);
+  const all = typeof log === 'object' && 'logs' in log ? log.logs : [log];
+  const paths = all.flatMap((each) => (isPath(each) ? pathOf(each) : []));
+  if (all.length === 0 || new Set(all).size < all.length) throw usageError('give at least one log, and each only once');
+  for (const path of [undefined, ...paths]) refuseOverwriting(path, options);
+  const system = systemGiven(options);
+  const nameOf = (index: number): string => (all.length === 1 ? (options.name ?? 'the log') : `log ${index + 1}`);
+  const logs = all.map((each, index) => ({ log: each, name: isPath(each) ? pathOf(each) : nameOf(index) }));
+  const complete = options.complete === true;
+  const values = new LoggedValues();
+  const conceal = concealing([], process.env, [], [], values);
+  const result = await withoutSecrets(conceal, () => resultOfLogs(logs, system, complete, values));
+  const asked = complete && { effort: { with: ['--complete'] } };
+  const plan = {
+    role: PARTY.name,
+    target: nameOfAll(logs),
+    suite: PARTY.suite,
+    level: 'MUST',
+    system: system.name,
+    ...asked,
+  };
+  const header = headerOf(
+    'conformance',
+    [...paths, ...system.files],
+    plan,
+    null,
+    paths.length < all.length ? 'unknown' : 'files',
+  );
+  const run = openRun({ ...header, test: formOfDefinition(system.definition, system.name) }, options);
+  return finishTest(run, { result, schedules: [] }, options);
+}
+
+const MAX_NAMED = 4;
+
+function nameOfAll(logs: readonly NamedLog[]): string {
+  const names = logs.slice(0, MAX_NAMED).map(({ name }) => name);
+  return `${names.join(', ')}${logs.length > MAX_NAMED ? ` and ${logs.length - MAX_NAMED} more` : ''}`;
+}
+
+async function resultOfLogs(
+  logs: readonly NamedLog[],
+  system: ReturnType<typeof systemGiven>,
+  isComplete: boolean,
+  values: LoggedValues,
+): Promise<ConformanceResult> {
+  const check = new LogCheck(system.definition);
+  for (const each of logs) {
+    if (logs.length > 1) check.beginFile(each.name);
+    await readInto(check, each, values);
+  }
+  const readFields = (role: string) => testedRoleOf(system, role).readFields();
+  const names = logs.length > 1 ? logs.map(({ name }) => name) : undefined;
+  return PARTY.resultOfLog(check, { name: nameOfAll(logs), logs: names, isComplete, system: system.name, readFields });
+}
+
+async function readInto(check: LogCheck, { log, name }: NamedLog, values: LoggedValues): Promise<void> {
+  /** A log has what a program may say on the wire, which is more than a document may have. */
+  const lines = new JsonLines(MAXIMUM_LINE, { nesting: MAX_NESTING, characters: 'any' });
+  const read = (line: Parameters<LogCheck['read']>[0]): void => {
+    values.add(line);
+    check.read(line);
+  };
+  const write = (chunk: Uint8Array) => {
+    for (const line of lines.write(chunk)) read(line);
+    return parsed(null);
+  };
+  orThrow(name, await streamInto(sourceOf(log), write));
+  for (const line of lines.end()) read(line);
+  if (check.records === 0 && check.gap !== undefined)
+    throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
+}

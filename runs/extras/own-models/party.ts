@@ -1,0 +1,142 @@
+/** Tests a real program against a role of the user's own system. */
+
+import { dirname, join, resolve } from 'node:path';
+import type { PartyTest } from '../../../extras/own-models/party/stimulus.ts';
+import type { TestedRole } from '../../../extras/own-models/party/tested-role.ts';
+import { bySchema } from '../../../model/files/document.ts';
+import type { Effort } from '../../../properties/results/effort.ts';
+import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { type RunHeader, withOptions } from '../../../reports/index.ts';
+import { FAILURES } from '../../files.ts';
+import { asked, digestOfAll, filesOfOptions } from '../../fingerprints/asked-files.ts';
+import { formOfDefinition } from '../../fingerprints/system-form.ts';
+import { filesOfTarget } from '../../fingerprints/target-files.ts';
+import { badInput } from '../../input-error.ts';
+import { fileFrom } from '../../inputs/document-file.ts';
+import { type Count, integerFrom } from '../../inputs/documents.ts';
+import { type CaseLog, logText } from '../../library/conformance.ts';
+import type { ConformanceOptions } from '../../library/conformance-plan.ts';
+import { refuseIdle } from '../../library/given.ts';
+import { refuseMisspeltOptions } from '../../library/option-names.ts';
+import type { Outcome, RunOptions } from '../../library/outcome.ts';
+import { type Naming, namingOf, type TargetInput, withTarget } from '../../library/target.ts';
+import { meansIn } from '../../library/target-options.ts';
+import { finishTest, limitsOf, openTest, untilEnded } from '../../library/test-run.ts';
+import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../roles.ts';
+import { headerOfTest, type OpenRun } from '../../store/open-run.ts';
+import { refuseOverwriting, written } from '../../store/results.ts';
+import { VERSION } from '../../version.ts';
+import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
+
+type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'powerLoss';
+
+export interface PartyOptions extends Omit<RunOptions, 'resume'>, SystemOptions, Pick<ConformanceOptions, Shared> {
+  /** A file with the only failure to replay. */
+  readonly schedule?: string;
+  /** How many seeded longer paths follow the tests that cover the model. */
+  readonly runs?: Count;
+}
+
+export interface PartyTested extends Outcome<ConformanceResult> {
+  readonly logs: readonly CaseLog[];
+  /** The failure, as the content of a file for `schedule`. */
+  readonly schedules: PartyResult['schedules'];
+}
+
+/** A name as on the command line, a function that makes the party, or one object, which is then never crashed. */
+export type PartyTarget = string | CreateParty | PartyObject;
+
+export const DEFAULT_RUNS = 20;
+
+export async function testParty(input: PartyTarget, given: PartyOptions): Promise<PartyTested> {
+  refuseMisspeltOptions('testParty', given);
+  refuseOverwriting(undefined, given);
+  const saved = given.schedule === undefined ? undefined : savedFailureIn(given.schedule);
+  if (saved !== undefined) refuseIdle(given, 'a saved failure', (name) => name === 'runs');
+  /** A file may come from anywhere and a model is code, so only a failure of this folder's own store names its model. */
+  const isOwn = resolve(dirname(given.schedule ?? '')) === resolve(FAILURES);
+  const options = { ...(saved && { as: saved.as, ...(isOwn && { system: saved.system }) }), ...given };
+  /** A failure that was found under power cuts may not show without them. */
+  const powerLoss = options.powerLoss === true || saved?.options === '--power-loss';
+  const { seconds, patienceMs, jobs } = limitsOf(options);
+  const runs = integerFrom('--runs', options.runs ?? DEFAULT_RUNS, 0, 1_000_000);
+  const system = systemGiven(options, saved?.system);
+  const tested = testedRoleOf(system, options.as);
+  const test = saved && replayable(tested, PARTY.testIn(saved), given.schedule);
+  const role = PARTY.roleOf(tested);
+  const naming = namingOf(role, input as TargetInput, {});
+  let opened: OpenRun | undefined;
+  const open = (): OpenRun => {
+    opened ??= openTest(headerFor(naming, system, tested, runs, { ...options, powerLoss }), options, '');
+    return opened;
+  };
+  return withTarget(role, input as TargetInput, { beforeLoading: open }, async (target, scratch, conceal) => {
+    const run = open();
+    const origin = { target: naming.shown, system: system.name, as: tested.name };
+    const found = await untilEnded(options, seconds, ({ signal }) => {
+      const party = new PARTY.Run(tested, {
+        target,
+        version: VERSION,
+        patienceMs,
+        dataDir: () => scratch.folder(),
+        signal,
+        origin,
+        seed: system.limits.seed,
+        runs,
+        jobs,
+        cutsPower: powerLoss,
+        progress: (text) => options.onProgress?.(text),
+      });
+      return test === undefined ? party.suite() : party.replay(test);
+    });
+    const { schedules } = found;
+    const logs = conceal(found.logs);
+    if (run.isStored) for (const each of logs) written(join(FAILURES, `${each.id}.log`), logText(each));
+    const again = withOptions({ 'power-loss': powerLoss, 'call-timeout': options.callTimeout?.toString() });
+    const result = { ...conceal(found.result), target: naming.shown, ...again };
+    return { ...finishTest(run, { result, schedules }, options), logs, schedules };
+  }).finally(() => opened?.close());
+}
+
+const savedFailureIn = (path: string) =>
+  fileFrom(path, { name: 'saved failure of a party', read: bySchema(PARTY.failureSchema) });
+
+function replayable(tested: TestedRole, test: PartyTest, path = ''): PartyTest {
+  if (tested.seats.some(({ id }) => id === test.party)) return test;
+  throw badInput(`${path} is about the party "${test.party}", which the role ${tested.name} does not have`);
+}
+
+/** The model's files are among those of the record, so a change of the model makes the record stale. */
+function headerFor(
+  { name, shown, isInProcess }: Naming,
+  system: GivenSystem,
+  tested: TestedRole,
+  runs: number,
+  { sources = [], schedule, powerLoss = false }: PartyOptions,
+): RunHeader {
+  const own = filesOfTarget(name);
+  const files = [...own.files, ...sources, ...system.files];
+  const program = [...own.program, ...sources];
+  const effort: Effort = {
+    atLeast: { 'seeded paths': runs },
+    with: [...(tested.searched.isExhaustive ? ['a search of the whole model'] : []), ...meansIn({ powerLoss })],
+  };
+  const plan = {
+    role: PARTY.name,
+    target: shown,
+    digest: digestOfAll(asked(files)),
+    suite: PARTY.suite,
+    level: 'MUST',
+    system: system.name,
+    as: tested.name,
+    ...system.limits,
+    only: schedule === undefined ? null : [schedule],
+    ...(powerLoss && { powerLoss }),
+    effort,
+  };
+  const played = filesOfOptions(schedule === undefined ? {} : { schedule });
+  return {
+    ...headerOfTest({ files: [...files, ...played], program }, plan, null, isInProcess ? 'in process' : 'unknown'),
+    test: formOfDefinition(system.definition, system.name),
+  };
+}

@@ -1,0 +1,176 @@
+/** Which property of a protocol or system of one's own notices that a piece of it is missing: every schedule is searched without it. */
+
+import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { type OpenVerificationOptions, verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { PARTS } from '../../../extras/own-models/protocol/model/definition.ts';
+import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
+import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
+import {
+  type ProtocolVerificationOptions,
+  verifyingProtocol,
+} from '../../../extras/own-models/protocol/verification.ts';
+import type { ClosedMachine } from '../../../model/machine/closed-machine.ts';
+import { eventKey } from '../../../model/machine/setup.ts';
+import { MachineRefused } from '../../../model/machine/table.ts';
+import { dataText } from '../../../model/system/data.ts';
+import { GrowsWithoutEnd } from '../../../model/system/model.ts';
+import type { MatrixRow, MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
+import type { VerificationResult } from '../../../properties/results/result.ts';
+import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
+import type { Verified } from '../../../sims/model-checker/verified.ts';
+import { matrixOf, type RowOutcome, rowOf } from '../../authors/matrix-rows.ts';
+
+/** What the search of the whole or of a mutant has found. `doings`: of its parties, where counts alone could mislead. */
+interface Searched extends Verified {
+  readonly doings?: string;
+}
+
+/** `search` gets the result of the whole. It gives a row of its own if there is nothing to search. */
+interface Mutant {
+  readonly piece: string;
+  readonly search: (before: VerificationResult) => Slices<Searched | RowOutcome>;
+}
+
+export interface Mutants {
+  readonly whole: Slices<Searched>;
+  readonly mutants: readonly Mutant[];
+}
+
+export interface JudgedPieces {
+  readonly result: MutationMatrixResult;
+  /** What the whole violates already, and so cannot notice anything. */
+  readonly violated: readonly string[];
+}
+
+/** In slices: how many pieces are judged. Sending `true` back ends it with the rows that are there. */
+export function* judgingPieces({ whole, mutants }: Mutants): Slices<JudgedPieces, number> {
+  const rows: MatrixRow[] = [];
+  const counted = <Result>(slices: Slices<Result>) => reporting(slices, () => rows.length);
+  const before = yield* counted(whole);
+  for (const { piece, search } of before.interrupted ? [] : mutants) {
+    if ((yield rows.length) === true) break;
+    const found = yield* counted(search(before.result));
+    if ('result' in found && found.interrupted) break;
+    rows.push(
+      rowOf({ mutation: piece, judgedBy: 'explorer', ...('result' in found ? outcomeOf(found, before) : found) }),
+    );
+  }
+  const { draft, properties } = before.result;
+  const ids = properties.map(({ property }) => property);
+  return {
+    result: matrixOf(draft, ids, rows),
+    violated: properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? property : [])),
+  };
+}
+
+function outcomeOf({ result, doings }: Searched, { result: before, doings: earlier }: Searched): RowOutcome {
+  const { states, failures } = result;
+  const become = (wanted: string) =>
+    result.properties.filter(
+      ({ verdict }, index) => verdict === wanted && before.properties[index]?.verdict !== wanted,
+    );
+  const falls = become('violated').map(({ property }) => ({
+    by: property,
+    steps: failures.find((each) => each.property === property)?.steps ?? null,
+  }));
+  if (falls.length > 0) return { outcome: 'killed', states, falls };
+  const bounded = result.bounded ?? before.bounded ?? become('not judged')[0]?.excuse ?? null;
+  if (bounded !== null) return { outcome: 'not judged', states, bounded };
+  const silenced = become('not exercised').find(
+    (each) => before.properties[result.properties.indexOf(each)]?.verdict === 'held',
+  );
+  if (silenced !== undefined) return { outcome: 'killed', states, why: `${silenced.property} cannot come up any more` };
+  const isIdle = doings === earlier && SAME.every((count) => result[count] === before[count]);
+  return { outcome: isIdle ? 'did nothing' : 'survived', states };
+}
+
+export function protocolMutants(
+  whole: ProtocolSystem,
+  incomplete: readonly Incomplete[],
+  options: ProtocolVerificationOptions,
+): Mutants {
+  const { charts } = whole.sent.protocol;
+  const mutants = incomplete.map(({ piece, protocol }) => ({
+    piece,
+    *search(): ReturnType<Mutant['search']> {
+      if (
+        !piece.startsWith('when ') &&
+        PARTS.every((part) => doingsOf(charts[part]) === doingsOf(protocol.charts[part]))
+      )
+        return { outcome: 'equivalent', why: 'the chart does the same without it' };
+      return yield* verifyingProtocol(new ProtocolSystem({ name: `${whole.name}+omit=${piece}`, protocol }), options);
+    },
+  }));
+  return { whole: verifyingProtocol(whole, options), mutants };
+}
+
+/** A mutant with so many times the states of the whole, and at least so many, is taken for one that grows without end. */
+const GROWTH = { times: 30, least: 30_000 };
+
+/** `without` may throw `SystemRefused`. `isPatient`: a mutant may have as many states as the options allow. */
+export function systemMutants(
+  whole: OpenSystem,
+  pieces: readonly string[],
+  without: (piece: string) => OpenSystem,
+  { isPatient, ...options }: OpenVerificationOptions & { readonly isPatient: boolean },
+): Mutants {
+  function* searched(system: OpenSystem, limit: number, ample?: number): Slices<Searched> {
+    const safe = yield* verifyingOpen(system, {
+      ...options,
+      mostStates: limit,
+      liveness: false,
+      ...(ample && { ample }),
+    });
+    const doings = reactionsOf(system);
+    const isLively = safe.result.bounded === null && system.properties.some(({ kind }) => kind === 'liveness');
+    return { ...(isLively ? yield* verifyingOpen(system, options) : safe), doings };
+  }
+  const mutants = pieces.map((piece) => ({
+    piece,
+    *search({ states }: VerificationResult): ReturnType<Mutant['search']> {
+      const usual = Math.max(GROWTH.least, states * GROWTH.times);
+      const limit = isPatient ? options.mostStates : Math.min(usual, options.mostStates);
+      try {
+        const found = yield* searched(without(piece), limit, Math.ceil(usual / 6));
+        const bounded = `more than ${limit} states, against ${states} with it: it may grow without end (--max-states)`;
+        return found.result.states > limit ? { ...found, result: { ...found.result, bounded } } : found;
+      } catch (error) {
+        if (!(error instanceof MachineRefused)) throw error;
+        return error instanceof GrowsWithoutEnd
+          ? { outcome: 'not judged', bounded: error.message }
+          : { outcome: 'killed', why: error.message };
+      }
+    },
+  }));
+  return { whole: searched(whole, options.mostStates), mutants };
+}
+
+/** Every reaction that was computed. Two systems that react alike have met them in the same order. */
+function reactionsOf({ compiled: { tables } }: OpenSystem): string {
+  const states = tables.parties.map(({ behaviour }, party) =>
+    tables.states[party]?.all.map((each) => behaviour.key(each)),
+  );
+  const rows = tables.rows.map(({ next, ops }) => [next, ops]);
+  return JSON.stringify([
+    states,
+    rows,
+    tables.messages.all,
+    tables.timers.all,
+    tables.events.all.map((each) => dataText(each)),
+  ]);
+}
+
+/** A piece that no schedule comes to changes none of these. */
+const SAME = ['states', 'edges', 'changingEdges', 'depth'] as const;
+
+/** Everything that a chart does, but for what changes nothing and says nothing. */
+function doingsOf({ alphabet, states, rows }: ClosedMachine): string {
+  const keyOf = (state: number) => states[state]?.key ?? '';
+  const doings = rows.flatMap(([row, next, outputs]) => {
+    const from = Math.floor(row / alphabet.length);
+    const event = alphabet[row % alphabet.length];
+    if ((next === from && outputs.length === 0) || event === undefined) return [];
+    return [JSON.stringify([keyOf(from), eventKey(event), keyOf(next), outputs])];
+  });
+  return doings.sort().join('\n');
+}

@@ -1,0 +1,71 @@
+/** The system and the role that `--system` and `--as` name. */
+
+import { TestedRole } from '../../../extras/own-models/party/tested-role.ts';
+import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
+import { nearestText } from '../../../model/nearest-name.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
+import { SystemRefused } from '../../../model/system/model.ts';
+import { filesOfOptions } from '../../fingerprints/asked-files.ts';
+import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
+import { type Count, integerFrom } from '../../inputs/documents.ts';
+import { nameWith, type SettingOptions } from '../../inputs/settings.ts';
+import { draftGiven, type Input } from '../../library/given.ts';
+import { freshSeed } from '../../store/results.ts';
+import { mutantOf, ownFrom } from './own-system.ts';
+
+export interface SystemOptions extends SettingOptions {
+  /** The file of a system, or what `defineSystem` returns. */
+  readonly system?: Input;
+  /** The role that the program implements. */
+  readonly as?: string;
+  /** The most states of the system that are searched. A larger model is tested on seeded runs. */
+  readonly maxStates?: Count;
+  /** The seed of the random paths through the model. */
+  readonly seed?: string;
+}
+
+export interface GivenSystem {
+  /** As reports call it. */
+  readonly name: string;
+  readonly definition: SystemDefinition;
+  /** Its file, and those that it imports. None if it was given as a value. */
+  readonly files: readonly string[];
+  readonly limits: { readonly maxStates: number; readonly seed: string };
+}
+
+export const DEFAULT_MAX_STATES = 200_000;
+
+/** `foundIn`: the name of the system in a saved failure, whose settings it takes over. */
+export function systemGiven(options: SystemOptions, foundIn?: string): GivenSystem {
+  const { system, set, maxStates = DEFAULT_MAX_STATES, seed = '1' } = options;
+  if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
+  const limits = { maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000), seed: freshSeed(String(seed)) };
+  const { name, definition: value } = draftGiven(system);
+  const own = ownFrom(nameWith(name, set), value, foundIn);
+  if (own instanceof ProtocolSystem)
+    throw badInput(
+      `${name} is a protocol, and a party needs a system`,
+      'write it with defineSystem: docs/reference/own-systems.md',
+    );
+  const made = orThrow(name, mutantOf(own, own.more));
+  return {
+    name: made.name,
+    definition: made.definition,
+    files: value === undefined ? filesOfOptions({ draft: name }) : [],
+    limits,
+  };
+}
+
+export function testedRoleOf({ name, definition, limits }: GivenSystem, role: string | undefined): TestedRole {
+  const roles = Object.keys(definition.roles);
+  if (role === undefined) throw usageError(`give --as ROLE; the roles of ${name} are ${roles.join(', ')}`);
+  if (!roles.includes(role)) throw usageError(`--as ${role}: ${name} has no such role: ${nearestText(role, roles)}`);
+  const tested = new TestedRole(definition, role, limits);
+  try {
+    tested.searched;
+  } catch (error) {
+    if (!(error instanceof SystemRefused)) throw error;
+    throw new InputError(name, [{ pointer: '', reason: error.message, remedy: 'see docs/reference/own-systems.md' }]);
+  }
+  return tested;
+}

@@ -1,0 +1,41 @@
+/** Reads the workflow of a saga, and the draft that runs it. */
+
+import { lintWorkflow } from '../../../extras/sagas/lint/index.ts';
+import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
+import type { WorkflowExample } from '../../../extras/sagas/model/mutations.ts';
+import { type SagaPlan, sagaPlanOf } from '../../../extras/sagas/model/plan.ts';
+import { type SagaBounds, sagaBoundsFrom } from '../../../extras/sagas/system/bounds.ts';
+import { SagaSystem } from '../../../extras/sagas/system/system.ts';
+import type { System } from '../../../sims/system.ts';
+import { EXIT } from '../../exit.ts';
+import { orThrow } from '../../input-error.ts';
+import { holdToLint, type ReadingOptions } from '../../inputs/composite-file.ts';
+import { isDraftFile } from '../../inputs/drafts/draft-file.ts';
+import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
+import { workflowExample } from '../../inputs/examples.ts';
+import { workflowDocumentFrom } from './workflow-file.ts';
+
+export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions): SagaPlan {
+  const document = workflowDocumentFrom(file, options.inline?.document);
+  holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
+  return orThrow(file, sagaPlanOf(document));
+}
+
+/** The workflow of a command that names a draft. */
+export function sagaUnder(file: string, options: ReadingOptions & { readonly draft: string }): SagaPlan {
+  const draft = isDraftFile(options.draft) ? { name: options.draft } : familyDraftFrom(SAGA_FAMILY, options.draft, []);
+  return sagaFrom(file, draft, options);
+}
+
+/** A workflow of the package, as a saga. */
+export const sagaExample = (name: WorkflowExample): SagaPlan =>
+  sagaFrom(workflowExample(name), { name: 'saga-reference' }, {});
+
+/** The machines of a draft file are made for `plans` at once, and for any other workflow when that is run. */
+export function sagaSystemFrom(draft: string, plans: readonly SagaPlan[], definition?: object): SagaSystem {
+  const readFor = (all: readonly SagaPlan[]) => familyDraftFrom(SAGA_FAMILY, draft, all, definition);
+  return new SagaSystem(readFor(plans), (plan) => readFor([plan]));
+}
+
+/** What `--allow` says of a saga. */
+export const sagaBoundsOf = (allowed: string): SagaBounds => orThrow('--allow', sagaBoundsFrom(allowed), EXIT.usage);

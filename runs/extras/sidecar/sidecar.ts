@@ -1,0 +1,200 @@
+/** Puts journal, hooks, kit and server together, and takes them apart in the right order. */
+import { once } from 'node:events';
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
+import * as z from 'zod';
+import { within } from '../../../conformance/io/clock.ts';
+import { type OpenOptions, openHooks } from '../../../conformance/kit/hooks/open.ts';
+import * as kit from '../../../extras/production/sink/index.ts';
+import { EXIT } from '../../exit.ts';
+import { readBytes } from '../../files.ts';
+import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
+import { concealing } from '../../secrets.ts';
+import { callersSchema } from './callers.ts';
+import { listenerFor, type Report } from './server.ts';
+
+export interface SidecarOptions {
+  readonly sinkId: string;
+  readonly journal?: string;
+  readonly restored?: boolean;
+  readonly log?: string;
+  /** Files. */
+  readonly keys?: string;
+  readonly callers?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly host: string;
+  readonly port: number;
+  /** In ms. */
+  readonly retry: number;
+  readonly callTimeout: number;
+  readonly grace: number;
+  readonly alertAfter: number;
+  readonly underTest?: 'sink' | 'system';
+}
+
+export interface Sidecar {
+  /** Resolves if the journal has failed. */
+  readonly failed: Promise<unknown>;
+  close(): Promise<void>;
+}
+
+const LOOPBACK = /^(localhost|127(\.\d+){3}|::1)$/;
+/** For the last answers to leave. */
+const DRAINING_MS = 1_000;
+/** Longer than the minute for which proxies keep a connection. */
+const IDLE_MS = 75_000;
+const NEW_JOURNAL =
+  'this is a new journal. If the sink has run before, its promises are not here: stop it, and bring its journal back or give --restored';
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(path)));
+
+/** Most hooks have no file, and start sooner without its reader. */
+const readFile: OpenOptions['readFile'] = async (path) => {
+  const { SIDECAR_FILE, withoutSamples } = await import('../../../conformance/hooks/file/file.ts');
+  return withoutSamples(await (await import('../../inputs/document-file.ts')).fileFrom(path, SIDECAR_FILE));
+};
+
+/** Neither file is ever quoted: both hold secrets. */
+function fileOf<T>(path: string, schema: z.ZodType<T>): T {
+  const text = new TextDecoder().decode(bytesOf(path));
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    throw badInput(`${path} is not JSON`, 'docs/reference/sidecar.md shows the files of keys and callers');
+  }
+  const read = schema.safeParse(value);
+  if (read.success) return read.data;
+  const problems = read.error.issues.map(({ path, message }) => ({ pointer: path.join('/'), reason: message }));
+  throw new InputError(
+    path,
+    problems.map((each) => ({ ...each, remedy: '' })),
+  );
+}
+
+function checkOptions({ log, keys, callers, tlsCert, tlsKey, host, underTest }: SidecarOptions): void {
+  if ((tlsCert === undefined) !== (tlsKey === undefined)) throw usageError('give both --tls-cert and --tls-key');
+  if (underTest !== undefined) {
+    if (log !== undefined || keys !== undefined)
+      throw usageError('under test the harness names the log and the keys', 'leave out --log and --keys');
+    if (!LOOPBACK.test(host)) throw usageError('under test a sidecar listens on loopback only', 'leave out --host');
+    return;
+  }
+  const missing = Object.entries({ log, keys, callers }).flatMap(([name, is]) => (is === undefined ? `--${name}` : []));
+  if (missing.length > 0) throw usageError(`a sidecar needs ${missing.join(', ')}`, 'see finality sidecar --help');
+  if (log?.startsWith('sqlite:'))
+    throw usageError(
+      'a log in SQLite belongs to one machine, and the coordinator must reach it too',
+      'serve it with the log server of examples/coordinator, and give its http:// URL',
+    );
+}
+
+async function serverFor({ tlsCert, tlsKey }: SidecarOptions): Promise<Server> {
+  if (tlsCert === undefined || tlsKey === undefined) return createServer();
+  return (await import('node:https')).createServer({ cert: bytesOf(tlsCert), key: bytesOf(tlsKey) });
+}
+
+/** Resolves once it listens. */
+export async function startSidecar(target: string, options: SidecarOptions, write: Report): Promise<Sidecar> {
+  checkOptions(options);
+  const { sinkId, log = '', underTest, callTimeout: timeoutMs } = options;
+  const { journal: where = `sqlite:${resolve(process.env.FINALITY_DATA_DIR ?? '', 'sink-journal.sqlite')}` } = options;
+  const callers = options.callers === undefined ? undefined : fileOf(options.callers, callersSchema);
+  const { keys = [] } = options.keys === undefined ? {} : fileOf(options.keys, z.object({ keys: kit.keysSchema }));
+  const secrets = [...Object.values(callers ?? {}).flat(), ...keys.flatMap((key) => ('k' in key ? key.k : []))];
+  const conceal = concealing(
+    [target, where, log],
+    process.env,
+    secrets.map((each) => `Authorization: Bearer ${each}`),
+  );
+  /** In the order of closing. */
+  const opened: (() => Promise<unknown>)[] = [];
+  let isServing = true;
+  const close = async (): Promise<void> => {
+    isServing = false;
+    for (const each of opened.splice(0))
+      await each().catch((error) => write('warn', 'closing failed', { error: conceal(messageOf(error)) }));
+  };
+  let fail: (error: Error) => void = () => {};
+  const failed = new Promise<Error>((resolve) => {
+    fail = resolve;
+  }).then((error) => write('error', 'the journal has failed', { error: conceal(error.message) }));
+
+  let canAlert = true;
+  const alert = ({ message, ...about }: kit.Alert): Promise<void> =>
+    new Promise((resolve, reject) => {
+      write('error', message, { alert: true, ...about }, (error) => {
+        canAlert = !error;
+        if (error) reject(error);
+        else resolve();
+      });
+    });
+
+  async function openSink(journal: kit.JournalStore, providerUrl?: string): Promise<kit.Sink> {
+    const printed = (text: string) => write('info', 'the hooks printed', { text: conceal(text.trimEnd()) });
+    const wedged = (why: string) => write('warn', 'the hooks are restarted', { error: why });
+    const hooks = await openHooks(target, {
+      timeoutMs,
+      printed,
+      wedged,
+      readFile,
+      ...(providerUrl && { providerUrl }),
+    });
+    opened.unshift(hooks.close);
+    const own: kit.OwnOptions & Pick<kit.SinkOptions, 'alert'> = {
+      ...{ sinkId, hooks, timeoutMs, retryMs: options.retry, graceMs: options.grace, alertAfterMs: options.alertAfter },
+      journal: options.restored ? { ...journal, signOfLoss: 'it was restored from a backup' } : journal,
+      alert,
+      warn: (what, error, about) => write('warn', what, { ...about, error: conceal(messageOf(error)) }),
+    };
+    const sink = await (underTest ? kit.sinkUnderTest(own, underTest) : kit.createSink({ ...own, log, keys }));
+    opened.unshift(sink.close);
+    void sink.failed.then(fail);
+    return sink;
+  }
+
+  try {
+    const server = await serverFor(options);
+    const { close: closeJournal, ...journal } = await kit.openJournal(where).catch((error) => {
+      throw new Error(`the journal ${conceal.command(where)} cannot be opened: ${messageOf(error)}`);
+    });
+    opened.push(async () => closeJournal?.());
+    const isNew = underTest === undefined && (await journal.load('live')).length === 0;
+    /** The harness's provider is known only once `initialize` has named it. */
+    let sink = underTest === 'sink' ? undefined : Promise.resolve(await openSink(journal));
+    const handle = async (method: string, params: unknown): Promise<object> => {
+      if (method === 'initialize') sink ??= openSink(journal, Object(params).world?.url);
+      if (sink === undefined) throw new Error('under test, initialize comes first');
+      return (await sink).handle(method, params);
+    };
+    server.keepAliveTimeout = IDLE_MS;
+    server.on(
+      'request',
+      listenerFor({ handle, isServing: () => isServing, canAlert: () => canAlert, callers, report: write }),
+    );
+    await once(server.listen(options.port, options.host), 'listening');
+    server.on('error', (error) => write('warn', 'the server failed', { error: error.message }));
+    const { address, family, port } = server.address() as AddressInfo;
+    const url = `http${options.tlsCert ? 's' : ''}://${family === 'IPv6' ? `[${address}]` : address}:${port}`;
+    write('info', 'listening', { url, sinkId, journal: conceal.command(where), underTest });
+    if (isNew) write('warn', NEW_JOURNAL, { journal: conceal.command(where) });
+    if (!LOOPBACK.test(options.host) && options.tlsCert === undefined)
+      write('warn', 'tokens cross the network in clear: give --tls-cert and --tls-key, or end TLS before the sidecar');
+    return {
+      failed,
+      async close() {
+        const drained = new Promise((resolve) => server.close(resolve));
+        await close();
+        await within(drained, DRAINING_MS);
+        server.closeAllConnections();
+      },
+    };
+  } catch (error) {
+    await close();
+    if (error instanceof InputError) throw error;
+    throw new InputError('', [{ pointer: '', reason: conceal(messageOf(error)), remedy: '' }], EXIT.targetUnusable);
+  }
+}

@@ -1,0 +1,37 @@
+/** What checks a clause: properties, lint rules and vectors that name it, and properties that assume it. */
+
+import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
+import type { ClauseId } from '../../model/registry/clauses.ts';
+import {
+  CLAUSES_WITHOUT_CHECK,
+  type DocumentPrefix,
+  type WithoutCheck,
+} from '../../properties/clauses-without-check.ts';
+import { LINT_RULES } from '../../properties/lint/index.ts';
+import type { PropertyId } from '../../properties/property.ts';
+import { ALL_PROPERTIES } from '../../properties/registry.ts';
+import { VECTORS } from '../../properties/vectors/index.ts';
+
+export interface Coverage {
+  readonly properties: readonly PropertyId[];
+  /** Properties that are claimed only if the clause, an assumption, holds. */
+  readonly assumedBy: readonly PropertyId[];
+  readonly lint: readonly string[];
+  readonly vectors: readonly string[];
+  readonly withoutCheck: WithoutCheck | undefined;
+}
+
+export const documentOf = (clause: string): DocumentPrefix => clause.split('-')[0] as DocumentPrefix;
+
+export function coverageOf(clause: ClauseId): Coverage {
+  const names = ({ clauses }: { readonly clauses: readonly string[] }): boolean => clauses.includes(clause);
+  return {
+    properties: ALL_PROPERTIES.filter(names).map(({ id }) => id),
+    assumedBy: ALL_PROPERTIES.filter(({ assumptions }) => assumptions.some((each) => `CEF-THM-${each}` === clause)).map(
+      ({ id }) => id,
+    ),
+    lint: [...LINT_RULES, ...WORKFLOW_RULES].filter(names).map(({ id }) => id),
+    vectors: [...new Set(VECTORS.filter(names).map(({ check }) => check))],
+    withoutCheck: CLAUSES_WITHOUT_CHECK[clause],
+  };
+}

@@ -1,0 +1,89 @@
+/** Evidence that a breach of a clause is noticed: known breaches, and what noticed each of them. */
+import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
+import type { ClauseId } from '../../model/registry/clauses.ts';
+import { ACCEPTED_DIFFERENCES, clause, EXPECTED_VERDICTS, mutationRow } from '../../model/registry/index.ts';
+import { CLAUSES_WITHOUT_CHECK } from '../../properties/clauses-without-check.ts';
+import { KNOWN_BREACHES, type KnownBreach } from '../../properties/composite/known-breaches.ts';
+import { documentOf } from './clause-coverage.ts';
+
+export interface Witness {
+  readonly breach: KnownBreach;
+  /** Properties, vector checks, lint rules or cases. Each of them notices the breach. */
+  readonly by: readonly [string, ...string[]];
+}
+
+/**
+ * Whether the clause obliges a party, in one of the two drafts. Something must then notice if it is not kept, or there
+ * must be a reason. The source of sagas is an article, without levels of its own.
+ */
+export const needsWitness = (id: ClauseId): boolean =>
+  documentOf(id) !== 'SAGA' && /^MUST/.test(clause(id)?.level ?? '');
+
+/** The clearest breach comes first. */
+export function witnessesOf(id: ClauseId): readonly Witness[] {
+  const known = (KNOWN_BREACHES[id] ?? []).map((breach): Witness => ({ breach, by: [breach.by] }));
+  const ids = known.flatMap(({ breach }) => (breach.kind === 'mutation' ? [breach.id] : []));
+  return [...known, ...mutationsOf(id).filter(({ breach }) => !ids.includes(breach.id))];
+}
+
+/** Why nothing notices that the clause is not kept; undefined if something does. */
+export function whyUnnoticed(id: ClauseId): string | undefined {
+  return witnessesOf(id).length > 0 ? undefined : CLAUSES_WITHOUT_CHECK[id]?.why;
+}
+
+type MutationWitness = Witness & { readonly breach: Extract<KnownBreach, { readonly kind: 'mutation' }> };
+
+/** Mutations whose row in the registry says that they break the clause. */
+function mutationsOf(id: ClauseId): readonly MutationWitness[] {
+  const composite = EXPECTED_VERDICTS.filter((row) => mutationRow(row.id)?.breaks.includes(id)).map((row) => ({
+    id: row.id,
+    by: row.caughtBy.map(({ by }) => by).filter((by) => !isAccepted(row.id, by)),
+  }));
+  const gate = DELEGATION_MUTATIONS.filter(({ clauses }) => clauses.includes(id)).flatMap(({ id: row, caughtBy }) =>
+    isRegistryRow(row) ? [{ id: row, by: caughtBy }] : [],
+  );
+  return [...composite, ...gate].flatMap(({ id: row, by: [first, ...others] }) =>
+    first === undefined ? [] : [{ breach: { kind: 'mutation', id: row, by: first }, by: [first, ...others] }],
+  );
+}
+
+const isAccepted = (mutation: string, by: string): boolean =>
+  ACCEPTED_DIFFERENCES.some((each) => each.id === mutation && each.by === by);
+
+const isRegistryRow = (id: string): id is `M-${string}` => id.startsWith('M-');
+
+/** The breach in a few words, in the notation of the commands. */
+export function breachName(breach: KnownBreach): string {
+  switch (breach.kind) {
+    case 'mutation':
+      return breach.id;
+    case 'omission':
+      return `omit=${breach.omission}`;
+    case 'sink':
+      return `sink ${breach.habit}`;
+    case 'document':
+      return `${breach.example} ${breach.value === undefined ? `without ${breach.at}` : `with ${breach.at} = ${JSON.stringify(breach.value)}`}`;
+    case 'trace':
+      return `trace "${breach.trace}"`;
+    case 'receipt':
+      return `receipt "${breach.receipt}"`;
+  }
+}
+
+/** The command that shows that the breach is noticed. */
+export function runBreach(breach: KnownBreach): string {
+  switch (breach.kind) {
+    case 'mutation':
+      return `finality mutate --simulate --only ${breach.id}`;
+    case 'omission':
+      return `finality mutate --omit --only ${breach.omission}`;
+    case 'sink':
+      return `finality test sink builtin:reference+${breach.habit}`;
+    case 'document':
+      return `finality lint, on examples/${breach.example}.composite.json changed so`;
+    case 'trace':
+      return 'test/properties/pairs.test.ts';
+    case 'receipt':
+      return 'test/properties/vectors/vectors.test.ts';
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * The jobs that campaigns and comparisons consist of, as data, and the one function that does them, in this thread or in a worker.
+ */
+
+import { type Draft, parseDraft } from '../../model/composite/draft.ts';
+import { trusted } from '../../model/input.ts';
+import { type BlockResult, Campaign } from '../../sims/run/campaign.ts';
+import type { BlockJob, ShrinkJob } from '../../sims/run/run-jobs.ts';
+import { type Counterexample, shrink } from '../../sims/run/shrink.ts';
+import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
+import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/controls.ts';
+import { exploreScene, type Scene, type SceneOptions, type SceneSetting } from '../authors/scenes.ts';
+import { type Shown, type ShownJob, shownBy } from '../authors/shown.ts';
+import { systemOf } from '../kinds/index.ts';
+
+export interface SceneJob extends SceneOptions {
+  readonly kind: 'scene';
+  readonly draft: SentDraft;
+  readonly setting: SceneSetting;
+}
+
+/** A correct schedule that no property may flag, under the draft that the control names. */
+export interface ControlJob {
+  readonly kind: 'control';
+  readonly draft: SentDraft;
+  readonly plan: ControlPlan;
+}
+
+export interface JobResults {
+  readonly scene: Scene;
+  readonly control: JudgedControl;
+  readonly block: BlockResult;
+  readonly shown: Shown;
+  readonly shrink: Counterexample | undefined;
+}
+
+export type Job = BlockJob | ShownJob | ShrinkJob | SceneJob | ControlJob;
+
+/** Campaigns that a worker keeps compiled: the main job hunts eight mutants at once. */
+const CAMPAIGNS = 12;
+
+/** Does jobs one after the other, keeping the last campaigns compiled. */
+export class JobDoer {
+  private readonly campaigns = new Map<string, Campaign<unknown, AnyScenario>>();
+  private readonly systems = new Map<string, System>();
+
+  /** `compiled`: a system of this thread, whose tables the jobs of its draft can use. */
+  constructor(compiled?: System) {
+    if (compiled !== undefined) this.systems.set(JSON.stringify(compiled.sent), compiled);
+  }
+
+  /** The blocks and the shrinkings of a draft share one system, and so its tables. */
+  private systemOf(draft: SentDraft): System {
+    const key = JSON.stringify(draft);
+    const system = this.systems.get(key) ?? systemOf(draft);
+    if (this.systems.size >= CAMPAIGNS) this.systems.clear();
+    this.systems.set(key, system);
+    return system;
+  }
+
+  do<J extends Job>(job: J): JobResults[J['kind']];
+  do(job: Job): JobResults[Job['kind']] {
+    if (job.kind === 'block') {
+      const key = JSON.stringify([job.draft, job.plan]);
+      const campaign = this.campaigns.get(key) ?? new Campaign(this.systemOf(job.draft), job.plan);
+      if (this.campaigns.size >= CAMPAIGNS) this.campaigns.clear();
+      this.campaigns.set(key, campaign);
+      return campaign.block(job.from, job.runs, job.wantHashes);
+    }
+    if (job.kind === 'shrink') return shrink(this.systemOf(job.draft), job.start, job.property, job.polish);
+    if (job.kind === 'control') return judgeControl(systemOf(job.draft), job.plan);
+    if (job.kind === 'shown') return shownBy(this.systemOf(job.draft), job);
+    const draft = typeof job.draft === 'string' ? trusted(parseDraft(job.draft)) : (job.draft as Draft);
+    return exploreScene(draft, job.setting, job);
+  }
+}
+
+/** Where jobs are done. `do` may be called many times at once; results come in any order. */
+export interface JobRunner {
+  do<J extends Job>(job: J): Promise<JobResults[J['kind']]>;
+  close(): Promise<void>;
+}
+
+/** Everything in this thread, yielding between jobs so that progress and Ctrl-C get their turn. */
+export function inThisThread(): JobRunner {
+  const doer = new JobDoer();
+  return {
+    async do<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
+      await new Promise<void>((resolve) => setImmediate(resolve));
+      return doer.do(job);
+    },
+    close: async () => {},
+  };
+}

@@ -1,3 +1,0 @@
-import { describeBatches } from '../describe-batches.ts';
-
-describeBatches('agent');

@@ -1,0 +1,48 @@
+/** One service of an effects file, asked in this process. */
+
+import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
+import { Backend } from '../../../../conformance/harness/mocks/backend.ts';
+import { Ledger, sameOf } from '../../../../conformance/harness/mocks/ledger.ts';
+import type { Twist } from '../../../../conformance/harness/mocks/mock.ts';
+import { callOf, httpReply, httpRequest } from '../../../../conformance/harness/mocks/request.ts';
+import { jsonIn } from '../../../../conformance/io/values.ts';
+import type { EffectsFile } from '../../../../runs/roles.ts';
+
+/** The status, the new states, and the JSON of the answer or else its type and text. */
+type Told = readonly [status: number, moved: string, body: unknown];
+
+/** `decidesAtOnce`: what an answer leaves open is decided before the next request. */
+export function mock(
+  effect: Omit<EffectsFile['effects'][string], 'at'>,
+  service: object = { key: 'header:Idempotency-Key' },
+  tell?: Ledger['tell'],
+  decidesAtOnce = false,
+) {
+  const file = { services: { it: service }, effects: { pay: { ...effect, at: 'it' } } };
+  const [spec] = specOf({ format: 'composite-finality/effects', version: 1, ...file }).services;
+  if (spec === undefined) throw new Error('no service');
+  const ledger = new Ledger('n', (call) => sameOf(call) ?? Object(call.fields).buyer, tell);
+  const backend = new Backend(spec, ledger, new AbortController().signal);
+  const ask = async (route: string, sent: string | object = '', key?: string, twist?: Twist): Promise<Told> => {
+    const [method = '', url = ''] = route.split(' ');
+    const headers = key === undefined ? {} : { [String(spec.key).slice('header:'.length).toLowerCase()]: key };
+    const request = httpRequest({
+      method,
+      url,
+      headers,
+      body: Buffer.from(typeof sent === 'string' ? sent : JSON.stringify(sent)),
+    });
+    const call = callOf(spec, request);
+    const {
+      reply,
+      changes = [],
+      decide,
+    } = call === undefined ? { reply: backend.fixedReply(request)?.reply() } : await backend.carryOut(call, twist);
+    if (reply === undefined) throw new Error(`no route ${route}`);
+    if (decidesAtOnce) decide?.();
+    const { status, headers: said, body } = httpReply(reply);
+    const moved = changes.map(({ to, isPart }) => (isPart ? 'part' : to)).join();
+    return [status, moved, jsonIn(String(body)) ?? `${said['content-type']} ${body}`];
+  };
+  return Object.assign(ask, { ledger });
+}

@@ -1,0 +1,111 @@
+/** The runner with the smallest role there can be: what checks come to, and when a case is played again. */
+import { expect, test } from 'vitest';
+import { inProcessTarget } from '../../../conformance/harness/process/targets/in-process.ts';
+import { defineRole } from '../../../conformance/harness/role.ts';
+import { emptyNotes, runCase } from '../../../conformance/harness/runner/one-case.ts';
+import { Turns } from '../../../conformance/harness/runner/turns.ts';
+import type { Check } from '../../../conformance/harness/trial.ts';
+import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../../conformance/io/could-not-run.ts';
+import { refused } from '../../../model/input.ts';
+import { EmptyTrial } from './empty-trial.ts';
+
+/** What a trial sees: a check that may be late and holds or not, other checks, or why it ends before a check. */
+type Seen = boolean | readonly Check[] | Error;
+
+const LATE: Check = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
+
+async function verdictOf(...seen: readonly Seen[]) {
+  const waiting = [...seen];
+  const role = defineRole({
+    name: 'toy',
+    suite: '1',
+    cases: [],
+    requirements: { id: 'none' },
+    rules: {},
+    published: { methods: {} },
+    factory: 'createToy',
+    builtin: () => refused('', 'there is none', 'name another target'),
+    starters: {},
+    open: (options) => new EmptyTrial(options),
+    notApplicable: () => null,
+    async play({ id }, trial) {
+      const sees = id === 'beside' || (waiting.shift() ?? new Error('no more trials were expected'));
+      if (sees instanceof Error) throw sees;
+      for (const check of typeof sees === 'boolean' ? [{ ...LATE, ok: sees }] : sees) trial.check(check);
+    },
+    doctor: async () => {},
+  });
+  const settings = {
+    target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
+    version: 'test',
+    patienceMs: 1_000,
+    dataDir: () => '',
+  };
+  const notes = emptyNotes(role);
+  const turns = new Turns();
+  const run = (id: string) =>
+    turns.beside(() => runCase(() => ({ id, title: '', clauses: ['RULE'], hint: '' }), role, settings, notes, turns));
+  /** Another case ends in the same moment, and must not prevent the repetition. */
+  const [result] = await Promise.all([run('a-case'), run('beside')]);
+  return { ...result, notes };
+}
+
+test('one failed check that cannot be late makes the failure final', async () => {
+  const { verdict } = await verdictOf([LATE, { ...LATE, mayBeLate: false }], true);
+  expect(verdict).toEqual({ verdict: 'failed' });
+});
+
+test('the checks of the case come before those of monitors, and properties are listed apart, each once', async () => {
+  const heard = { clause: 'HEARD', ok: false, saw: 'a wrong answer', byMonitor: true };
+  const twice = { clause: 'DUP', ok: false, saw: 'One effect.', byMonitor: true };
+  const { failed, violated } = await verdictOf([heard, twice, twice, LATE]);
+  expect(failed.map(({ clause }) => clause)).toEqual(['RULE', 'HEARD']);
+  expect(violated).toEqual([{ property: 'DUP', rule: 'One effect.' }]);
+});
+
+test('a failure that is seen again counts', async () => {
+  expect((await verdictOf(false, false)).verdict).toEqual({ verdict: 'failed' });
+});
+
+test('a failure that is not seen with more time is excused, and the result says so', async () => {
+  const { verdict, notes } = await verdictOf(false, true);
+  expect(verdict).toEqual({ verdict: 'passed' });
+  expect([...notes.oddities]).toEqual(['a-case failed in real time, and did not with more time: RULE: two effects']);
+});
+
+test('a failure is not excused by a repetition that does not come to its checks', async () => {
+  const { verdict } = await verdictOf(false, new NotJudged('the order is refused'));
+  expect(verdict).toEqual({
+    verdict: 'could not run',
+    fault: 'target',
+    why: 'it failed, and could not be tried again: the order is refused (RULE: two effects)',
+  });
+});
+
+test('a failure is not excused by a repetition that cannot run', async () => {
+  const { verdict } = await verdictOf(false, new CouldNotRun('target', 'it does not start'));
+  expect(verdict).toEqual({ verdict: 'could not run', fault: 'target', why: 'it does not start' });
+});
+
+test('a case that says that it was not judged is neither passed nor inapplicable', async () => {
+  const { verdict } = await verdictOf(new NotJudged('the setting cannot be read'));
+  expect(verdict).toEqual({ verdict: 'could not run', fault: 'limit', why: 'the setting cannot be read' });
+});
+
+test('a trigger that does not come is waited for once more, and then the case is not judged', async () => {
+  const missed = new NotReached('no call came');
+  expect((await verdictOf(missed, true)).verdict).toEqual({ verdict: 'passed' });
+  expect((await verdictOf(missed, missed)).verdict).toEqual({
+    verdict: 'could not run',
+    fault: 'limit',
+    why: 'no call came',
+  });
+});
+
+test('a case without a check is not judged, unless it has said why it does not apply', async () => {
+  expect((await verdictOf([], [])).verdict).toMatchObject({ verdict: 'could not run', fault: 'limit' });
+  expect((await verdictOf(new NotApplicable('it has no journal'))).verdict).toEqual({
+    verdict: 'not applicable',
+    why: 'it has no journal',
+  });
+});

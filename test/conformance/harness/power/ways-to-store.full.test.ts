@@ -1,0 +1,97 @@
+/** Right and wrong ways to store a promise. Each wrong one is blamed with the sync that it lacks. */
+import { execFileSync } from 'node:child_process';
+import { afterAll, describe, expect, test } from 'vitest';
+import { LOG_CASES } from '../../../../extras/production/conformance/log/cases/index.ts';
+import { broken } from '../../../extras/production/conformance/log/judged.ts';
+import { Servers } from '../../../extras/production/conformance/log/servers.ts';
+import { searchRows } from '../../../search.ts';
+import { SEARCH_OF_HOOKS } from './right-programs.ts';
+import { mariadb, postgres, type Store, withPowerLoss } from './stores.ts';
+import { program, user } from './user.ts';
+
+const NO_FSYNC = /bytes of books were not synced.* Fix flush and fsync books/;
+const NO_FOLDER = /the (rename|creation) of books was not synced.* open its folder and fsync/;
+const IN_WAL = /books-wal .*not synced.* synchronous = FULL/;
+const IN_JOURNAL = /books-journal .*not synced.* synchronous = EXTRA/;
+
+type Row = readonly [language: keyof typeof COMMANDS, way: string, blame: RegExp | 'is right'];
+const COMMANDS = {
+  Python: `python3 ${program('ledger.py')}`,
+  'Node.js': `node ${program('ledger.mjs')}`,
+  Go: './ledger',
+};
+const ROWS: readonly Row[] = [
+  ...(['Python', 'Node.js', 'Go'] as const).flatMap((language): Row[] => [
+    [language, 'rename', NO_FSYNC],
+    [language, 'rename-file', NO_FOLDER],
+    [language, 'rename-file-folder', 'is right'],
+  ]),
+  ['Python', 'sqlite-wal-off', /books.* not synced.* PRAGMA synchronous/],
+  ['Python', 'sqlite-wal-normal', IN_WAL],
+  ['Python', 'sqlite-delete-full', IN_JOURNAL],
+  ['Python', 'sqlite-wal-full', 'is right'],
+  ['Python', 'sqlite-delete-extra', 'is right'],
+  ['Python', 'append', NO_FSYNC],
+  ['Python', 'append-dsync', 'is right'],
+  ['Python', 'mmap', /bytes of books were not synced/],
+  ['Python', 'mmap-msync', 'is right'],
+];
+
+test.each(ROWS)('hooks in %s, %s: %s', (language, way, blame) => {
+  const { run, path } = user();
+  const env = { ...process.env, CGO_ENABLED: '0' };
+  if (language === 'Go') execFileSync('go', ['build', '-o', 'ledger', program('ledger.go')], { cwd: path, env });
+  const words = ['test', 'sink', `hooks:stdio:${COMMANDS[language]} ${way}`];
+  const { code, text } = run(
+    ...words,
+    '--power-loss',
+    ...(blame === 'is right' ? SEARCH_OF_HOOKS : ['--case', 'hooks-restarts']),
+  );
+  expect(code, text).toBe(blame === 'is right' ? 0 : 1);
+  if (blame === 'is right') return;
+  expect(text).toMatch(blame);
+  expect(run(...words, '--case', 'hooks-restarts').code).toBe(0);
+});
+
+test('hooks that start a sync and do not wait for it are blamed', () => {
+  const { code, text } = user().run(
+    'test',
+    'sink',
+    `hooks:node ${program('unawaited.mjs')}`,
+    '--power-loss',
+    '--fail-fast',
+  );
+  expect(code, text).toBe(1);
+  expect(text).toMatch(NO_FSYNC);
+});
+
+describe('servers under --start-cmd', () => {
+  const servers = new Servers();
+  afterAll(() => servers.end());
+  const CUTS = LOG_CASES.filter(({ id }) => /^(crash-keeps-decisions|power-cut-at-each-sync)$/.test(id));
+  const SAFE_REDIS = '--appendonly yes --appendfsync always';
+
+  /** partial-losses.full.test.ts cuts the power of PostgreSQL and etcd too. */
+  test.each<readonly [string, () => Promise<Store>]>([
+    ['Redis', () => servers.redis(SAFE_REDIS)],
+    ['MariaDB', () => mariadb(servers)],
+    ...searchRows<readonly [string, () => Promise<Store>]>([
+      ['PostgreSQL', () => postgres(servers)],
+      ['etcd', () => servers.etcd()],
+    ]),
+  ])('%s with safe settings keeps its decisions', async (_, store) => {
+    expect(broken(await withPowerLoss(await store(), CUTS))).toEqual([]);
+  });
+
+  test.each<readonly [string, () => Promise<Store>]>([
+    ['PostgreSQL with fsync=off', () => postgres(servers, 'fsync=off')],
+    ['PostgreSQL with synchronous_commit=off', () => postgres(servers, 'synchronous_commit=off')],
+    ['Redis with everysec', () => servers.redis('--appendonly yes --appendfsync everysec')],
+    ['MariaDB with nosync', () => mariadb(servers, '--innodb-flush-method=nosync')],
+    ['etcd with --unsafe-no-fsync', () => servers.etcd('--unsafe-no-fsync')],
+  ])('%s loses decisions', async (_, store) => {
+    expect(broken(await withPowerLoss(await store(), CUTS))).toContainEqual(
+      expect.stringContaining('CONTRACT-DURABLE'),
+    );
+  });
+});

@@ -1,0 +1,39 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import * as z from 'zod';
+import { confirmed, Driver } from '../../../../conformance/harness/search/driver.ts';
+import { seedOr } from '../../../search.ts';
+
+test('every piece of work is dealt to exactly one shard', () =>
+  fc.assert(
+    fc.property(fc.nat(), fc.integer({ min: 1, max: 9 }), (lot, of) => {
+      const shards = Array.from({ length: of }, (_, index) => new Driver({ part: { index: index + 1, of } }));
+      expect(shards.filter((each) => each.isMine(lot))).toHaveLength(1);
+    }),
+    { seed: seedOr(1), numRuns: 30 },
+  ));
+
+test('work is done again until its result is final, and a damaged entry counts as absent', async () => {
+  const units = new Map<string, unknown>([['plays', 'damaged']]);
+  const driver = new Driver({
+    journal: { recalled: (key) => units.get(key), keep: (key, value) => units.set(key, value) },
+  });
+  let plays = 0;
+  const ask = () =>
+    driver.once(
+      { key: 'plays', schema: z.int() },
+      async () => ++plays,
+      (value) => value > 1,
+    );
+  expect([await ask(), await ask(), await ask()]).toEqual([1, 2, 2]);
+});
+
+test.each([
+  [['pf', 'ff', 'never played'], 'ff'],
+  [['pp', 'pf', 'fp'], 'pf'],
+])('of the candidates %j, %s is confirmed', async (candidates, best) => {
+  const replayed: string[] = [];
+  const replay = async (each: string) => (replayed.push(each) > 0 ? [...each] : []);
+  expect((await confirmed(candidates, replay, (run) => run === 'f'))?.candidate).toBe(best);
+  expect(replayed).not.toContain('never played');
+});

@@ -1,6 +1,0 @@
-import { describeBatches } from '../describe-batches.ts';
-import { describePrograms } from '../describe-programs.ts';
-
-describeBatches('saga');
-/** `search.full.test.ts` tries the right designs. */
-for (const batch of ['saga/python-futures', 'saga/python-generators']) describePrograms(batch);

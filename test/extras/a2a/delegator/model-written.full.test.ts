@@ -1,0 +1,3 @@
+import { describeBatches } from '../../../conformance/describe-batches.ts';
+
+describeBatches('delegator');

@@ -1,0 +1,38 @@
+/** What a file is told that it cannot see. */
+import { expect, it } from 'vitest';
+import { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
+import { specOf } from '../../../conformance/harness/effects-file/reader/defaults.ts';
+import { reportBlindSpots } from '../../../extras/effects/check/blind-spots.ts';
+import { changesOf } from '../../../reports/policy/test-changes.ts';
+import { formOfFile } from '../../../runs/fingerprints/test-form.ts';
+import type { EffectsFile } from '../../../runs/roles.ts';
+
+const pay = { call: 'POST /pay' };
+const database = { kind: 'postgres' } as const;
+const withJob = (claim: object) => ({ actions: { pay, job: { run: 'job', ...claim } } });
+
+it.each<[Partial<EffectsFile>, string[]]>([
+  [{ database }, ['/database']],
+  [{ database, books: { pay: 'GET /pay' } }, []],
+  [{ database, always: { stock: { sql: 'select 0' } } }, []],
+  [withJob({}), ['/actions/job/makes']],
+  [withJob({ leaves: 'pay' }), []],
+  [withJob({ undoes: 'pay' }), []],
+])('%j is blind at %j', (members, places) => {
+  const spec = specOf({
+    format: 'composite-finality/effects',
+    version: 2,
+    effects: { pay: { at: 'bank' } },
+    actions: { pay },
+    ...members,
+  });
+  const lookups = new Lookups(spec);
+  reportBlindSpots(spec, lookups);
+  expect(lookups.all.missed.map(({ id }) => id)).toEqual(places);
+});
+
+it('a gate lets an action gain "leaves", and not lose it', () => {
+  const formWith = (claim: object) => formOfFile('effects', withJob(claim));
+  expect(changesOf(formWith({}), formWith({ leaves: 'pay' }))).toEqual([]);
+  expect(changesOf(formWith({ leaves: 'pay' }), formWith({}))).toEqual(['actions.job.leaves is gone']);
+});

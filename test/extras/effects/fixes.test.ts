@@ -1,0 +1,40 @@
+/** No fix without a program that it repairs. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { REASONS } from '../../../extras/effects/advice/causes.ts';
+import { FILE } from '../../../extras/effects/advice/file-causes.ts';
+
+/** Each runs faulty programs, names their reasons, and runs their repaired twins. */
+const WITH_TWINS = [
+  'promises/jobs.full',
+  'promises/reservations.full',
+  '../../examples/a2a/buyer.slow',
+  'answers.full',
+  'causes.full',
+  'clock/search.full',
+  'database.full',
+  'first-files.full',
+  'known-faults/first-batch.slow',
+  'known-faults/queues.full',
+  'names.full',
+  'provider.full',
+  'quiet.full',
+  'redis.full',
+  'rules.slow',
+  'stores/failing-writes.full',
+  'stores/ports.full',
+  'stores/xa.full',
+  'systems/confirmation.full',
+  'systems/twins.full',
+  'systems/waits.full',
+  'webhooks.slow',
+  'workers/jobs.full',
+  'workers/jobs.slow',
+  'workers/polling.full',
+];
+
+test('every fix of a program belongs to a reason that a test with twins expects', () => {
+  const tests = WITH_TWINS.map((name) => readFileSync(new URL(`${name}.test.ts`, import.meta.url), 'utf8')).join();
+  const fixed = Object.entries(REASONS).flatMap(([code, { fix }]) => (fix === '' || code in FILE ? [] : code));
+  expect(fixed.filter((code) => !tests.includes(`'${code}'`))).toEqual([]);
+});

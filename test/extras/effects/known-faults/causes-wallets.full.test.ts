@@ -1,0 +1,106 @@
+/** The reports of the failures in test/corpus/effects/causes-wallets/, whose expected.json has the true causes. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { testEffects } from '../../../../runs/extras/effects.ts';
+import { inCorpus } from '../../../corpus.ts';
+import { flat, tester } from '../tested.ts';
+import { reportOf } from './causes.ts';
+
+const { written } = tester();
+const RARE_TIMERS = fileURLToPath(new URL('rare-timers.py', import.meta.url));
+
+/** The path of a copy of the program's effects file, with one change. */
+function fileWith(program: string, old: string | RegExp, replacement: string): string {
+  const cwd = inCorpus(`effects/causes-wallets/${program}`);
+  const file = readFileSync(`${cwd}/effects.yaml`, 'utf8');
+  expect(file).toMatch(old);
+  return written(`${file.replace(old, replacement)}cwd: ${JSON.stringify(cwd)}`, `${program}.yaml`);
+}
+
+test.each([
+  [
+    '01-record-shop',
+    /> \d+ webhook#1 UPDATE products .* Cause webhook#1 payment.done read .* then ran .*"UPDATE products/,
+  ],
+  [
+    '02-course-memberships',
+    /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 .*\(the reply was 503\), ran "INSERT INTO events .* webhook#2 .* answered 200/,
+  ],
+  [
+    '05-project-digests',
+    /started again .*> \d+ \S+ POST \/messages.* Cause after the restart the request was sent again/,
+  ],
+  [
+    '06-lightning-accounts',
+    /Cause .* to 0 \(failed\) during pay, after it sent GET \/payments\/payment_1 \(the reply was 503\)/,
+  ],
+  ['07-cloud-credit-top-ups', /> \d+ topup#2 POST \/charges.* Neither call had an idempotency key/],
+  ['08-download-shop', /Cause in refund, POST \/refunds did not go through.* After that call it ran "UPDATE orders/],
+  ['09-meeting-scheduler', /Cause while book#1 waited .* book#1 then sent POST \/events/],
+  [
+    '10-pay-later-shop',
+    /^[^>]*> \d+ redelivery UPDATE orders [^>]*> \d+ program .* Cause redelivery ran "UPDATE orders .* Before that, .* cancel sent POST \/refunds .* to 1 \(processing\) when redelivery ran "UPDATE orders/,
+  ],
+  [
+    '11-food-hub',
+    /^(?!.*> \d+ checkout#2).*> \d+ checkout#1 POST \/holds.* Cause checkout#1 sent POST \/holds .* ran "UPDATE orders.* No abort \(POST \/voids\) was sent/,
+  ],
+  ['12-image-credit-packs', /Cause .* from true to broken during webhook#2/],
+  [
+    '13-storefront-payment-app',
+    /> \d+ refund#2 POST \/refunds.* different idempotency keys Fix .* the id of the order or refund/,
+  ],
+  ['14-event-registrations', /Cause (.* at the same time|.*while \S+ waited|\S+ read ).* idempotency key/],
+  ['15-conference-tickets', /Cause the program \(outside any request\) ran "UPDATE products SET stock = stock \+ \?/],
+  ['16-merchandise-shop', /> \d+ failed UPDATE orders .* Cause failed ran "UPDATE orders/],
+  [
+    '17-metered-text-generation',
+    /> \d+ generate COMMIT .* Cause generate .* ran "COMMIT" \(the reply was lost\), ran "UPDATE accounts/,
+  ],
+  [
+    '18-bank-transfer-wallets',
+    /> \d+ webhook#1 INSERT INTO events .* Cause webhook#1 ran "INSERT INTO events .* killed; then webhook#2 .* answered 200/,
+  ],
+  [
+    '19-coin-wallet',
+    /Cause in pay, POST \/transactions took effect and got no clear answer, yet pay was refused.* to 0 \(failed\) during pay/,
+  ],
+  [
+    '20-clothes-shop',
+    /^[^>]*> \d+ webhook INSERT INTO refunds .* Cause refund ran .* when webhook refund.done ran "INSERT INTO refunds/,
+  ],
+])('the report of %s tells what led to the harm', async (program, told) => {
+  expect(await reportOf(program, 'causes-wallets')).toMatch(told);
+});
+
+/**
+ * These reports tell what a timer has changed, so the record must be read between the request and the timer. The clock runs on during
+ * that reading, and on a busy machine the programs' own timers of half a second would come first.
+ */
+test.each([
+  [
+    '03-site-mail-queue',
+    /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/,
+  ],
+  ['04-miner-withdrawals', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
+])('the report of %s tells what its timer has changed', async (program, told) => {
+  const withRareTimers = fileWith(program, 'app.py', `'${RARE_TIMERS}'`);
+  expect(await reportOf(program, 'causes-wallets', withRareTimers)).toMatch(told);
+});
+
+test('an event that was handled comes again after a later action', async () => {
+  const file = inCorpus('effects/causes-wallets/10-pay-later-shop/first.effects.yaml');
+  const { text } = await testEffects(file, { only: 'webhook-twice', depth: 1, yesSandbox: true });
+  expect(flat(text)).toMatch(
+    /Cause webhook#2 payment.done ran "UPDATE orders.* Faults webhook-twice at cancel\/api earlier/,
+  );
+});
+
+test('after a pending answer, the sign that is proposed for an unknown one is what tells of a failure', async () => {
+  const { text } = await testEffects(fileWith('03-site-mail-queue', /done: .*/, 'pending: { /status: queued }'), {
+    schedule: inCorpus('effects/causes-wallets/03-site-mail-queue/failure.json'),
+    yesSandbox: true,
+  });
+  expect(flat(text)).toContain('a sign such as {"/status":"error"}');
+});

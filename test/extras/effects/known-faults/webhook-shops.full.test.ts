@@ -1,0 +1,23 @@
+/** The shops in test/corpus/effects/webhook-shops/, whose webhook completes the order. */
+import { expect, test } from 'vitest';
+import { searchRows } from '../../../search.ts';
+import { WEBHOOK_SHOPS } from './batches.ts';
+import { replayerOf } from './replay.ts';
+import { testReplays, testSearches } from './twins.ts';
+
+const replayer = replayerOf(WEBHOOK_SHOPS);
+
+testReplays(replayer, WEBHOOK_SHOPS.faults);
+testSearches(replayer, WEBHOOK_SHOPS.faults);
+
+/** The first run blamed this twin, because the played customer paid an intent that no response had shown. */
+test('the twin of course-inbox holds when requests overlap', async () => {
+  const { exitCode, text } = await replayer.run('course-inbox', 'repaired', { only: 'overlap,together' });
+  expect(exitCode, text).toBe(0);
+});
+
+for (const { name } of searchRows(WEBHOOK_SHOPS.faults))
+  test(`the twin of ${name} holds under every single fault`, async () => {
+    const { exitCode, text } = await replayer.run(name, 'repaired', { jobs: 4 });
+    expect(exitCode, text).toBe(0);
+  });

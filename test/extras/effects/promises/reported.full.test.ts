@@ -1,0 +1,71 @@
+/** Small programs with the causes of public bug reports. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { text as textOf } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
+import { NOTICES } from '../../../../runs/notices.ts';
+import { COMMAND } from '../../../command.ts';
+import { sizeOf } from '../../../search.ts';
+import { failedIn, flat, tester } from '../tested.ts';
+import { reported } from './files.ts';
+
+const { tested, written, folder } = tester();
+
+test.each([
+  ['tcc', 'time-passes', 'EFFECT-PROMISE.stock', '"expires.hold" of the service warehouse'],
+  ['room', 'time-passes,rival', 'EFFECT-OVERSOLD.stay', 'time-passes at stay/charge.do and stay of another customer'],
+  ['one-process', 'kill-before,repeat', 'SAGA-SUCCESS.payout', 'keep an accepted job in a store'],
+  ['credit', 'reply-lost', 'EFFECT-ACK.charge', 'webhook charge.done'],
+  ['dropped', 'down', 'SAGA-SUCCESS.payout', 'list the failed state under "gone"'],
+])('%s fails under %s, and its twin passes', async (name, only, id, words) => {
+  const { result, text } = await tested(reported(name), { only, jobs: 1, failFast: true });
+  expect([failedIn(result), flat(text)]).toEqual([[id], expect.stringContaining(words)]);
+  const faults = sizeOf({ sample: { only: `${only},repeat` }, whole: {} });
+  const twin = await tested(reported(name, 'right'), { ...faults, jobs: 1 });
+  expect(twin.exitCode, twin.text).toBe(0);
+  expect(twin.text).not.toContain('SAGA-UNKNOWN');
+});
+
+test('a report has both the sum that grows and the one that shrinks', async () => {
+  const { text } = await tested(reported('two-harms'), { only: 'request-lost', jobs: 1 });
+  expect(
+    flat(text)
+      .match(/ended as \d+|the same harm/g)
+      ?.sort(),
+  ).toEqual(['ended as 47', 'ended as 60']);
+});
+
+test.each([false, true])('the harm that was announced is in the report (interrupted: %s)', async (isInterrupted) => {
+  const end = new AbortController();
+  const announced: string[] = [];
+  const hear = (text: unknown) => {
+    announced.push(...(/^found: (.*?) \(/.exec(String(text))?.slice(1) ?? []));
+    if (isInterrupted && announced.length > 0) end.abort();
+  };
+  NOTICES.subscribe(hear);
+  onTestFinished(() => void NOTICES.unsubscribe(hear));
+  /** `repeat` and `down` are played first, and other faults come first in a report. */
+  const { text } = await tested(reported('two-harms'), { only: 'repeat,down,late', jobs: 1, signal: end.signal });
+  expect(announced).toHaveLength(1);
+  expect(flat(text)).toContain(announced[0]);
+});
+
+test('a search that has found nothing yet has a result after SIGTERM', async () => {
+  const args = ['test', 'effects', written(reported('dropped', 'right')), '--yes-sandbox', '--jobs', '1'];
+  const search = spawn(process.execPath, [...COMMAND, ...args], { cwd: folder });
+  search.stderr.on('data', (data) => !search.killed && String(data).includes('depth 1') && search.kill('SIGTERM'));
+  const [report, [code]] = await Promise.all([textOf(search.stdout), once(search, 'exit')]);
+  expect([code, flat(report)]).toEqual([130, expect.stringContaining('the run was interrupted')]);
+});
+
+test('the mock of an agent answers at the URL that the program is given', async () => {
+  const { exitCode, text } = await tested(reported('agent'), { only: 'reply-lost' });
+  expect(exitCode, text).toBe(0);
+});
+
+test('an older file keeps its pass, which says what it lacks', async () => {
+  const serve = { run: 'node tcc.mjs', port: 'env:PORT', env: { DATA: '{dir}' } };
+  const older = { ...reported('tcc'), version: 2, services: undefined, serve, clock: '10m' };
+  const { exitCode, text } = await tested(older, { only: 'time-passes,repeat', jobs: 1 });
+  expect([exitCode, flat(text)]).toEqual([0, expect.stringMatching(/a refused commit.*version 2.*To upgrade/)]);
+});

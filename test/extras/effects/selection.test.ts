@@ -1,0 +1,88 @@
+/** Which faults are tried, in which order, and how long that is said to take. */
+import { execSync } from 'node:child_process';
+import { mkdirSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { inTurns, steadiestFirst } from '../../../conformance/harness/search/tree.ts';
+import { comesLast, secondsLeft } from '../../../extras/effects/search/search.ts';
+import { script, tester } from './tested.ts';
+
+const { tested, folder } = tester();
+
+test('actions take turns, and repeats and doubled webhooks come before rivals', () => {
+  const steps = [
+    { fault: 'rival', at: 'pay/sql(a)#1' },
+    { fault: 'rival', at: 'pay/sql(b)#1' },
+    { fault: 'rival', at: 'refund/sql(a)#1' },
+    { fault: 'webhook-twice', at: 'pay/bank paid#1' },
+    { fault: 'repeat', at: 'refund/request#1' },
+  ] as const;
+  expect(inTurns(steps.map((step) => [step])).flat()).toEqual([4, 3, 0, 2, 1].map((place) => steps[place]));
+});
+
+test('a race by luck is played after all rivals, which force it', () => {
+  const rivals = [1, 2, 3, 4].map((count) => ({ at: `pay/sql(COMMIT) and cancel#${count}`, fault: 'rival' }) as const);
+  const lucky = { at: 'pay/request and cancel#1', fault: 'together' } as const;
+  expect(inTurns([lucky, ...rivals].map((step) => [step])).flat()).toEqual([...rivals, lucky]);
+});
+
+test('a slow start does not count towards the time that is left', () => {
+  const times = Array.from({ length: 12 }, (_, done) => 1_000 * done + 10_000 * Math.min(done, 3));
+  expect(secondsLeft(times.slice(0, 2), 93, 2)).toBeUndefined();
+  expect(secondsLeft(times, 93, 2)).toBe(81);
+});
+
+test('an unknown fault is refused with the nearest name', async () => {
+  await expect(tested(script(''), { only: 'repeat,kill-aftr' })).rejects.toThrow(/"kill-aftr" is no fault.*kill-after/);
+});
+
+test('a version in quotes is told to leave them out', async () => {
+  const quoted = tested({ ...script(''), version: '2' });
+  await expect(quoted).rejects.toMatchObject({ problems: [{ remedy: 'Leave the quotes out: write 2.' }] });
+});
+
+test('a fault of the power that is selected is named', async () => {
+  const { result } = await tested(script(''), { only: 'power-cut-before-sync', powerLoss: true });
+  expect(result.unseen).toContain('all faults but power-cut-before-sync');
+});
+
+test('a program is contained although the PATH has no nsenter', async () => {
+  const tools = join(folder, 'tools');
+  mkdirSync(tools);
+  symlinkSync(execSync('command -v curl', { encoding: 'utf8' }).trim(), join(tools, 'curl'));
+  vi.stubEnv('PATH', tools);
+  const { exitCode, text } = await tested(script('')).finally(vi.unstubAllEnvs);
+  expect(exitCode, text).toBe(0);
+});
+
+test('only the selected faults are played, and a pass names that, and keeps general limits for --verbose', async () => {
+  const { result, text } = await tested(script('', { without: [], recover: 'true' }), { only: 'reply-lost, down' });
+  expect(result.search?.levels[1]?.ran).toBe(2);
+  expect(result.unseen.filter((line) => text.includes(line))).toEqual([
+    expect.stringMatching(/^timeouts, leases and keys that run out/),
+    'all faults but reply-lost, down',
+  ]);
+  expect(result.search?.notSeen?.slice(0, 4)).toEqual([
+    { code: 'timers', facts: {}, isGeneral: false },
+    { code: 'selected-faults', facts: { faults: 'reply-lost, down' }, isGeneral: false },
+    { code: 'older-version', facts: { version: '1' }, isGeneral: false },
+    { code: 'mocks', facts: { services: 'bank', are: 'is' }, isGeneral: true },
+  ]);
+});
+
+test.each([
+  [[['overlap'], ['kill-during'], ['repeat']], 'repeat'],
+  [[['together'], ['reply-lost']], 'reply-lost'],
+  [[['rival'], ['repeat']], 'rival'],
+  [[['overlap'], ['hang-up'], ['refused', 'restart']], 'overlap'],
+] as const)('of the failing schedules %j, a report shows %s', (schedules, shown) => {
+  const run = { points: [], struck: [], broken: ['harm'], unjudged: null, ending: '', history: '' };
+  const nodes = schedules.map((faults) => ({ run, schedule: faults.map((fault) => ({ at: 'pay#1', fault })) }));
+  expect(steadiestFirst(nodes)[0]?.schedule[0]?.fault).toBe(shown);
+});
+
+test('the rivals of a resource are run after the faults of its client', () => {
+  const rival = { at: 'stock.commit/sql(commit) and abort#1', fault: 'rival' } as const;
+  const opposite = { at: 'stock.commit/commit#1', fault: 'opposite' } as const;
+  expect(inTurns([[rival], [opposite]], comesLast).flat()).toEqual([opposite, rival]);
+});

@@ -1,0 +1,45 @@
+/** Workers that start late, each under the one schedule at which that matters. */
+import { describe, expect, test } from 'vitest';
+import type { EffectsFile } from '../../../../runs/roles.ts';
+import { CLOCKS } from './files.ts';
+import { shop } from './habits.ts';
+import { played } from './played.ts';
+
+test('a job that the harness holds for a race is not missing, however slowly the second worker starts', async () => {
+  const slowSecondStart = `flock -n $HOME/leader true || timeout 8 sh -c 'while :; do :; done'`;
+  const worker = `${slowSecondStart}; flock $HOME/leader python3 -B habits.py work`;
+  const file = shop('', 2, { worker, workers: 2, limits: { repairMs: 3_000 } });
+  const run = await played(file, 'rival', 'pay/sql(select id from orders where id = ?) and another consumer#1');
+  expect(run.broken).toEqual([]);
+});
+
+describe('a second worker', () => {
+  const race = (ofSecond: string, more: Partial<EffectsFile> = {}) => {
+    const worker = `mkdir $HOME/first || ${ofSecond}; exec python3 -B habits.py work`;
+    const file = shop('new-key', 0.1, { worker, workers: 2, ...more });
+    return played(file, 'rival', 'pay/charge.do and another consumer#1');
+  };
+
+  test.each(CLOCKS)('that sleeps at its start still takes part in the race, %s', async (_, clock) => {
+    expect((await race('sleep 3', clock)).broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
+  test('that never begins gets a warning', async () => {
+    const run = await race('sleep 600', { limits: { repairMs: 2_000 } });
+    expect(run.broken).toEqual([]);
+    expect(run.warnings.join()).toContain('the second worker sent no statement');
+  });
+});
+
+describe('a worker that sleeps before its first poll gets the time until its next one', () => {
+  const worker = 'sleep 2; exec python3 -B habits.py work';
+
+  test('to do what is missing', async () => {
+    expect((await played(shop('next-poll', 16, { worker }), 'request-lost')).broken).toEqual([]);
+  });
+
+  test('to charge again', async () => {
+    const run = await played(shop('next-poll new-key', 8, { worker }), 'reply-lost');
+    expect(run.broken).toEqual(['SAGA-DOUBLE.charge']);
+  });
+});

@@ -1,0 +1,29 @@
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { openJournal } from '../../../../extras/production/sink/index.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'finality-journal-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('a journal has one writer, by whatever name and however long that is', async () => {
+  const file = join(folder, 'a folder with a long name '.repeat(6), 'journal.sqlite');
+  const first = await openJournal(`sqlite:${file}`);
+  const row = { key: '["a","b"]', value: '1', isLive: true };
+  symlinkSync(file, join(folder, 'link'));
+  for (const name of [file, join(folder, 'link')])
+    await expect(openJournal(`sqlite:${name}`)).rejects.toThrow('another process has this journal open');
+  await first.write([row]);
+  await first.close?.();
+  const second = await openJournal(`sqlite:${file}`);
+  expect(await second.load('live')).toEqual([row]);
+  await second.close?.();
+});
+
+test('of several that start at once, at most one writes', async () => {
+  const tries = await Promise.allSettled([1, 2, 3, 4].map(() => openJournal(`sqlite:${join(folder, 'race')}`)));
+  const opened = tries.flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
+  expect(opened.length).toBeLessThan(2);
+  await opened[0]?.close?.();
+});

@@ -1,0 +1,22 @@
+/** Spin finds in an exported model what our model checker finds. `CHECKS=search` runs every row. */
+import { expect, test } from 'vitest';
+import { promela } from '../../../extras/spin/promela.ts';
+import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
+import { Rows } from '../../../sims/model-checker/rows.ts';
+import { explore } from '../../../sims/model-checker/search.ts';
+import { byLevel } from '../../level.ts';
+import { sampleOf } from '../../search.ts';
+import { assemblyOf, EXPORTED } from '../../sims/model-checker/exports.ts';
+import { spinOnExport } from '../../sims/model-checker/models/spin.ts';
+
+const rows = sampleOf(EXPORTED, 9, 2);
+
+test.each(byLevel({ run: rows.slice(0, 1), full: rows }))(
+  'the export of $draft with $bounds has the same states and verdict on $property',
+  (row) => {
+    const assembly = assemblyOf(row);
+    const { ended, states, violated } = explore(new Rows(assembly), BOUNDLESS);
+    expect(ended).toBe('complete');
+    expect(spinOnExport(promela(assembly, row.draft))).toEqual({ states, violated: violated.length > 0 });
+  },
+);

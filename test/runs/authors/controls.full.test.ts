@@ -1,0 +1,41 @@
+/** The negative controls: correct schedules that no property may flag. */
+import { describe, expect, it } from 'vitest';
+import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
+import { SagaSystem } from '../../../extras/sagas/system/system.ts';
+import { CONTROLS } from '../../../model/registry/index.ts';
+import {
+  ALL_CONTROLS,
+  CONTROL_CASES,
+  DELEGATION_CONTROLS,
+  ENOUGH,
+  judgeControl,
+  SAGA_CONTROLS,
+} from '../../../runs/authors/controls.ts';
+import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
+import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
+import { planOf, sagaDraft } from '../../extras/sagas/system/fixture.ts';
+import { strictAct } from '../../sims/act-fixture.ts';
+import { composite, scenarioNamed } from '../../sims/fixture.ts';
+import { delegationDraft, exampleOf } from '../../sims/systems/delegation/fixture.ts';
+
+describe('correct schedules that naive checkers flag', () => {
+  it.each(CONTROL_CASES)('$id is never flagged', ({ id, draft, scenario }) => {
+    const plan = { id, act: strictAct(), scenarios: [scenarioNamed(scenario)] };
+    expect(judgeControl(composite(draft), plan)).toEqual({ seen: ENOUGH, flagged: [] });
+  });
+
+  it.each(DELEGATION_CONTROLS)('$id is never flagged', ({ id, example }) => {
+    const plan = { id, act: exampleOf(example), scenarios: DELEGATION_SCENARIOS };
+    const system = new DelegationSystem(delegationDraft('gate-reference'));
+    expect(judgeControl(system, plan)).toEqual({ seen: ENOUGH, flagged: [] });
+  });
+
+  it.each(SAGA_CONTROLS)('$id is never flagged', ({ id, example }) => {
+    const plan = { id, act: planOf(example), scenarios: SAGA_SCENARIOS };
+    expect(judgeControl(new SagaSystem(sagaDraft('saga-reference')), plan)).toEqual({ seen: ENOUGH, flagged: [] });
+  });
+
+  it('covers every control of the registry', () => {
+    expect(ALL_CONTROLS.map(({ id }) => id)).toEqual(CONTROLS.map(({ id }) => id));
+  });
+});

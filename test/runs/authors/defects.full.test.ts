@@ -1,0 +1,47 @@
+/** What the draft's printed readings cost, and that the repair holds within the same bounds. */
+import { describe, expect, test } from 'vitest';
+import { parseDraft } from '../../../model/composite/draft.ts';
+import { PROPERTIES } from '../../../properties/registry.ts';
+import { DEFECTS, type Defect } from '../../../runs/authors/defects.ts';
+import { wayOf } from '../../../sims/model-checker/counterexample.ts';
+import { BOUNDLESS, type SearchOptions } from '../../../sims/model-checker/explored.ts';
+import { Rows } from '../../../sims/model-checker/rows.ts';
+import { explore } from '../../../sims/model-checker/search.ts';
+import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
+import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { sampleOf } from '../../search.ts';
+import { actOf } from '../../sims/model-checker/acts.ts';
+
+const BY_STEP = PROPERTIES.filter(isJudgedByStep);
+
+function searched(name: string, { bounds, children = 2 }: Defect, options: Partial<SearchOptions>) {
+  const draft = parseDraft(name);
+  if (!draft.ok) throw new Error(`not a draft: ${name}`);
+  const assembly = compositeAssembly(draft.value, actOf(children), { ...CALM, ...bounds }, BY_STEP);
+  const rows = new Rows(assembly, { deadMessages: true });
+  return { rows, explored: explore(rows, { ...BOUNDLESS, symmetry: true, ...options }) };
+}
+
+describe.each(DEFECTS.map((defect) => [defect.ambiguity, defect.draft, defect] as const))(
+  '%s: %s',
+  (_, name, defect) => {
+    const ids = Object.keys(defect.falls);
+
+    test('falls in as many steps as the table says', () => {
+      const { rows, explored } = searched(name, defect, { order: 'registry steps', until: ids });
+      for (const [id, steps] of Object.entries(defect.falls)) {
+        const found = explored.violated.find((each) => each.id === id);
+        expect(found, id).toBeDefined();
+        if (found !== undefined) expect(wayOf(rows, found, true, String).length, id).toBe(steps);
+      }
+    });
+  },
+);
+
+/** findings.full.test.ts searches every repair too, through the command. */
+test.each(sampleOf(DEFECTS, 5))('$ambiguity: the repair $repaired holds', (defect) => {
+  const { explored } = searched(defect.repaired, defect, {});
+  expect(explored.ended).toBe('complete');
+  expect(explored.violated.map(({ id }) => id).filter((id) => id in defect.falls)).toEqual([]);
+});

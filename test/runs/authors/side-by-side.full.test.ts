@@ -1,0 +1,85 @@
+/** For every mutation that `compare` catches, the printed run ends with the violating step. */
+import { expect, test } from 'vitest';
+import type { Draft } from '../../../model/composite/draft.ts';
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import { traceWords } from '../../../properties/event-words.ts';
+import { judgementFor } from '../../../properties/property.ts';
+import type { TellingSchedule } from '../../../properties/results/result.ts';
+import { PLAIN } from '../../../reports/paint.ts';
+import { scheduleLines } from '../../../reports/text/comparison.ts';
+import { CHANGED } from '../../../runs/authors/claims/search.ts';
+import { ComparedRuns } from '../../../runs/authors/compared-runs.ts';
+import { type Compared, type NamedSetting, tellingSchedule } from '../../../runs/authors/compared-scenes.ts';
+import { settingsOfTask, usualSagaSettings } from '../../../runs/authors/family-settings.ts';
+import { exploreScene, type Fallen, judgedIn } from '../../../runs/authors/scenes.ts';
+import { inThisThread } from '../../../runs/workers/jobs.ts';
+import { ALL_MUTANTS, type Mutant } from '../../sims/mutants.ts';
+
+function expectEndsWith(run: TellingSchedule, violation: string): void {
+  const steps = scheduleLines([run], ['original', 'mutant'], PLAIN).filter((line) => /^[ >] +\d+ {2}/.test(line));
+  expect(steps).toHaveLength(run.schedule.length);
+  expect(steps.at(-1), run.property).toMatch(/^>/);
+  expect(steps.at(-1), run.property).toContain(violation);
+}
+
+/** Taken from the search, and not from the timeline that is printed. A release and the loss of its reservation are one step. */
+function violatingWords({ way: { trace, at }, endless }: Fallen): string {
+  const isRelease = trace[at]?.type === 'dropped' && trace[at - 1]?.type === 'released';
+  return endless?.at(-1) ?? (isRelease ? 'RELEASES' : (traceWords(trace)[at] as string));
+}
+
+function settingsOf({ setting }: Mutant): readonly NamedSetting[] {
+  if ('act' in setting) return [setting];
+  return 'task' in setting ? settingsOfTask(setting.task) : usualSagaSettings();
+}
+
+/** Checks the runs of the first search that finds any. Short searches come first. */
+function isCaughtBySearch(mutant: Mutant): boolean {
+  for (const mostStates of [3_000, 30_000, 200_000])
+    for (const setting of settingsOf(mutant)) {
+      const judged = {
+        properties: judgedIn(setting),
+        judgement: judgementFor(REFERENCE_SWITCHES),
+        isRequired: () => true,
+      };
+      const sides: [Compared, Compared] = [
+        { ...judged, draft: mutant.original },
+        { ...judged, draft: mutant.draft },
+      ];
+      const { fallen } = exploreScene(mutant.draft, setting, { mostStates, skipsCovered: true });
+      for (const each of fallen) expectEndsWith(tellingSchedule(each, CHANGED, sides, setting), violatingWords(each));
+      if (fallen.length > 0) return true;
+    }
+  return false;
+}
+
+async function isCaughtBySeededRuns(original: Draft, mutant: Draft): Promise<boolean> {
+  const options = {
+    children: 2,
+    mostStates: 0,
+    comparesProofs: false,
+    lanes: 1,
+    stop: () => false,
+    progress: () => {},
+  };
+  const search = new ComparedRuns(inThisThread(), [original, mutant], options).asSearch();
+  const { violations } = await search.run(CHANGED, [mutant.mutation?.caughtBy ?? '']);
+  for (const { run } of violations) {
+    const { events, properties } = run.timeline ?? expect.unreachable();
+    const violating = events.find(({ verdicts }) =>
+      verdicts?.some(([index, verdict]) => properties[index] === run.property && verdict === 'violated'),
+    );
+    expectEndsWith(run, violating?.text ?? expect.unreachable());
+  }
+  return violations.length > 0;
+}
+
+/** A mutation that names no property is a harmless behaviour. */
+const HARMFUL = ALL_MUTANTS.filter(({ draft }) => Object(draft).mutation.caughtBy.length > 0);
+
+test.each(HARMFUL)('$draft.name', async (mutant) => {
+  const { draft, original, setting } = mutant;
+  const isCaught =
+    isCaughtBySearch(mutant) || ('act' in setting && (await isCaughtBySeededRuns(original as Draft, draft as Draft)));
+  expect(isCaught).toBe(true);
+});
