@@ -1,4 +1,4 @@
-/** Every role that can be tested. A new one is a folder in `conformance/`, and a line in `role-named.ts` and in `role-rules.ts`. */
+/** Every role that can be tested. A new one is a folder in its extra, and a line in `role-named.ts` and in `role-rules.ts`. */
 
 import type { Role } from '../conformance/harness/role.ts';
 import { EFFECTS } from '../extras/effects/role.ts';

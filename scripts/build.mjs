@@ -1,4 +1,4 @@
-// Builds `dist/`, or the folder that is named, from scratch. docs/explanation/architecture.md says what is in it.
+// Builds `dist/`, or the folder that is named, from scratch. scripts/README.md says what is in it.
 // `--command`: build only the command and the built-in sink, which takes a second, for tests that start them.
 import { rmSync } from 'node:fs';
 import { buildCommand, buildSinkForTests } from './build/command.mjs';

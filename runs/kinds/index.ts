@@ -1,4 +1,4 @@
-/** Every system that can be run: a new one is its own folder, its name in `run/kind.ts`, and its line here. */
+/** Every system that can be run: a new one is its own folder, its name in `sims/run/kind.ts`, and its line here. */
 
 import { OPEN_COMPOSITE } from '../../extras/own-models/drafts-with-roles/system.ts';
 import { OPEN } from '../../extras/own-models/engine/system.ts';

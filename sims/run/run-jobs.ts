@@ -1,5 +1,5 @@
 /**
- * The two jobs that every campaign consists of, as data, and who does them. `workers/jobs.ts` does them in this thread or in others, beside
+ * The two jobs that every campaign consists of, as data, and who does them. `runs/workers/jobs.ts` does them in this thread or in others, beside
  * jobs of the authors' tools.
  */
 import type { PropertyId } from '../../properties/property.ts';

@@ -329,7 +329,7 @@ export function outcomeOfStatus(status: number): Outcome {
   return status >= 400 && status < 500 ? 'refused' : 'unknown';
 }
 
-/** `drivers/port-messages.ts` explains them. */
+/** `extras/effects/drivers/port-messages.ts` explains them. */
 export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
 
 export interface Span {

@@ -1,6 +1,8 @@
 /**
  * A store of the hooks behind a relay. `sql/` reads the statements of PostgreSQL and MySQL, and `opaque/` serves any other store without
  * reading its protocol. To add a kind, implement `Store` and `StoreSource`, and choose that source in `sources.ts`. No case changes.
+ * A kind that the suite starts also needs its name in `conformance/harness/hooks-options.ts` and, for an effects file, in
+ * `conformance/harness/effects-file/system-schema.ts`.
  */
 
 import type { Followers } from '../../harness/clock/followers.ts';

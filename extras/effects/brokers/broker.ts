@@ -37,7 +37,7 @@ export interface Broker {
   clear(): Promise<void>;
   /** Must be called after each jump of the virtual clock, before the program is woken. */
   noticeJump(ms: number): void;
-  /** `clock/followers.ts` explains these. */
+  /** `conformance/harness/clock/followers.ts` explains these. */
   readonly timers: 'published' | 'idle' | 'hidden';
   /** The server's processes, without idle helpers. They change at a restart. */
   readonly pids: readonly number[];

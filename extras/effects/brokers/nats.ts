@@ -1,4 +1,4 @@
-/** NATS with JetStream. It is written in Go, and gets the virtual clock by `clock/library/go.c`. */
+/** NATS with JetStream. It is written in Go, and gets the virtual clock by `conformance/harness/clock/library/go.c`. */
 import { delimiter } from 'node:path';
 import { whyDeaf } from '../../../conformance/harness/clock/executables.ts';
 import { installedPath } from '../../../conformance/harness/stores/premises.ts';

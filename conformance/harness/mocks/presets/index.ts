@@ -1,4 +1,4 @@
-/** The presets, by the names that `file/schema.ts` allows. */
+/** The presets, by the names that the schema of an effects file allows. */
 import type { PresetName } from '../../effects-file/schema.ts';
 import { A2A } from './a2a.ts';
 import { ADYEN } from './adyen.ts';
