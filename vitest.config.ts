@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
+import { KNOWN_TAG } from './scripts/checks/known.ts';
 import { LongestFirst } from './scripts/checks/longest-first.ts';
 import { SOURCE_FOLDERS } from './test/arrows.ts';
 
@@ -39,6 +40,7 @@ export default defineConfig({
         test: { name: 'realtime', include: [filesOf('realtime')], maxWorkers: 1, sequence: { groupOrder: 2 } },
       },
     ],
+    tags: [{ name: KNOWN_TAG, description: 'A known fault or a past false alarm, which `.ci/full --known` replays.' }],
     sequence: { sequencer: LongestFirst },
     setupFiles: ['test/setup.ts'],
     /** Only for what hangs: a busy machine is no failure. */

@@ -8,12 +8,12 @@ trap 'rm -rf "$work"' EXIT
 
 # choose_lanes [LANE…] sets $lanes to those lanes, or to all. It refuses an unknown one.
 choose_lanes() {
-  local known lane
-  known=$(node -p 'Object.keys(require("./.ci/lanes.json")).join("\n")')
+  local all lane
+  all=$(node -p 'Object.keys(require("./.ci/lanes.json")).join("\n")')
   for lane in "$@"; do
-    grep -qxF -- "$lane" <<<"$known" || { echo "There is no lane \"$lane\". The lanes are:" $known >&2; exit 64; }
+    grep -qxF -- "$lane" <<<"$all" || { echo "There is no lane \"$lane\". The lanes are:" $all >&2; exit 64; }
   done
-  lanes=${*:-$known}
+  lanes=${*:-$all}
 }
 
 apt_install() {

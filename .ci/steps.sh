@@ -33,9 +33,9 @@ side_by_side() {
   cat "$work/second.txt"
 }
 
-# summarize HEADING: prints the table, and fails if anything failed, was skipped or did not run.
+# summarize HEADING [FLAG…]: prints the table, and fails if anything failed, was skipped or did not run.
 summarize() {
-  node --import tsx scripts/checks/summary.ts "$work/steps.tsv" "$1"
+  node --import tsx scripts/checks/summary.ts "$work/steps.tsv" "$@"
 }
 
 lint_and_types() {

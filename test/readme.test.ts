@@ -102,7 +102,7 @@ describe('every page', () => {
   it.each(pages)('%s names only files that exist', (page) => {
     const paths = [
       ...read(page).matchAll(
-        /`((?:model|properties|sims|io|kit|harness|effects|conformance|reports|runs|bin|test|docs|examples|scripts|bench)\/[\w./-]*\.\w+)`/g,
+        /`((?:model|properties|sims|conformance|extras|reports|runs|bin|test|docs|examples|scripts|bench)\/[\w./-]*\.\w+)`/g,
       ),
     ].map((match) => match[1] ?? '');
     for (const path of paths) expect(existsSync(join(root, path)), path).toBe(true);

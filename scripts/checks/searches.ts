@@ -1,8 +1,7 @@
 /** What `.ci/search` runs, and in which order. */
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { ROOT, testFilesOf } from './lanes.ts';
+import { testFilesOf } from './lanes.ts';
 import { shuffled } from './shuffled.ts';
+import { importsAnyOf } from './test-imports.ts';
 
 /** One run of vitest. */
 export interface Search {
@@ -14,27 +13,8 @@ export interface Search {
 
 /** A test file varies with the seed if it imports one of these, itself or through other files under test/. */
 const SOURCES_OF_VARIATION: readonly string[] = ['test/search.ts', 'fast-check', '@fast-check/vitest'];
-const IMPORT = /^(?:import|export) (?!type )[^;]*?from '([^']+)';/gm;
 
-function readImports(path: string): readonly string[] {
-  if (!path.startsWith('test/') || !existsSync(join(ROOT, path))) return [];
-  const names = [...readFileSync(join(ROOT, path), 'utf8').matchAll(IMPORT)].map(([, name = '']) => name);
-  return names.map((name) => (name.startsWith('.') ? join(dirname(path), name) : name));
-}
-
-const knownImports = new Map<string, readonly string[]>();
-
-function importsOf(path: string): readonly string[] {
-  const imports = knownImports.get(path) ?? readImports(path);
-  knownImports.set(path, imports);
-  return imports;
-}
-
-export function variesWithSeed(testFile: string): boolean {
-  const reached = new Set([testFile]);
-  for (const path of reached) for (const imported of importsOf(path)) reached.add(imported);
-  return SOURCES_OF_VARIATION.some((source) => reached.has(source));
-}
+export const variesWithSeed = (testFile: string): boolean => importsAnyOf(testFile, SOURCES_OF_VARIATION);
 
 const isQuick = (path: string): boolean => !/\.(slow|full|realtime)\.test\.ts$/.test(path);
 

@@ -1,10 +1,18 @@
 /**
  * `tsx scripts/checks/summary.ts STEPS.tsv HEADING` ends `.ci/run` and `.ci/full` with the slowest files, the failures and one table.
+ * `--keep-seconds` also writes the seconds of every file into one file for each row. With `--known`, only tests with that tag count.
  * It exits with 1 if anything failed, was skipped or did not run. `step` in .ci/steps.sh writes the lines of STEPS.tsv.
  */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { KNOWN_TAG } from './known.ts';
 import { print, tableLines } from './table.ts';
+
+interface ReportedTest {
+  readonly fullName: string;
+  readonly status: string;
+  readonly tags?: readonly string[];
+}
 
 /** A test file in vitest's JSON report. */
 interface ReportedFile {
@@ -12,7 +20,7 @@ interface ReportedFile {
   readonly status: string;
   readonly startTime: number;
   readonly endTime: number;
-  readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+  readonly assertionResults: readonly ReportedTest[];
 }
 
 interface Step {
@@ -28,6 +36,13 @@ interface Step {
 }
 
 const SLOWEST_SHOWN = 15;
+const SECONDS_FOLDER = '.finality/seconds';
+
+const [stepsFile = '', heading = '', ...flags] = process.argv.slice(2);
+const isKnownOnly = flags.includes('--known');
+
+/** Vitest reports a test that its filter has left out as skipped. */
+const isAskedFor = ({ tags = [] }: ReportedTest): boolean => !isKnownOnly || tags.includes(KNOWN_TAG);
 
 function filesReportedIn(path: string): readonly ReportedFile[] {
   try {
@@ -46,7 +61,7 @@ function stepIn(line: string): Step {
 
   const files = filesReportedIn(report).map((file) => ({ ...file, name: relative('.', file.name) }));
   const tests = files.flatMap(({ name, assertionResults }) =>
-    assertionResults.map(({ fullName, status }) => ({ name: `${name}: ${fullName}`, status })),
+    assertionResults.filter(isAskedFor).map(({ fullName, status }) => ({ name: `${name}: ${fullName}`, status })),
   );
   const namesWhere = (isWanted: (status: string) => boolean): readonly string[] =>
     tests.filter(({ status }) => isWanted(status)).map(({ name }) => name);
@@ -79,15 +94,27 @@ function rowOf(name: string, steps: readonly Step[]): readonly (string | number)
   return [name, passedIn(steps) + notPassed, notPassed, `${seconds} s`];
 }
 
-const [stepsFile = '', heading = ''] = process.argv.slice(2);
 const steps = readFileSync(stepsFile, 'utf8').split('\n').filter(Boolean).map(stepIn);
 const failures = steps.flatMap((step) => step.failures);
 const skipped = steps.flatMap((step) => step.skipped);
 const files = steps.flatMap((step) => step.files);
 
 const secondsOf = ({ startTime, endTime }: ReportedFile): number => Math.round((endTime - startTime) / 1000);
-const slowest = files.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, SLOWEST_SHOWN);
+const slowestFirst = (some: readonly ReportedFile[]): readonly ReportedFile[] =>
+  some.toSorted((a, b) => secondsOf(b) - secondsOf(a));
+
+function keepSeconds({ row, files: timed }: Step): void {
+  const lines = slowestFirst(timed).map((file) => `${secondsOf(file)}\t${file.name}\n`);
+  mkdirSync(SECONDS_FOLDER, { recursive: true });
+  writeFileSync(`${SECONDS_FOLDER}/${row}${isKnownOnly ? '.known' : ''}.tsv`, lines.join(''));
+}
+
+const slowest = slowestFirst(files).slice(0, SLOWEST_SHOWN);
 print('\n== the slowest files', ...tableLines(slowest.map((file) => [file.name, `${secondsOf(file)} s`])));
+if (flags.includes('--keep-seconds')) {
+  for (const step of steps.filter((each) => each.files.length > 0)) keepSeconds(step);
+  print(`${SECONDS_FOLDER}/ has the seconds of every file.`);
+}
 if (failures.length > 0) print('\n== failures', ...failures);
 if (skipped.length > 0) print('\n== skipped, which counts as a failure here', ...skipped);
 if (files.length === 0) print('\nNo test file has run.');

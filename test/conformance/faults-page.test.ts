@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import BLIND_HOOKS from '../corpus/hooks/blind/expected.json' with { type: 'json' };
 import REPORTED_HOOKS from '../corpus/hooks/reported/expected.json' with { type: 'json' };
+import { corpusFaults } from '../corpus-faults.ts';
 import { EXPECTED as AGENT_MUTANTS } from '../extras/a2a/agent/expected.ts';
 import { EXPECTED as DELEGATOR_MUTANTS } from '../extras/a2a/delegator/expected.ts';
 import { EXPECTED as SAGA_MUTANTS } from '../extras/sagas/conformance/expected.ts';
@@ -29,6 +30,7 @@ test('the list of what is left out names only faults that exist', () => {
     ...REPORTED_HOOKS.map(({ name }) => `hooks/reported/${name}`),
     ...BLIND_HOOKS.map(({ name }) => `hooks/blind/${name}`),
     ...readdirSync(new URL('../corpus/effects/timeouts', import.meta.url)).map((name) => `effects/timeouts/${name}`),
+    ...corpusFaults().map(({ batch, name }) => `${batch}/${name}`),
     ...searched.flatMap(([role, rows]) => rows.map(({ mutant }) => `${role}/${SEARCH_ALONE}/${mutant}`)),
   ];
   expect(Object.keys(LEFT_OUT).filter((fault) => !known.includes(fault))).toEqual([]);

@@ -12,6 +12,8 @@ const VOLUME = 'it needs more sagas or tasks than a schedule has, or more that w
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
 const ONLY_WARNED = 'version 0.1 of the contract, which it follows, allows it: it gets a warning';
 const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
+const STATED_LIMIT = 'it rests on a rule or a limit of the engines that the manual states';
+const MISLABELLED = 'it edits a branch that the rules of the reference never take, so it is right';
 
 export const LEFT_OUT: Readonly<Record<string, string>> = {
   'sink/till/status-of-newest-handle':
@@ -61,6 +63,15 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'agent/erp/owner-not-stored': 'strangers can then see the task too, and only those who cannot must be refused',
   'agent/erp/declares-during-first-call': MOMENT,
   'agent/task-ledgers/completion-overwrites-cancel': MOMENT,
+
+  'wrong-models/timers-and-hidden-state/drafts/08-leg-lets-go-in-a-crash': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/drafts/12-release-by-lot': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/drafts/15-failed-reads-in-a-variable': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/systems/08-job-dropped-by-lot': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/systems/15-second-timer-overtakes-the-warning': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/systems/20-identity-at-the-end-of-a-long-import': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/drafts/09-order-of-what-was-heard': MISLABELLED,
+  'wrong-models/timers-and-hidden-state/drafts/10-terms-compared-by-identity': MISLABELLED,
 };
 
 /** `batch` is `ROLE/BATCH`. */

@@ -11,6 +11,7 @@ import ewd840 from '../corpus/drafts/blind/ewd840-asynchronous.ts';
 import logRetention from '../corpus/drafts/blind/log-retention.ts';
 import ricartAgrawala from '../corpus/drafts/blind/ricart-agrawala.ts';
 import timerCasOnly from '../corpus/drafts/blind/timer-cas-only.ts';
+import { KNOWN } from '../known.ts';
 import { searchRows } from '../search.ts';
 
 const example = (name: string) => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
@@ -31,7 +32,7 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
     ['bounded-hold', 'T1', () => verify(invoice, { ...short, draft: boundedHold, allow: 'log-outage' })],
     ['log-retention', 'T1', () => verify(invoice, { ...short, draft: logRetention, allow: 'collect' })],
     ['compensate-with-cancel', 'GATE-LEAK', () => verify(task, { draft: compensateWithCancel })],
-  ])('%s violates %s', async (_, property, run) => {
+  ])('drafts/blind/%s violates %s', KNOWN, async (_, property, run) => {
     const outcome = await run();
     expect(outcome.exitCode, outcome.text).toBe(1);
     expect(violatedIn(outcome)).toContain(property);
@@ -50,7 +51,7 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
     expect(ok, text).toBe(true);
   });
 
-  it('ask-siblings, which its first run blamed, violates nothing', async () => {
+  it('ask-siblings, which its first run blamed, violates nothing', KNOWN, async () => {
     expect(violatedIn(await verify(invoice, { ...short, draft: askSiblings, allow: 'log-outage' }))).toEqual([]);
   });
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { KNOWN } from '../known.ts';
 import { sampleOf } from '../search.ts';
 import { breaks, draftOf, simulated, verified } from './verdicts.ts';
 
@@ -49,11 +50,12 @@ const WRONG = Object.entries(LABELS).filter(([, claims]) => claims.length > 0);
 const RIGHT = Object.entries(LABELS).filter(([, claims]) => claims.length === 0);
 
 describe('model-written designs', () => {
-  test.each([...WRONG, ...sampleOf(RIGHT, 3)])('%s breaks %j', (name, expected) => {
-    const draft = draftOf(`../corpus/drafts/designs/${name}`);
-    const few = simulated(draft, 1_000);
-    if (expected.length === 0) return expect(few.violated).toEqual([]);
-    const claims = [NOTICED_ELSEWHERE[name] ?? expected].flat();
-    expect(breaks(few, claims) || breaks(simulated(draft, 8_000), claims)).toBe(true);
-  });
+  for (const [name, expected] of [...WRONG, ...sampleOf(RIGHT, 3)])
+    test(`drafts/designs/${name} breaks [${expected}]`, expected.length > 0 ? KNOWN : {}, () => {
+      const draft = draftOf(`../corpus/drafts/designs/${name}`);
+      const few = simulated(draft, 1_000);
+      if (expected.length === 0) return expect(few.violated).toEqual([]);
+      const claims = [NOTICED_ELSEWHERE[name] ?? expected].flat();
+      expect(breaks(few, claims) || breaks(simulated(draft, 8_000), claims)).toBe(true);
+    });
 });

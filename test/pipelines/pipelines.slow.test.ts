@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { COMMAND } from '../command.ts';
+import { KNOWN } from '../known.ts';
 import { byLevel, fullTest } from '../level.ts';
 
 /** A hundred pipelines of several commands each: minutes on a quiet machine, and many on a busy one. */
@@ -28,7 +29,7 @@ async function part(index: number): Promise<readonly string[]> {
   return stdout.trimEnd().split('\n');
 }
 
-test('every pipeline gets the answer that a user expects', { timeout: TIMEOUT_MS }, async () => {
+test('every pipeline gets the answer that a user expects', { ...KNOWN, timeout: TIMEOUT_MS }, async () => {
   const lines = (await Promise.all(Array.from({ length: PARTS }, (_, index) => part(index)))).flat();
   expect(lines.filter((line) => !line.startsWith('right '))).toEqual([]);
   expect(lines.length).toBeGreaterThanOrEqual(byLevel({ run: SHORT_SET.length, full: 101 }));

@@ -4,13 +4,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runConformance } from '../../../runs/library/conformance.ts';
 import { inCorpus } from '../../corpus.ts';
+import { KNOWN } from '../../known.ts';
 import { searchTest } from '../../search.ts';
 import { blamedIn } from './run.ts';
 
 const caughtBy: Record<string, string> = JSON.parse(readFileSync(inCorpus('hooks/adapters/caught-by.json'), 'utf8'));
 const { migrate, setUp } = await import(inCorpus('hooks/adapters/stacks.mjs'));
 
-test.each(Object.entries(caughtBy))('%s is caught by %s', async (name, id) => {
+test.each(Object.entries(caughtBy))('hooks/adapters/%s is caught by %s', KNOWN, async (name, id) => {
   const { hooks, ...options } = setUp(name, { kind: 'postgres', setup: migrate });
   const { result, text } = await runConformance('hooks', hooks, { ...options, cases: [id], maxFailures: 1 });
   expect(blamedIn(result), text).not.toEqual([]);

@@ -1,6 +1,7 @@
 /** Each model-written fault is caught by its recorded case. `.ci/search` also gives it the default run. */
 import { expect, test } from 'vitest';
 import type { ConformanceOptions } from '../../../runs/library/conformance-plan.ts';
+import { KNOWN } from '../../known.ts';
 import { searchRows } from '../../search.ts';
 import { CAUGHT_BY, FAULTY_HOOKS, type Hooks, hooksBlamedIn, testHooks } from './model-written-hooks.ts';
 import { CASE_IDS } from './shares.ts';
@@ -18,11 +19,13 @@ async function expectCaught(hooks: Hooks, options: ConformanceOptions): Promise<
 export function testKnownFaults(name: string): void {
   const faulty = FAULTY_HOOKS.filter(({ batch }) => batch === name);
 
-  test.each(faulty)('$name is caught at its hook by the recorded case', async (hooks) => {
-    const id = CAUGHT_BY.of(hooks) ?? expect.unreachable('no case is recorded: run `npm run generate -- caught-hooks`');
-    expect(CASE_IDS, 'the cases of the default run').toContain(id);
-    await expectCaught(hooks, { cases: [id] });
-  });
+  for (const hooks of faulty)
+    test(`hooks/${name}/${hooks.name} is caught at its hook by the recorded case`, KNOWN, async () => {
+      const id =
+        CAUGHT_BY.of(hooks) ?? expect.unreachable('no case is recorded: run `npm run generate -- caught-hooks`');
+      expect(CASE_IDS, 'the cases of the default run').toContain(id);
+      await expectCaught(hooks, { cases: [id] });
+    });
 
   test.each(searchRows(faulty))('$name is caught at its hook by the default run', (hooks) => expectCaught(hooks, {}));
 }

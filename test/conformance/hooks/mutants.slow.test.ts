@@ -4,13 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { HOOKS_CASES } from '../../../conformance/hooks/cases/cases.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
+import { KNOWN } from '../../known.ts';
 import { sample } from '../../level.ts';
 import { OnProvider } from './designs.ts';
 import { MYSQL_BUGS, POSTGRES_BUGS, WALLET_BUGS } from './ledger-bugs.ts';
 import { type Design, MUTANTS } from './mutants.ts';
 import { blamedIn, testDesign, testModule } from './run.ts';
 
-test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', async (_, [hook, code, killedBy, design]) => {
+test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', KNOWN, async (_, [hook, code, killedBy, design]) => {
   const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
   expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
   expect(text).toMatch(

@@ -1,5 +1,6 @@
 /** No model-written right hooks are blamed. They share the cases among them, and each past false alarm is replayed. */
 import { expect, test } from 'vitest';
+import { KNOWN } from '../../known.ts';
 import { sizeOf } from '../../search.ts';
 import { seedFor } from '../seed-for.ts';
 import { RIGHT_HOOKS, testHooks } from './model-written-hooks.ts';
@@ -9,9 +10,17 @@ import { shareOf } from './shares.ts';
 const SHARES = Math.floor(RIGHT_HOOKS.length / 2);
 
 test.each(RIGHT_HOOKS)('$batch: $name is not blamed', async (hooks) => {
-  const falseAlarms = hooks.failedAtFirst === undefined ? [] : [hooks.failedAtFirst];
-  const share = { cases: shareOf(RIGHT_HOOKS.indexOf(hooks), SHARES, falseAlarms), runs: 2 };
+  const share = { cases: shareOf(RIGHT_HOOKS.indexOf(hooks), SHARES), runs: 2 };
   const options = sizeOf<object>({ sample: share, whole: {} });
   const { exitCode, text } = await testHooks(hooks, { ...options, seed: seedFor(hooks.name) });
   expect(exitCode, text).toBe(0);
 });
+
+for (const hooks of RIGHT_HOOKS) {
+  const { batch, name, failedAtFirst } = hooks;
+  if (failedAtFirst === undefined) continue;
+  test(`hooks/${batch}/${name} passes ${failedAtFirst}, which once blamed it`, KNOWN, async () => {
+    const { exitCode, text } = await testHooks(hooks, { cases: ['hooks-plain', failedAtFirst] });
+    expect(exitCode, text).toBe(0);
+  });
+}

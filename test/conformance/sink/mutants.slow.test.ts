@@ -1,6 +1,7 @@
 /** Each mutant of the sink meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
 import { mailSink, SINK_MUTANTS } from '../../../conformance/sink/builtin.ts';
+import { KNOWN } from '../../known.ts';
 import { unlessCostly } from '../../level.ts';
 import { Kills } from '../kills.ts';
 import { EXPECTED, EXPECTED_OF_MAIL } from './expected.ts';
@@ -33,10 +34,10 @@ const COSTLY = [
 ];
 const PLAYED = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant));
 
-test.concurrent.each(PLAYED)('$mutant breaks $breaks', (row) =>
+test.concurrent.each(PLAYED)('$mutant breaks $breaks', KNOWN, (row) =>
   kills.replay(row, (only) => suiteOn([row.mutant], only), withImplied(row.breaks)),
 );
 
-test.each(EXPECTED_OF_MAIL)('mail: $mutant breaks $breaks', ({ mutant, breaks }) =>
+test.each(EXPECTED_OF_MAIL)('mail: $mutant breaks $breaks', KNOWN, ({ mutant, breaks }) =>
   kills.replay({ mutant: `mail: ${mutant}`, breaks }, (only) => suiteOf(mailSink(mutant), only)),
 );

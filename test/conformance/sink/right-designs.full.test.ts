@@ -7,6 +7,7 @@ import { inProcessTarget } from '../../../conformance/harness/process/targets/in
 import { runSuite } from '../../../conformance/harness/runner/suite.ts';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
 import { SINK } from '../../../conformance/sink/role.ts';
+import { KNOWN } from '../../known.ts';
 import { IS_SEARCH, sizeOf } from '../../search.ts';
 import { seedFor } from '../seed-for.ts';
 import { BATCHES, designsOf, falseAlarmsOf, rightSink } from './model-written-sinks.ts';
@@ -28,10 +29,13 @@ let passedInAll = 0;
 
 describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
   const names = designsOf(batch).map(({ name }) => name);
+  const optionsFor = (name: string) => (falseAlarmsOf(batch).includes(name) ? KNOWN : {});
   /** Those with a clock of their own wait more than they work. */
-  test.concurrent.each(names.filter((name) => !name.includes('http')))('%s', isNotBlamed);
+  for (const name of names.filter((each) => !each.includes('http')))
+    test.concurrent(name, optionsFor(name), () => isNotBlamed(name));
   /** Their clients give up on a call after some real milliseconds, so they do not share the event loop with others. */
-  for (const name of names.filter((each) => each.includes('http'))) test(name, () => isNotBlamed(name));
+  for (const name of names.filter((each) => each.includes('http')))
+    test(name, optionsFor(name), () => isNotBlamed(name));
 
   async function isNotBlamed(name: string): Promise<void> {
     /** The record of a false alarm names no case, so such a design meets all of them. */
@@ -103,7 +107,7 @@ test.each([
     ],
     faults: [],
   },
-] as const)('no sink is blamed for $name', async ({ design: [batch, name], composite, steps, faults }) => {
+] as const)('no sink is blamed for $name', KNOWN, async ({ design: [batch, name], composite, steps, faults }) => {
   const about = { format: 'composite-finality/sink-schedule', version: 2, target: name, breaks: [] } as const;
   const corpus = [{ ...about, scenario: { composites: [composite], steps }, steps: faults }];
   const sink = batch === 'reference' ? referenceSink(name) : await rightSink(batch, name);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { inCorpus } from '../../corpus.ts';
+import { KNOWN } from '../../known.ts';
 import { CHARGE, failedIn, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
 const { tested, written } = tester();
@@ -80,7 +81,7 @@ const FILES: Readonly<Record<string, (program: string, isWhole: boolean) => obje
 const report = (program: string, isWhole: boolean) => tested(FILES[program.slice(0, 3)]?.(program, isWhole) ?? {});
 
 describe('public bug reports, as model-written programs', () => {
-  it.each([
+  const verdicts: readonly (readonly [program: string, fails: readonly string[], reason: string | undefined])[] = [
     ['D01.bad', ['SAGA-DOUBLE.payback'], 'twice/repeated'],
     ['D01.good', [], undefined],
     ['D02.bad', ['SAGA-LEAK.payment'], 'seen/sequence'],
@@ -90,10 +91,16 @@ describe('public bug reports, as model-written programs', () => {
     ['D05.good', [], undefined],
     ['D07.bad', ['SAGA-DOUBLE.order'], 'twice/repeated'],
     ['D07.good', [], undefined],
-  ])('%s breaks %j', async (program, fails, reason) => {
-    const { result, exitCode, text } = await report(program, true);
-    expect([failedIn(result), exitCode, reasonIn(result, fails[0] ?? '')], text).toEqual([fails, fails.length, reason]);
-  });
+  ];
+  for (const [program, fails, reason] of verdicts)
+    it(`effects/reports/${program} breaks [${fails}]`, fails.length > 0 ? KNOWN : {}, async () => {
+      const { result, exitCode, text } = await report(program, true);
+      expect([failedIn(result), exitCode, reasonIn(result, fails[0] ?? '')], text).toEqual([
+        fails,
+        fails.length,
+        reason,
+      ]);
+    });
 
   it.each([
     ['D01.good', 'by "unique" or "balance" of the effect'],

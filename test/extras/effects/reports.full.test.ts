@@ -1,6 +1,7 @@
 /** Public bug reports, each as a model-written program with its repaired twin, under files with actions. */
 import { expect, it } from 'vitest';
 import { inCorpus } from '../../corpus.ts';
+import { KNOWN } from '../../known.ts';
 import { failedIn, HEAD, only, reasonIn, tester } from './tested.ts';
 
 const { tested } = tester();
@@ -50,7 +51,7 @@ const FILES: Readonly<Record<string, (program: string) => object>> = {
   }),
 };
 
-it.each([
+const VERDICTS: readonly (readonly [program: string, fails: readonly string[], reason: unknown])[] = [
   ['D06.bad', ['SAGA-DOUBLE.move'], expect.stringMatching(/^met\//)],
   ['D06.half', ['SAGA-DOUBLE.move'], 'seen/overlap'],
   ['D06.good', [], undefined],
@@ -60,12 +61,15 @@ it.each([
   ['D12.good', [], undefined],
   ['D13.bad', ['EFFECT-INVARIANT.stock'], 'invariant/changed'],
   ['D13.good', [], undefined],
-])('%s breaks %j', async (program, fails, reason) => {
-  const file = { ...HEAD, version: 2, cwd, env: { DB: '{dir}/app.db' }, ...FILES[program.slice(0, 3)]?.(program) };
-  const { result, exitCode, text } = await tested(file);
-  expect([failedIn(result), exitCode], text).toEqual([fails, fails.length]);
-  expect(reasonIn(result, fails[0] ?? ''), text).toEqual(reason);
-});
+];
+
+for (const [program, fails, reason] of VERDICTS)
+  it(`effects/reports/${program} breaks [${fails}]`, fails.length > 0 ? KNOWN : {}, async () => {
+    const file = { ...HEAD, version: 2, cwd, env: { DB: '{dir}/app.db' }, ...FILES[program.slice(0, 3)]?.(program) };
+    const { result, exitCode, text } = await tested(file);
+    expect([failedIn(result), exitCode], text).toEqual([fails, fails.length]);
+    expect(reasonIn(result, fails[0] ?? ''), text).toEqual(reason);
+  });
 
 it('a handler captures an intent that a step has made at the provider', async () => {
   const intent = { amount: 900, currency: 'usd', capture_method: 'manual', confirm: true, payment_method: 'pm_1' };

@@ -4,6 +4,7 @@ import { promela } from '../../../extras/spin/promela.ts';
 import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
 import { Rows } from '../../../sims/model-checker/rows.ts';
 import { explore } from '../../../sims/model-checker/search.ts';
+import { KNOWN } from '../../known.ts';
 import { byLevel } from '../../level.ts';
 import { sampleOf } from '../../search.ts';
 import { assemblyOf, EXPORTED } from '../../sims/model-checker/exports.ts';
@@ -13,6 +14,7 @@ const rows = sampleOf(EXPORTED, 9, 2);
 
 test.each(byLevel({ run: rows.slice(0, 1), full: rows }))(
   'the export of $draft with $bounds has the same states and verdict on $property',
+  KNOWN,
   (row) => {
     const assembly = assemblyOf(row);
     const { ended, states, violated } = explore(new Rows(assembly), BOUNDLESS);

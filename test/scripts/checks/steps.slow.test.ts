@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { ROOT, testFiles } from '../../../scripts/checks/lanes.ts';
 import { folder } from '../../bin/folder.ts';
 
-const { written, remove } = folder();
+const { path, written, remove } = folder();
 afterAll(remove);
 
 const run = (program: string, ...words: string[]) => spawnSync(program, words, { cwd: ROOT, encoding: 'utf8' });
@@ -42,6 +42,27 @@ const GREEN = reporting('green', ['passed', 'passed']);
 
 const scriptOf = (...steps: string[]) =>
   run('bash', written('script', [`source '${ROOT}.ci/steps.sh'`, ...steps, GREEN, 'summarize lane'].join('\n')));
+
+test('with --known, a test that the filter has left out does not count, and a skipped known test does', () => {
+  const summaryOf = (...assertionResults: object[]) => {
+    const file = {
+      name: join(ROOT, 'test/a.test.ts'),
+      status: 'passed',
+      startTime: 0,
+      endTime: 3_000,
+      assertionResults,
+    };
+    const report = written('report.json', JSON.stringify({ testResults: [file] }));
+    const steps = written('steps.tsv', `hooks\ttests\t0\t3\t0\t${report}\n`);
+    const words = [join(ROOT, 'scripts/checks/summary.ts'), steps, 'lane', '--keep-seconds', '--known'];
+    return spawnSync(join(ROOT, 'node_modules/.bin/tsx'), words, { cwd: path }).status;
+  };
+  const known = { fullName: 'known', status: 'passed', tags: ['known'] };
+  const other = { fullName: 'other', status: 'skipped', tags: [] };
+  expect(summaryOf(known, other)).toBe(0);
+  expect(readFileSync(join(path, '.finality/seconds/hooks.known.tsv'), 'utf8')).toMatch(/^3\t.*test\/a.test.ts\n$/);
+  expect([summaryOf(known, { ...known, status: 'skipped' }), summaryOf(other)]).toEqual([1, 1]);
+});
 
 test('a script is green if its steps and tests are, and ends with a row for each lane', () => {
   const { status, stdout } = scriptOf('a() { step other lint true; }', 'side_by_side a a');

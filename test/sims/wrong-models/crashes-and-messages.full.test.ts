@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
+import { KNOWN } from '../../known.ts';
 
 const pathOf = (name: string) => new URL(`../../corpus/wrong-models/crashes-and-messages/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string; verify: object }> = JSON.parse(
@@ -39,15 +40,19 @@ const proofFor = async (name: string) =>
 
 const drafts = namesIn('drafts');
 
-test.each(drafts.filter((name) => name !== WITH_MESSAGES_BETWEEN_CHILDREN))('prove %s', async (name) => {
-  expect(verdictIn(await proofFor(name), name)).toBe('not proved');
-});
+test.each(drafts.filter((name) => name !== WITH_MESSAGES_BETWEEN_CHILDREN))(
+  'prove wrong-models/crashes-and-messages/%s',
+  KNOWN,
+  async (name) => {
+    expect(verdictIn(await proofFor(name), name)).toBe('not proved');
+  },
+);
 
 test('prove refuses the draft with messages between children', async () => {
   await expect(proofFor(WITH_MESSAGES_BETWEEN_CHILDREN)).rejects.toThrow('cannot be proved');
 });
 
-test.each(drafts)('verify %s', async (name) => {
+test.each(drafts)('verify wrong-models/crashes-and-messages/%s', KNOWN, async (name) => {
   const bounds = {
     ...(name !== DEEP && { maxStates: MAX_STATES }),
     allow: LABELS[name]?.allow ?? '',
@@ -57,11 +62,15 @@ test.each(drafts)('verify %s', async (name) => {
   expect(verdictIn(result, name)).toBe('violated');
 });
 
-test.each(namesIn('systems'))('verify %s', async (name) => {
+test.each(namesIn('systems'))('verify wrong-models/crashes-and-messages/%s', KNOWN, async (name) => {
   const { result } = await verify(await definitionOf(name), { runs: 0 });
   expect(verdictIn(result, name)).toBe('violated');
 });
 
-test.each(Object.entries(REFUSED))('%s is refused: it %s', async (name, reason) => {
-  await expect(name.startsWith('drafts') ? proofFor(name) : verify(await definitionOf(name))).rejects.toThrow(reason);
-});
+test.each(Object.entries(REFUSED))(
+  'wrong-models/crashes-and-messages/%s is refused: it %s',
+  KNOWN,
+  async (name, reason) => {
+    await expect(name.startsWith('drafts') ? proofFor(name) : verify(await definitionOf(name))).rejects.toThrow(reason);
+  },
+);

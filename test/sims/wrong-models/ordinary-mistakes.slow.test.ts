@@ -4,6 +4,7 @@ import { branchesOf, defineDraft, outputs, prove, verify } from '../../../index.
 import { draftFrom } from '../../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
+import { KNOWN } from '../../known.ts';
 import { withNotices } from '../../notices.ts';
 
 const draftIn = async (name: string) =>
@@ -18,7 +19,7 @@ test.each([
   ],
   ['03-operator-warns-and-retracts', /message "WARNING" arrives at once and exactly once/],
   ['04-two-requests-of-one-operator', /message "PLEASE_RELEASE" arrives at once and exactly once/],
-])('%s gets a warning', async (name, warning) => {
+])('wrong-models/timers-and-hidden-state/drafts/%s gets a warning', KNOWN, async (name, warning) => {
   expect((await read(await draftIn(name))).notices).toContainEqual(expect.stringMatching(warning));
 });
 
@@ -27,12 +28,16 @@ test.each([
   ['06-second-thoughts-at-a-retry', 'retry'],
   ['07-unreachable-log-counts-as-a-vote', 'reason'],
   ['16-any-vote-is-a-vote', 'vote'],
-])('%s has a guard on "%s", which is not checked', async (name, field) => {
-  const { value } = await read(await draftIn(name));
-  expect(value.written?.unchecked).toEqual([
-    expect.stringContaining(`depends on "${field}", which the harness leaves out`),
-  ]);
-});
+])(
+  'wrong-models/timers-and-hidden-state/drafts/%s has a guard on "%s", which is not checked',
+  KNOWN,
+  async (name, field) => {
+    const { value } = await read(await draftIn(name));
+    expect(value.written?.unchecked).toEqual([
+      expect.stringContaining(`depends on "${field}", which the harness leaves out`),
+    ]);
+  },
+);
 
 const legWith = (guard: (given: { event: { reason?: string } }) => boolean) =>
   defineDraft({

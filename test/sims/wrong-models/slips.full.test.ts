@@ -1,6 +1,7 @@
 /** Slips of an author that would give an empty pass. In the systems of `test/corpus/slips`, a bank charges twice. */
 import { expect, test } from 'vitest';
 import { checkPartyLog, simulate, verify } from '../../../index.ts';
+import { KNOWN } from '../../known.ts';
 import { withNotices } from '../../notices.ts';
 
 const slip = (name: string): string => `./test/corpus/slips/${name}.ts`;
@@ -22,7 +23,7 @@ test.each([
   ['06-assign-returns-nothing', 0, 'the property once reads only what never changes ("charges" of bank)'],
   ['07-always-with-two-conditions', 1, 'always() in line 8 is given several conditions'],
   ['08-matches-with-two-states', 1, 'matches("asking","paid") is read as "any of these"'],
-])('%s ends with %i, and says why', async (name, code, warning) => {
+])('slips/%s ends with %i, and says why', KNOWN, async (name, code, warning) => {
   const { exitCode, result } = await verify(slip(name), { runs: 0 });
   expect([exitCode, result.warnings]).toEqual([code, [expect.stringContaining(warning)]]);
 });
@@ -32,25 +33,31 @@ test('sim names a property that cannot be false too', async () => {
   expect(notices).toContainEqual(expect.stringContaining(NEVER_FALSE));
 });
 
-test('a violation that `within` cuts is a warning with its run, and sim counts the runs that were cut', async () => {
-  const file = slip('01-bound-hides-the-violation');
-  const { exitCode, text } = await verify(file, { runs: 0 });
-  expect(exitCode).toBe(0);
-  expect(text).toMatch(/Warning +once is violated in a state that `within` cuts.*4\. bank receives PAY.*charges = 2/s);
-  expect((await simulate(file, { runs: 300 })).text).toMatch(/runs, once is violated.*\d+ runs were cut by within$/s);
-});
+test(
+  'slips/01-bound-hides-the-violation: a violation that `within` cuts is a warning with its run, and sim counts the runs that were cut',
+  KNOWN,
+  async () => {
+    const file = slip('01-bound-hides-the-violation');
+    const { exitCode, text } = await verify(file, { runs: 0 });
+    expect(exitCode).toBe(0);
+    expect(text).toMatch(
+      /Warning +once is violated in a state that `within` cuts.*4\. bank receives PAY.*charges = 2/s,
+    );
+    expect((await simulate(file, { runs: 300 })).text).toMatch(/runs, once is violated.*\d+ runs were cut by within$/s);
+  },
+);
 
-test('data on an order that a guard reads is refused at its line', async () => {
+test('slips/09-order-with-data: data on an order that a guard reads is refused at its line', KNOWN, async () => {
   await expect(underDraft('09-order-with-data')).rejects.toThrow(/tell\(\) in line 9 .* reads "epoch"/);
 });
 
-test('the first of two redraws takes effect', async () => {
+test('slips/10-two-redraws: the first of two redraws takes effect', KNOWN, async () => {
   const { value, notices } = await withNotices(() => underDraft('10-two-redraws'));
   expect(value.result.failures.map(({ property }) => property)).toContain('NO-TIMEOUT-RELEASE');
   expect(notices).toContainEqual(expect.stringContaining('redraw() in line 8 is not returned'));
 });
 
-test('a split in the logs fails, and so does the message that nobody has sent', async () => {
+test('slips/11-split-in-the-logs fails, and so does the message that nobody has sent', KNOWN, async () => {
   const system = 'examples/systems/two-phase.ts';
   const { exitCode, result } = await checkPartyLog('test/corpus/slips/11-split-in-the-logs.ndjson', { system });
   const failed = result.cases.filter(({ verdict }) => verdict.verdict === 'failed').map(({ id }) => id);

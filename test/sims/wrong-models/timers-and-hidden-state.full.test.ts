@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verify } from '../../../index.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
+import { isLeftOut } from '../../conformance/left-out.ts';
+import { KNOWN } from '../../known.ts';
 
 const pathOf = (name: string) => new URL(`../../corpus/wrong-models/timers-and-hidden-state/${name}`, import.meta.url);
 const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
@@ -10,20 +12,11 @@ const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
 );
 const idOf = (name: string) => name.slice(0, name.indexOf('-'));
 
-/** These still pass. Each rests on a rule or a limit that the manual states. */
-const OUT_OF_REACH = [
-  ...['08', '12', '15'].map((number) => `drafts/${number}`),
-  ...['08', '15', '20'].map((number) => `systems/${number}`),
-];
-
 /** No violation of these is found, but the report names their mistake. `ordinary-mistakes.slow.test.ts` and `crash-warnings.test.ts` have them. */
 const NAMED = [
   ...['01', '03', '04', '05', '06', '07', '16'].map((number) => `drafts/${number}`),
   ...['16', '19'].map((number) => `systems/${number}`),
 ];
-
-/** These edit a branch that the rules of the reference never take, so they are right. */
-const MISLABELLED = ['drafts/09', 'drafts/10'];
 
 const REFUSED: Record<string, string> = {
   'drafts/11': 'depends on the clock',
@@ -44,12 +37,22 @@ async function verdictOn(name: string) {
   return properties.find((each) => each.property === property)?.verdict;
 }
 
-const inReach = Object.keys(LABELS).filter((name) => ![...OUT_OF_REACH, ...NAMED, ...MISLABELLED].includes(idOf(name)));
+const inReach = Object.keys(LABELS).filter(
+  (name) => !isLeftOut('wrong-models/timers-and-hidden-state', name) && !NAMED.includes(idOf(name)),
+);
 
-test.each(inReach.filter((name) => !(idOf(name) in REFUSED)))('%s does not pass', async (name) => {
-  expect(await verdictOn(name)).toBe(name.startsWith('drafts') ? 'not proved' : 'violated');
-});
+test.each(inReach.filter((name) => !(idOf(name) in REFUSED)))(
+  'wrong-models/timers-and-hidden-state/%s does not pass',
+  KNOWN,
+  async (name) => {
+    expect(await verdictOn(name)).toBe(name.startsWith('drafts') ? 'not proved' : 'violated');
+  },
+);
 
-test.each(inReach.filter((name) => idOf(name) in REFUSED))('%s is refused', async (name) => {
-  await expect(verdictOn(name)).rejects.toThrow(REFUSED[idOf(name)]);
-});
+test.each(inReach.filter((name) => idOf(name) in REFUSED))(
+  'wrong-models/timers-and-hidden-state/%s is refused',
+  KNOWN,
+  async (name) => {
+    await expect(verdictOn(name)).rejects.toThrow(REFUSED[idOf(name)]);
+  },
+);

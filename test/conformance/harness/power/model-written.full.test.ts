@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
+import { KNOWN } from '../../../known.ts';
 import { SEARCH_OF_HOOKS } from './right-programs.ts';
 import { inRepository, RESTARTS, user } from './user.ts';
 
@@ -39,19 +40,20 @@ function targetOf(program: string, cwd: string): string {
   }
 }
 
-test.each(PROGRAMS)('$program is $is', (expectation) => {
-  const { run, path } = user();
-  const words = ['test', 'sink', targetOf(expectation.program, path)];
-  const search = expectation.is === 'right' ? SEARCH_OF_HOOKS : [];
-  const { code, text } = run(...words, '--power-loss', '--fail-fast', ...search);
-  if (expectation.is === 'right') {
-    expect(code, text).toBe(0);
-    expect(text).not.toContain(NEW_NAME);
-    return;
-  }
-  const isCaught = !RELY_ON_NEW_NAMES.includes(expectation.program);
-  expect(code, text).toBe(isCaught ? 1 : 0);
-  const said = isCaught ? /Cause .*? Fix /.exec(text) : new RegExp(`${NEW_NAME}: \\S+`).exec(text);
-  expect(said?.[0], text).toContain(expectation.names);
-  expect(run(...words, ...RESTARTS).code).toBe(0);
-});
+for (const expectation of PROGRAMS)
+  test(`power/${expectation.program} is ${expectation.is}`, expectation.is === 'wrong' ? KNOWN : {}, () => {
+    const { run, path } = user();
+    const words = ['test', 'sink', targetOf(expectation.program, path)];
+    const search = expectation.is === 'right' ? SEARCH_OF_HOOKS : [];
+    const { code, text } = run(...words, '--power-loss', '--fail-fast', ...search);
+    if (expectation.is === 'right') {
+      expect(code, text).toBe(0);
+      expect(text).not.toContain(NEW_NAME);
+      return;
+    }
+    const isCaught = !RELY_ON_NEW_NAMES.includes(expectation.program);
+    expect(code, text).toBe(isCaught ? 1 : 0);
+    const said = isCaught ? /Cause .*? Fix /.exec(text) : new RegExp(`${NEW_NAME}: \\S+`).exec(text);
+    expect(said?.[0], text).toContain(expectation.names);
+    expect(run(...words, ...RESTARTS).code).toBe(0);
+  });

@@ -1,6 +1,7 @@
 /** The tests of one route of `table.json`. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Route } from '../../../../scripts/verdict-table.ts';
+import { KNOWN } from '../../../known.ts';
 import { searchRows, searchTest, seedOr } from '../../../search.ts';
 import { type OpenRoute, openRoute } from './routes.ts';
 import { TABLE } from './table.ts';
@@ -28,7 +29,7 @@ export function testColumn(route: Route): void {
       });
       continue;
     }
-    test(`${bug} fails in ${cell.case}, with its cause`, async () => {
+    test(`${bug} fails in ${cell.case}, with its cause`, KNOWN, async () => {
       const { result, text } = await runCase();
       expect(result.cases, text).toMatchObject([{ id: cell.case, verdict: { verdict: 'failed' } }]);
       expect(causeIn(text), text).toContain(cell.cause);

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../../runs/extras/effects.ts';
 import { inCorpus } from '../../../corpus.ts';
+import { KNOWN } from '../../../known.ts';
 import { flat, tester } from '../tested.ts';
 import { reportOf } from './causes.ts';
 
@@ -30,7 +31,7 @@ test.each([
   ],
   ['18-subscriptions', /Cause in webhook, POST \/subscriptions had no effect .* yet webhook was acknowledged/],
   ['20-order-saga', /Cause in checkout, POST \/release did not go through/],
-])('the report of %s names the harmful step', async (program, step) => {
+])('the report of effects/causes-bookings/%s names the harmful step', KNOWN, async (program, step) => {
   expect(await reportOf(program, 'causes-bookings')).toMatch(step);
 });
 
@@ -49,16 +50,24 @@ test.each([
     /Cause buy sent .* answered 409.* to broken during buy, after it sent POST \/deliveries \(it was declined/,
   ],
   ['19-cart-checkout', /Cause .* answered 409.* from true to broken during checkout#2 \(for another order\) Faults/],
-])('the report of %s, whose harmful write is in SQLite, says when the record changed', async (program, change) => {
-  expect(await reportOf(program, 'causes-bookings')).toMatch(change);
-});
+])(
+  'the report of effects/causes-bookings/%s, whose harmful write is in SQLite, says when the record changed',
+  KNOWN,
+  async (program, change) => {
+    expect(await reportOf(program, 'causes-bookings')).toMatch(change);
+  },
+);
 
 test.each([
   ['15-voucher-mail', /> \d+ send#2 POST \/mail.* Cause after the restart the request was sent again/],
   ['16-pool-payouts', /Cause payout#1 sent POST \/transfers .* killed; then payout#2 answered 409/],
-])('the report of %s, whose harmful write no book shows, names the requests around it', async (program, requests) => {
-  expect(await reportOf(program, 'causes-bookings')).toMatch(requests);
-});
+])(
+  'the report of effects/causes-bookings/%s, whose harmful write no book shows, names the requests around it',
+  KNOWN,
+  async (program, requests) => {
+    expect(await reportOf(program, 'causes-bookings')).toMatch(requests);
+  },
+);
 
 test('without a key, a refusal after a kill may mean "done already", so the money that stands is a warning', async () => {
   const cwd = inCorpus('effects/causes-bookings/16-pool-payouts');

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../../runs/extras/effects.ts';
 import { inCorpus } from '../../../corpus.ts';
+import { KNOWN } from '../../../known.ts';
 import { flat } from '../tested.ts';
 import { reportOf } from './causes.ts';
 
@@ -42,7 +43,7 @@ test.each([
     /^(?!.*wrote only there).* Cause .*POST \/mail was sent again, without an idempotency key.* Passes /,
   ],
   ['20-phone-shop', /> \d+ checkout#1 UPDATE products .* Cause checkout#1 read .* before checkout#2/],
-])('the report of %s tells what led to the harm', async (program, told) => {
+])('the report of effects/causes-memberships/%s tells what led to the harm', KNOWN, async (program, told) => {
   expect(await reportOf(program, 'causes-memberships')).toMatch(told);
 });
 

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../../runs/extras/effects.ts';
 import { inCorpus } from '../../../corpus.ts';
+import { KNOWN } from '../../../known.ts';
 import { flat, tester } from '../tested.ts';
 import { reportOf } from './causes.ts';
 
@@ -70,7 +71,7 @@ test.each([
     '20-clothes-shop',
     /^[^>]*> \d+ webhook INSERT INTO refunds .* Cause refund ran .* when webhook refund.done ran "INSERT INTO refunds/,
   ],
-])('the report of %s tells what led to the harm', async (program, told) => {
+])('the report of effects/causes-wallets/%s tells what led to the harm', KNOWN, async (program, told) => {
   expect(await reportOf(program, 'causes-wallets')).toMatch(told);
 });
 
@@ -84,7 +85,7 @@ test.each([
     /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/,
   ],
   ['04-miner-withdrawals', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
-])('the report of %s tells what its timer has changed', async (program, told) => {
+])('the report of effects/causes-wallets/%s tells what its timer has changed', KNOWN, async (program, told) => {
   const withRareTimers = fileWith(program, 'app.py', `'${RARE_TIMERS}'`);
   expect(await reportOf(program, 'causes-wallets', withRareTimers)).toMatch(told);
 });

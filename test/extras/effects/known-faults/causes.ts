@@ -13,7 +13,7 @@ export async function reportOf(program: string, batch: string, file?: string): P
   const at = (name: string) => inCorpus(`effects/${batch}/${program}/${name}`);
   const { steps }: SavedFailure = JSON.parse(readFileSync(at('failure.json'), 'utf8'));
   const { exitCode, text } = await replayedAsPlanned([steps], () =>
-    testEffects(file ?? at('effects.yaml'), { schedule: at('failure.json'), yesSandbox: true }),
+    testEffects(file ?? at('effects.yaml'), { schedule: at('failure.json'), jobs: 1, yesSandbox: true }),
   );
   expect(exitCode, text).toBe(1);
   return flat(text);

@@ -1,6 +1,7 @@
 /** Public bug reports as model-written programs with their real delays. test/corpus/effects/README.md has the sources. */
 import { describe, expect, test } from 'vitest';
 import type { EffectsTested } from '../../../../runs/extras/effects.ts';
+import { KNOWN } from '../../../known.ts';
 import { searchTest } from '../../../search.ts';
 import { flat } from '../tested.ts';
 import { CLOCK_REPORTS, faultIn } from './batches.ts';
@@ -22,7 +23,7 @@ describe.each([
   ['E07', 'an expired ticket can still be paid', /EFFECT-BOOKS.pay.*61 minutes pass/],
   ['E08', 'an abandoned page cancels a paid order', /15 minutes pass.*payment.failed/],
   ['E10', 'a message becomes visible again', /SAGA-DOUBLE.row.*31 seconds pass/],
-] as const)('%s: %s', (name, _, trace) => {
+] as const)('effects/clock-reports/%s: %s', (name, _, trace) => {
   const fault = faultIn(CLOCK_REPORTS, name);
 
   function expectReport({ exitCode, text }: EffectsTested): void {
@@ -31,10 +32,9 @@ describe.each([
     expect(flat(text)).toMatch(CAUSES[name] ?? / Cause /);
   }
 
-  test('fails under its recorded schedule, and its twin does not', async () => {
-    expectReport(await expectCaught(fault));
-    await expectTwinHolds(fault);
-  });
+  test('fails under its recorded schedule', KNOWN, async () => expectReport(await expectCaught(fault)));
+
+  test('has a twin that holds under that schedule', () => expectTwinHolds(fault));
 
   searchTest('is found by the search', async () => expectReport(await expectFound(fault)));
 

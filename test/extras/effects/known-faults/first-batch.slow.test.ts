@@ -1,5 +1,6 @@
 /** The programs of the first blind trial: each fault is caught by the schedule that first caught it, which its right design holds. */
 import { expect, test } from 'vitest';
+import { KNOWN } from '../../../known.ts';
 import { sample } from '../../../level.ts';
 import { failedIn, flat, reasonIn } from '../tested.ts';
 import { FIRST_BATCH } from './batches.ts';
@@ -67,21 +68,27 @@ test('each of the 40 faults has one cause', () => {
   expect(faults).toHaveLength(40);
 });
 
-test.each(sample(faults, 11))('$fault.name breaks $fault.rules', async ({ fault, variant }) => {
-  const [broke] = fault.rules;
-  const [faulty, right] = [await expectCaught(fault), await replay(fault.name, 'repaired')];
-  expect(failedIn(faulty.result)).toContain(broke);
-  const firstScreen = faulty.text.split('\n').slice(0, 10).join('\n');
-  expect(firstScreen).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
-  expect(firstScreen).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
-  const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
-  expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) (Fix|Faults) /.exec(flat(faulty.text))?.[1]]).toEqual([
-    code,
-    expect.stringContaining(`${words}`),
-  ]);
-  expect(/^ {2}Fix /m.test(firstScreen), faulty.text).toBe(!code?.startsWith('seen/'));
-  if (variant === 'requeued-as-new')
-    expect(faulty.text.match(/^>.* TAKES EFFECT/gm)?.map((line) => line.includes('north'))).toEqual([true, true]);
-  expect(failedIn(right.result)).toEqual([]);
-  expect(right.text.split('\n').length).toBeLessThanOrEqual(12);
-});
+for (const { fault, variant } of sample(faults, 11)) {
+  test(`effects/${fault.name} breaks ${fault.rules}`, KNOWN, async () => {
+    const [broke] = fault.rules;
+    const faulty = await expectCaught(fault);
+    expect(failedIn(faulty.result)).toContain(broke);
+    const firstScreen = faulty.text.split('\n').slice(0, 10).join('\n');
+    expect(firstScreen).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
+    expect(firstScreen).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
+    const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
+    expect([reasonIn(faulty.result, `${broke}`), /Cause (.*?) (Fix|Faults) /.exec(flat(faulty.text))?.[1]]).toEqual([
+      code,
+      expect.stringContaining(`${words}`),
+    ]);
+    expect(/^ {2}Fix /m.test(firstScreen), faulty.text).toBe(!code?.startsWith('seen/'));
+    if (variant === 'requeued-as-new')
+      expect(faulty.text.match(/^>.* TAKES EFFECT/gm)?.map((line) => line.includes('north'))).toEqual([true, true]);
+  });
+
+  test(`the right design holds under the schedule of ${fault.name}`, async () => {
+    const right = await replay(fault.name, 'repaired');
+    expect(failedIn(right.result)).toEqual([]);
+    expect(right.text.split('\n').length).toBeLessThanOrEqual(12);
+  });
+}

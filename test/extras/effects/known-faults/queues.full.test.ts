@@ -1,6 +1,7 @@
 /** The wrong and the right job on each queue of examples/workers, with and without a clock. */
 import { describe, expect, test } from 'vitest';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
+import { KNOWN } from '../../../known.ts';
 import { searchTest } from '../../../search.ts';
 import { failedIn, reasonIn, tester } from '../tested.ts';
 import { shopOnQueue } from '../workers/files.ts';
@@ -34,15 +35,16 @@ const REASONS_IN_REPLAY: typeof REASONS = {
 };
 
 for (const fault of QUEUE_JOBS.faults)
-  describe(fault.name, () => {
+  describe(`effects/queues/${fault.name}`, () => {
     const [rule = ''] = fault.rules;
     const queue = fault.name.replace('/clock', '');
 
-    test('the wrong job fails under its recorded schedule, and the right job does not', async () => {
+    test('the wrong job fails under its recorded schedule', KNOWN, async () => {
       const { result, text } = await expectCaught(fault);
       expect(reasonIn(result, rule), text).toEqual(REASONS_IN_REPLAY[queue]);
-      await expectTwinHolds(fault);
     });
+
+    test('the right job holds under that schedule', () => expectTwinHolds(fault));
 
     if (fault.name === queue)
       test('the wrong job also fails in version 3 of the file, which the example has', async () => {

@@ -46,6 +46,8 @@ export async function replayedAsPlanned(
 }
 
 export interface Replayer {
+  /** The path of the batch in the corpus, with which the names of its tests begin. */
+  readonly path: string;
   /** Searches a program, or does what the options say. */
   readonly run: Runner;
   /** Runs a program under the recorded schedule of its fault. */
@@ -65,8 +67,9 @@ export function replayerOf(batch: Batch): Replayer {
   const run = runnerOf(batch, folder);
   const recorded = (name: string): Caught => JSON.parse(withPorts(batch, JSON.stringify(caughtBy(batch.folder, name))));
   const replay: Replayer['replay'] = (name, twin, options) =>
-    run(name, twin, { ...options, schedule: written(savedFailureOf(name, recorded(name))) });
+    run(name, twin, { jobs: 1, ...options, schedule: written(savedFailureOf(name, recorded(name))) });
   return {
+    path: join('effects', batch.folder),
     run,
     replay,
     async expectCaught(fault, options) {

@@ -1,5 +1,6 @@
 /** The two repaired twins in test/corpus/effects/reported/ that did not pass in their first run, although their files were right. */
 import { expect, test } from 'vitest';
+import { KNOWN } from '../../../known.ts';
 import { sizeOf } from '../../../search.ts';
 import { REPORTED } from './batches.ts';
 import { replayerOf } from './replay.ts';
@@ -9,7 +10,11 @@ const { run } = replayerOf(REPORTED);
 /** `.ci/search` also tries the faults that need only one request. */
 const FAULTS = sizeOf({ sample: { only: 'rival,followed,together,overlap' }, whole: {} });
 
-test.each(['05-meeting-requests', '19-web-shop'])('the twin of %s holds when two requests meet', async (name) => {
-  const { exitCode, text } = await run(name, 'repaired', FAULTS);
-  expect(exitCode, text).toBe(0);
-});
+test.each(['05-meeting-requests', '19-web-shop'])(
+  'the twin of %s holds when two requests meet',
+  KNOWN,
+  async (name) => {
+    const { exitCode, text } = await run(name, 'repaired', FAULTS);
+    expect(exitCode, text).toBe(0);
+  },
+);

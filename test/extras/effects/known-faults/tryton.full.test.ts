@@ -1,6 +1,7 @@
 /** Tryton's stock module, as Debian has it, through psycopg2. `.ci/full` installs it. */
 import { expect, test } from 'vitest';
 import type { EffectsTested } from '../../../../runs/extras/effects.ts';
+import { KNOWN } from '../../../known.ts';
 import { IS_SEARCH, searchTest } from '../../../search.ts';
 import { failedIn, reasonIn } from '../tested.ts';
 import { faultIn, TRYTON } from './batches.ts';
@@ -17,8 +18,9 @@ function expectWrongStock({ result, text }: EffectsTested): void {
 }
 
 /** Each job sets up a database of its own, which takes minutes. */
-test('closes a period without a move that is booked at the same time', async () =>
-  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'), { jobs: 1 })));
+test('effects/tryton/close closes a period without a move that is booked at the same time', KNOWN, async () =>
+  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'), { jobs: 1 })),
+);
 
 searchTest('the search finds the missing move', async () =>
   expectWrongStock(await run('today/close', 'faulty', SEARCH)),

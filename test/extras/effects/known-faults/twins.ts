@@ -1,5 +1,6 @@
 /** The tests that several batches of programs with repaired twins share. */
 import { test } from 'vitest';
+import { KNOWN } from '../../../known.ts';
 import { searchRows } from '../../../search.ts';
 import type { KnownFault } from './batches.ts';
 import type { Replayer } from './replay.ts';
@@ -8,12 +9,11 @@ import type { Replayer } from './replay.ts';
 export const partOf = (faults: readonly KnownFault[], part: number, count: number): readonly KnownFault[] =>
   faults.filter((_, index) => index % count === part - 1);
 
-export function testReplays({ expectCaught, expectTwinHolds }: Replayer, faults: readonly KnownFault[]): void {
-  for (const fault of faults)
-    test(`${fault.name} fails under its recorded schedule, and its twin does not`, async () => {
-      await expectCaught(fault);
-      await expectTwinHolds(fault);
-    });
+export function testReplays({ path, expectCaught, expectTwinHolds }: Replayer, faults: readonly KnownFault[]): void {
+  for (const fault of faults) {
+    test(`${path}/${fault.name} fails under its recorded schedule`, KNOWN, () => expectCaught(fault));
+    test(`the twin of ${fault.name} holds under that schedule`, () => expectTwinHolds(fault));
+  }
 }
 
 /** Only `.ci/search` runs these tests. */

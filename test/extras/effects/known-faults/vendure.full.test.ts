@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { FaultName } from '../../../../conformance/harness/search/faults.ts';
 import { type EffectsTested, testEffects } from '../../../../runs/extras/effects.ts';
+import { KNOWN } from '../../../known.ts';
 import { searchTest } from '../../../search.ts';
 import { installIn } from '../examples.ts';
 import { CAN_CONTAIN, failedIn, reasonIn, tester } from '../tested.ts';
@@ -40,7 +41,8 @@ function expectThreeFaults({ result, text }: EffectsTested): void {
 
 /** Its client of Stripe has a fixed host, so it runs only contained. */
 describe.runIf(CAN_CONTAIN)('Vendure', () => {
-  test('has three faults under their recorded schedules', { timeout: LIMIT_MS }, async () =>
+  const names = VENDURE.faults.map(({ name }) => `effects/vendure/${name}`).join(', ');
+  test(`has the faults ${names} under their recorded schedules`, { ...KNOWN, timeout: LIMIT_MS }, async () =>
     expectThreeFaults(await expectAllCaught()),
   );
 

@@ -2,38 +2,48 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text as textOf } from 'node:stream/consumers';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { NOTICES } from '../../../../runs/notices.ts';
 import { COMMAND } from '../../../command.ts';
+import { KNOWN } from '../../../known.ts';
 import { sizeOf } from '../../../search.ts';
 import { failedIn, flat, tester } from '../tested.ts';
 import { reported } from './files.ts';
 
 const { tested, written, folder } = tester();
 
-test.each([
+describe.each([
   ['tcc', 'time-passes', 'EFFECT-PROMISE.stock', '"expires.hold" of the service warehouse'],
   ['room', 'time-passes,rival', 'EFFECT-OVERSOLD.stay', 'time-passes at stay/charge.do and stay of another customer'],
   ['one-process', 'kill-before,repeat', 'SAGA-SUCCESS.payout', 'keep an accepted job in a store'],
   ['credit', 'reply-lost', 'EFFECT-ACK.charge', 'webhook charge.done'],
   ['dropped', 'down', 'SAGA-SUCCESS.payout', 'list the failed state under "gone"'],
-])('%s fails under %s, and its twin passes', async (name, only, id, words) => {
-  const { result, text } = await tested(reported(name), { only, jobs: 1, failFast: true });
-  expect([failedIn(result), flat(text)]).toEqual([[id], expect.stringContaining(words)]);
-  const faults = sizeOf({ sample: { only: `${only},repeat` }, whole: {} });
-  const twin = await tested(reported(name, 'right'), { ...faults, jobs: 1 });
-  expect(twin.exitCode, twin.text).toBe(0);
-  expect(twin.text).not.toContain('SAGA-UNKNOWN');
+])('effects/promises/%s under %s', (name, only, id, words) => {
+  test('fails', KNOWN, async () => {
+    const { result, text } = await tested(reported(name), { only, jobs: 1, failFast: true });
+    expect([failedIn(result), flat(text)]).toEqual([[id], expect.stringContaining(words)]);
+  });
+
+  test('has a twin that passes', async () => {
+    const faults = sizeOf({ sample: { only: `${only},repeat` }, whole: {} });
+    const twin = await tested(reported(name, 'right'), { ...faults, jobs: 1 });
+    expect(twin.exitCode, twin.text).toBe(0);
+    expect(twin.text).not.toContain('SAGA-UNKNOWN');
+  });
 });
 
-test('a report has both the sum that grows and the one that shrinks', async () => {
-  const { text } = await tested(reported('two-harms'), { only: 'request-lost', jobs: 1 });
-  expect(
-    flat(text)
-      .match(/ended as \d+|the same harm/g)
-      ?.sort(),
-  ).toEqual(['ended as 47', 'ended as 60']);
-});
+test(
+  'the report of effects/promises/two-harms has both the sum that grows and the one that shrinks',
+  KNOWN,
+  async () => {
+    const { text } = await tested(reported('two-harms'), { only: 'request-lost', jobs: 1 });
+    expect(
+      flat(text)
+        .match(/ended as \d+|the same harm/g)
+        ?.sort(),
+    ).toEqual(['ended as 47', 'ended as 60']);
+  },
+);
 
 test.each([false, true])('the harm that was announced is in the report (interrupted: %s)', async (isInterrupted) => {
   const end = new AbortController();

@@ -13,6 +13,7 @@ import type { PropertyId } from '../../../../properties/property.ts';
 import type { TraceResult } from '../../../../properties/results/trace-result.ts';
 import type { PropertyVerdict } from '../../../../properties/results/verdict.ts';
 import { inCorpus } from '../../../corpus.ts';
+import { KNOWN } from '../../../known.ts';
 import { type Line, without } from './changes.ts';
 import { TWINS } from './twins.ts';
 import { accepted, fileOf } from './words.ts';
@@ -31,7 +32,7 @@ const TRACES = ['blind', 'reported', 'relatives'].flatMap((folder) => {
   const all = JSON.parse(read(`${folder}/expected.json`)) as Readonly<Record<string, Expected>>;
   return Object.entries(all).map(([name, expected]) => {
     const [header = '', ...lines] = read(`${folder}/${name}.trace.ndjson`).trim().split('\n');
-    return { name, ...expected, header, lines: lines.map((line) => JSON.parse(line) as Line) };
+    return { folder, name, ...expected, header, lines: lines.map((line) => JSON.parse(line) as Line) };
   });
 });
 type Trace = (typeof TRACES)[number];
@@ -50,25 +51,26 @@ function having(verdict: PropertyVerdict, composites: TraceResult['composites'])
 
 const sorted = (...ids: readonly (readonly PropertyId[])[]): readonly PropertyId[] => ids.flat().sort();
 
-describe.each(TRACES)('$name', (trace) => {
-  const { name, lines, violated = [], also = [], notJudged = [] } = trace;
+for (const trace of TRACES)
+  describe(`traces/${trace.folder}/${trace.name}`, KNOWN, () => {
+    const { name, lines, violated = [], also = [], notJudged = [] } = trace;
 
-  test(violated.length > 0 ? `breaks ${violated}` : 'breaks nothing', () => {
-    const composites = judged(trace, lines);
-    expect(having('violated', composites)).toEqual(sorted(violated, also));
-    expect(having('not judged', composites)).toEqual(sorted(notJudged));
-    for (const { verdict, lacks, property } of composites.flatMap(({ properties }) => properties))
-      if (verdict === 'not judged') expect(lacks, property).not.toEqual([]);
-  });
-
-  const twin = TWINS[name];
-  if (twin !== undefined)
-    test('and its correct twin does not', () => {
-      const composites = judged(trace, twin(lines));
-      expect(having('violated', composites)).toEqual([]);
-      expect(having('not judged', composites).filter((id) => [...violated, ...notJudged].includes(id))).toEqual([]);
+    test(violated.length > 0 ? `breaks ${violated}` : 'breaks nothing', () => {
+      const composites = judged(trace, lines);
+      expect(having('violated', composites)).toEqual(sorted(violated, also));
+      expect(having('not judged', composites)).toEqual(sorted(notJudged));
+      for (const { verdict, lacks, property } of composites.flatMap(({ properties }) => properties))
+        if (verdict === 'not judged') expect(lacks, property).not.toEqual([]);
     });
-});
+
+    const twin = TWINS[name];
+    if (twin !== undefined)
+      test('and its correct twin does not', () => {
+        const composites = judged(trace, twin(lines));
+        expect(having('violated', composites)).toEqual([]);
+        expect(having('not judged', composites).filter((id) => [...violated, ...notJudged].includes(id))).toEqual([]);
+      });
+  });
 
 test('every wrong history has a correct twin', () => {
   const wrong = TRACES.filter((trace) => !isRight(trace)).map(({ name }) => name);

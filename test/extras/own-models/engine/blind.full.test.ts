@@ -2,17 +2,22 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { verify } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
 
 const pathOf = (name: string) => new URL(`../../../corpus/systems/${name}`, import.meta.url);
 const LABELS: Record<string, { right: boolean }> = JSON.parse(readFileSync(pathOf('expected.json'), 'utf8'));
 const verified = async (name: string) => verify((await import(pathOf(`${name}.mjs`).pathname)).default);
 const [REFUSED, BLAMED] = ['04-hold-timer-id', '26-one-clock-two-timers'];
 
-test.each(Object.keys(LABELS).filter((name) => name !== REFUSED && name !== BLAMED))('%s', async (name) => {
-  expect((await verified(name)).exitCode).toBe(LABELS[name]?.right ? 0 : 1);
-});
+test.each(Object.keys(LABELS).filter((name) => name !== REFUSED && name !== BLAMED))(
+  'systems/%s',
+  KNOWN,
+  async (name) => {
+    expect((await verified(name)).exitCode).toBe(LABELS[name]?.right ? 0 : 1);
+  },
+);
 
-test('a wrong one is refused for its very fault', async () => {
+test(`systems/${REFUSED} is refused for its very fault`, KNOWN, async () => {
   await expect(verified(REFUSED)).rejects.toThrow('cancel() stops only the last');
 });
 

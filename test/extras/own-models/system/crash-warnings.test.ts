@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { KNOWN } from '../../../known.ts';
 import { verified } from '../engine/fixture.ts';
 
 const systemIn = async (name: string) =>
@@ -12,9 +13,13 @@ test.each([
     ['$state', 'pause'],
   ],
   ['19-lock-lost-in-a-crash', 'server', /reads "holdsLock" of server, which is lost in a crash/, ['holdsLock']],
-])('%s gets a warning, until its field is durable', async (name, role, warning, durable) => {
-  const system = await systemIn(name);
-  expect(verified(system).result.warnings).toEqual([expect.stringMatching(warning)]);
-  const repaired = { ...system, roles: { ...system.roles, [role]: { ...system.roles[role], durable } } };
-  expect(verified(repaired).result.warnings).toBeUndefined();
-});
+])(
+  'wrong-models/timers-and-hidden-state/systems/%s gets a warning, until its field is durable',
+  KNOWN,
+  async (name, role, warning, durable) => {
+    const system = await systemIn(name);
+    expect(verified(system).result.warnings).toEqual([expect.stringMatching(warning)]);
+    const repaired = { ...system, roles: { ...system.roles, [role]: { ...system.roles[role], durable } } };
+    expect(verified(repaired).result.warnings).toBeUndefined();
+  },
+);

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { COMMAND } from '../../../command.ts';
 import { seedFor } from '../../../conformance/seed-for.ts';
+import { KNOWN } from '../../../known.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
 import { pathOf } from './programs.ts';
 import { blamesIn, firstFailureOf, sagaSuiteOn } from './suite.ts';
@@ -26,7 +27,7 @@ const ON_NEW_ANSWERS = [
 ] as const;
 const FAULTS = [...ON_NEW_ANSWERS, ['refund-key-per-try', 'inverse-reply-lost', 'SAGA-DOUBLE', ''] as const];
 
-test.concurrent.each(FAULTS)('%s fails %s with %s', async (program, id, property) => {
+test.concurrent.each(FAULTS)('saga/reported/%s fails %s with %s', KNOWN, async (program, id, property) => {
   const { cases } = await sagaSuiteOn(targetOf(program), { only: [id] });
   expect(cases.flatMap(({ violated }) => violated.map((each) => each.property))).toContain(property);
 });

@@ -8,6 +8,7 @@ import threePhase from '../../../../../examples/systems/three-phase.ts';
 import { defineSystem, type PartyOptions, testParty } from '../../../../../index.ts';
 import { quoted } from '../../../../../reports/index.ts';
 import { folder } from '../../../../bin/folder.ts';
+import { KNOWN } from '../../../../known.ts';
 import { sampleOf, seedOr } from '../../../../search.ts';
 
 interface Program {
@@ -59,14 +60,16 @@ test.each(sampleOf(right, 2, 1))('$program is found right', async (program) => {
   expect(exitCode, text).toBe(0);
 });
 
-test.each(wrong.filter((each) => !isOutOfReach(each)))('$program is found wrong', async (program) => {
-  const { exitCode, text } = await run(program);
-  expect(exitCode, text).toBe(1);
-});
+for (const program of wrong.filter((each) => !isOutOfReach(each)))
+  test(`party/${program.program} is found wrong`, KNOWN, async () => {
+    const { exitCode, text } = await run(program);
+    expect(exitCode, text).toBe(1);
+  });
 
-test.each(wrong.filter(isOutOfReach))('$program fails once timers may be early', async (program) => {
-  expect((await run(program, { system: withEarlyTimers })).exitCode).toBe(1);
-});
+for (const program of wrong.filter(isOutOfReach))
+  test(`party/${program.program} fails once timers may be early`, KNOWN, async () => {
+    expect((await run(program, { system: withEarlyTimers })).exitCode).toBe(1);
+  });
 
 test.each(sampleOf(wrong.filter(isOutOfReach), OUT_OF_REACH.length))(
   '$program otherwise passes, with a note on what was not reached',

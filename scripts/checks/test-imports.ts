@@ -1,0 +1,27 @@
+/** What a test file imports, itself or through other files under test/. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { ROOT } from './lanes.ts';
+
+const IMPORT = /^(?:import|export) (?!type )[^;]*?from '([^']+)';/gm;
+
+function readImports(path: string): readonly string[] {
+  if (!path.startsWith('test/') || !existsSync(join(ROOT, path))) return [];
+  const names = [...readFileSync(join(ROOT, path), 'utf8').matchAll(IMPORT)].map(([, name = '']) => name);
+  return names.map((name) => (name.startsWith('.') ? join(dirname(path), name) : name));
+}
+
+const knownImports = new Map<string, readonly string[]>();
+
+function importsOf(path: string): readonly string[] {
+  const imports = knownImports.get(path) ?? readImports(path);
+  knownImports.set(path, imports);
+  return imports;
+}
+
+/** `modules` has names of packages, and paths from the root of the repository. */
+export function importsAnyOf(testFile: string, modules: readonly string[]): boolean {
+  const reached = new Set([testFile]);
+  for (const path of reached) for (const imported of importsOf(path)) reached.add(imported);
+  return modules.some((module) => reached.has(module));
+}
