@@ -16,6 +16,7 @@ export const VERSION_OF = {
   '170d170e': '0.6.0',
   '57b791fc': '0.7.0',
   e59c3cc5: '0.8.0',
+  '1078917f': '0.9.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];

@@ -1,17 +1,8 @@
 /** What grew in the files of e59c3cc5. ../stored.slow.test.ts opens its records, its shards and its policy. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { folder } from '../../bin/folder.ts';
-import { unpack } from '../stored.ts';
-import { inRepository, keysOfValue } from '../surface.ts';
-
-const { path, finality, written, remove } = folder();
-const built = folder();
-const run = (line: string) => finality(line.split(' '));
-const git = (line: string) => execFileSync('git', line.split(' '), { cwd: path, encoding: 'utf8' }).trim();
-const textOf = (name: string) => readFileSync(join(path, name), 'utf8');
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { projectOf, TSC, VITEST } from '../installed.ts';
 
 /** The files of the tree that the records name. The other documents are inputs of the shards. */
 const COMMITTED = [
@@ -27,27 +18,10 @@ const COMMITTED = [
   'wallet.py',
 ];
 
-function installPackage(): void {
-  execFileSync(process.execPath, ['scripts/build.mjs', join(built.path, 'dist')], { cwd: inRepository('') });
-  cpSync(inRepository('package.json'), join(built.path, 'package.json'));
-  symlinkSync(inRepository('node_modules'), join(built.path, 'node_modules'));
-  mkdirSync(join(path, 'node_modules'));
-  symlinkSync(built.path, join(path, 'node_modules/composite-finality'));
-  for (const name of ['vitest', 'fast-check', 'typescript', '@types', 'pg', 'xstate'])
-    symlinkSync(inRepository(`node_modules/${name}`), join(path, 'node_modules', name));
-  written('vitest.config.mjs', 'export default { test: { server: { deps: { external: [/\\/dist\\//] } } } };');
-}
+const { path, written, git, textOf, expectResult, expectKeysOf, expectExitOfNode } = projectOf('e59c3cc5', COMMITTED);
 
-beforeAll(() => {
-  unpack('e59c3cc5', path);
-  mkdirSync(join(path, 'new'));
-  installPackage();
-  git('init --quiet');
-  git(`add suite.test.mjs ${COMMITTED.map((name) => `documents/${name}`).join(' ')}`);
-  git('-c user.name=test -c user.email=test@example.invalid commit --quiet --message release');
-  written('.git/info/exclude', '/*\n!/documents\n/documents/*\n!/documents/setting.txt\n');
-});
 beforeEach(() => {
+  written('.git/info/exclude', '/*\n!/documents\n/documents/*\n!/documents/setting.txt\n');
   written('documents/setting.txt', 'untracked\n');
   /** The gate would also judge the failures that an earlier test has left. */
   rmSync(join(path, '.finality'), { recursive: true, force: true });
@@ -55,31 +29,8 @@ beforeEach(() => {
   vi.stubEnv('FINALITY_JOB', 'tuesday');
 });
 afterEach(() => void vi.unstubAllEnvs());
-afterAll(() => {
-  remove();
-  built.remove();
-});
-
-/** Returns what the command has printed. */
-function expectResult(line: string, exitCode: number, seen: string): string {
-  const { code, out, err } = run(line);
-  expect([code, (out + err).replace(/\s+/g, ' ')]).toEqual([exitCode, expect.stringContaining(seen)]);
-  return out;
-}
-
-function expectKeysOf(name: string, printed: string): void {
-  const present = keysOfValue(JSON.parse(printed));
-  expect(keysOfValue(JSON.parse(textOf(`json/${name}.json`))).filter((key) => !present.includes(key))).toEqual([]);
-}
-
-function expectExitOfNode(line: string, exitCode: number, variables: NodeJS.ProcessEnv = {}): void {
-  const env = { ...process.env, ...variables };
-  const { status, stdout, stderr } = spawnSync(process.execPath, line.split(' '), { cwd: path, env, encoding: 'utf8' });
-  expect(status, stdout + stderr).toBe(exitCode);
-}
 
 const WALLET = 'test sink hooks:documents/wallet.effects.yaml --case hooks-plain';
-const VITEST = 'node_modules/vitest/vitest.mjs run';
 
 test.each([
   ['report records', '4 of 6 runs held'],
@@ -118,8 +69,7 @@ test('the policy and the baseline fit new runs, whose results have all their key
 });
 
 test('a program in CommonJS compiles against the built package, and runs the stored schedules', () => {
-  const options = '--strict --skipLibCheck --module node16 --target es2023 --types node --outDir new';
-  expectExitOfNode(`node_modules/typescript/bin/tsc ${options} program.cts`, 0);
+  expectExitOfNode(`${TSC} --outDir new program.cts`, 0);
   expectExitOfNode('new/program.cjs', 0);
 });
 
