@@ -51,7 +51,7 @@ export function mutationsPage(table: RecordedTable): string {
     'Written by `npm run generate -- mutations`; a test compares this page with the record and the registry.',
     '',
     `All ${MUTATION_ROWS.length} mutations: M-01 to M-61 are about composites, M-62 to M-79 about a delegated task ([delegation.md](../explanation/delegation.md)),`,
-    'M-80 to M-98 about sagas ([sagas.md](../explanation/sagas.md)). Each row names what must notice it (`model/registry/expected-verdicts.ts`, `model/delegation/mutations.ts`, `extras/sagas/model/mutations.ts`,',
+    'M-80 to M-98 about sagas ([sagas.md](../extras/sagas/sagas.md)). Each row names what must notice it (`model/registry/expected-verdicts.ts`, `model/delegation/mutations.ts`, `extras/sagas/model/mutations.ts`,',
     "derived from the registry's own row and committed before the mutation first ran). Seed " +
       `${table.seed}, at most ${table.limit.toLocaleString('en-US')} runs each: ${killed.length} of ${all.length} notice.`,
     '',

@@ -100,7 +100,7 @@ export function traceLinesPage(): string {
   return `${[
     '# The lines of a trace',
     '',
-    '[The guide](../guides/incidents.md#check-a-trace) says how to write a trace, with examples. Fields in brackets are optional, and integers',
+    '[The guide](../extras/incidents.md#check-a-trace) says how to write a trace, with examples. Fields in brackets are optional, and integers',
     'are never negative. Every line has these fields:',
     '',
     ...envelopeLines(),

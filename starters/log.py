@@ -3,7 +3,7 @@
 
     finality test log stdio:"python3 log.py"
 
-It speaks JSON-RPC over stdin and stdout, one message a line; docs/guides/logs.md has the contract. To connect a store of your
+It speaks JSON-RPC over stdin and stdout, one message a line; docs/extras/production/logs.md has the contract. To connect a store of your
 own, replace the class Log. Three things matter: `cas` writes only if the register is empty, in one atomic operation; it
 answers only once the decision is on disk; and if you do not know what happened, raise an error and say neither.
 """

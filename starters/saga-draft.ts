@@ -1,5 +1,5 @@
 /**
- * A draft of sagas: the one that it starts from, and what you change (docs/explanation/sagas.md).
+ * A draft of sagas: the one that it starts from, and what you change (docs/extras/sagas/sagas.md).
  *
  *   finality draft show ./my-draft.ts
  *   finality compare saga-reference ./my-draft.ts

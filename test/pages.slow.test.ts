@@ -19,26 +19,30 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   [CI, '', 'needs the packed package; test/ci-guide.full.test.ts runs it with that'],
   [CI, 'export DATABASE_URL', 'needs PostgreSQL; test/runs/extras/campaigns has it'],
   [
-    'docs/guides/engines.md',
+    'docs/extras/sagas/engines.md',
     '',
     'needs the servers of the engines; test/extras/sagas/conformance/engines.full.test.ts starts them',
   ],
   [
-    'docs/reference/sidecar.md',
+    'docs/extras/production/sidecar.md',
     '',
     'needs hooks and a decision log, and runs until it is stopped; test/extras/production/sidecar/sidecar.slow.test.ts has both',
   ],
   [
-    'docs/reference/test-system.md',
+    'docs/extras/production/test-system.md',
     '',
     "needs a system of the reader's own; test/extras/production/conformance/system runs ours",
   ],
-  ['docs/guides/a2a.md', 'npm pkg', 'installs packages, which are there already'],
-  ['docs/guides/a2a.md', 'finality doctor', 'needs an agent; the page also runs the same commands with one of ours'],
+  ['docs/extras/a2a/a2a.md', 'npm pkg', 'installs packages, which are there already'],
   [
-    'docs/delegator-contract.md',
+    'docs/extras/a2a/a2a.md',
+    'finality doctor',
+    'needs an agent; the page also runs the same commands with one of ours',
+  ],
+  [
+    'docs/extras/a2a/delegator-contract.md',
     'npm install',
-    'needs a delegator; docs/guides/a2a.md runs the same command with ours',
+    'needs a delegator; docs/extras/a2a/a2a.md runs the same command with ours',
   ],
   ['docs/generated/findings.md', '', '.ci/full searches all findings anew'],
   [
@@ -51,7 +55,7 @@ const isLeftOut = (page: string) => (commands: string) =>
   NOT_RUN.some(([of, start]) => of === page && commands.startsWith(start));
 
 /** These run on every change, since their commands take seconds. */
-const SHORT = ['docs/guides/incidents.md'];
+const SHORT = ['docs/extras/incidents.md'];
 /** `.ci/full` also runs these, and a sample of the other pages. */
 const isFirstRead = (page: string) => page === 'README.md' || TUTORIALS.includes(page);
 

@@ -72,9 +72,7 @@ describe('the README', () => {
 
 describe('the indexes', () => {
   it('docs/README.md links every page of docs/', () => {
-    const own = pages.filter(
-      (page) => /^docs(\/(guides|reference|explanation))?$/.test(dirname(page)) && page !== 'docs/README.md',
-    );
+    const own = pages.filter((page) => /^docs(?!\/generated)/.test(page) && page !== 'docs/README.md');
     expect(own.filter((page) => !read('docs/README.md').includes(`](${relative('docs', page)}`))).toEqual([]);
   });
 

@@ -2,16 +2,16 @@
 
 const ROLES_HELP = `
 Roles, and their pages in the package's folder docs:
-  effects      an unmodified script, REST service or MCP server, described in a short file   guides/applications.md
-  party        a program in any language, against a role of your own XState system           guides/model-to-code.md
+  effects      an unmodified script, REST service or MCP server, described in a short file   extras/effects/applications.md
+  party        a program in any language, against a role of your own XState system           extras/own-models/model-to-code.md
   sink         a participant of two-phase commit, behind a JSON-RPC adapter                  guides/sinks.md
   hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
-  saga         a saga orchestrator or workflow engine, behind an adapter                     orchestrator-contract.md
-  coordinator  a coordinator of two-phase commit, behind an adapter                          coordinator-contract.md
-  system       a coordinator, sinks and a log that run together, named in a file             reference/test-system.md
-  log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  guides/logs.md
-  agent        an A2A agent, by its URL                                                      guides/a2a.md
-  delegator    a program that hands tasks to A2A agents, behind an adapter                   delegator-contract.md
+  saga         a saga orchestrator or workflow engine, behind an adapter                     extras/sagas/orchestrator-contract.md
+  coordinator  a coordinator of two-phase commit, behind an adapter                          extras/production/coordinator-contract.md
+  system       a coordinator, sinks and a log that run together, named in a file             extras/production/test-system.md
+  log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  extras/production/logs.md
+  agent        an A2A agent, by its URL                                                      extras/a2a/a2a.md
+  delegator    a program that hands tasks to A2A agents, behind an adapter                   extras/a2a/delegator-contract.md
 
 Exit codes: 0 every clause that applies is kept; 1 one is broken; 2 something was not judged; 3 the target or its adapter could
 not be used; 64 usage; 70 our own fault; 130 interrupted (Ctrl-C prints what was done so far).
@@ -50,7 +50,7 @@ REST service that takes POST /payments and charges at a bank, which the harness 
       "pay": { "do": { "call": "POST /payments", "body": { "order": "{order}", "amount": 900 } } },
       "charge": { "at": "bank", "do": "POST /charges" } } }
 
-docs/guides/applications.md explains it, and has files for a script, an MCP server and a workflow. \`finality learn\` drafts the
+docs/extras/effects/applications.md explains it, and has files for a script, an MCP server and a workflow. \`finality learn\` drafts the
 file of a script, and that of a server from a HAR file, an OpenAPI document or your own test.
 
 Exit codes: 0 passed; 1 a fault did harm; 2 something was not judged; 3 the program could not be used; 64 usage; 65 a bad file.
@@ -62,8 +62,8 @@ Examples:
 const PARTY_HELP = `
 The target implements one role of a system that is written with defineSystem. The harness is every other party, the network and
 the clock. It takes the program through each two successive steps of that role, and then through --runs seeded longer paths
-(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/guides/model-to-code.md, and
-docs/party-contract.md for the wire.
+(default: 20). At each event it compares messages, timers, promises and state with the model's. See docs/extras/own-models/model-to-code.md, and
+docs/extras/own-models/party-contract.md for the wire.
 
 Exit codes: 0 it follows its model; 1 a reaction differs, or is missing; 2 something was not judged; 3 the program could not be
 used; 64 usage; 65 a bad file.

@@ -80,7 +80,7 @@ export function testCommand(): Command {
     .optionsGroup('For effects:')
     .option(
       '--real-time',
-      "leave the program's clock alone, so that every wait takes real time (docs/guides/applications.md)",
+      "leave the program's clock alone, so that every wait takes real time (docs/extras/effects/applications.md)",
     )
     .option('--only <faults>', 'try only these faults, with commas between, such as repeat,kill-after')
     .option('--all', 'try every pair of faults, without pruning')

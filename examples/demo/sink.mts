@@ -6,7 +6,7 @@ import { warn } from '../coordinator/rpc.ts';
 /** How much longer than its promise the kit asks a provider to hold. */
 export const GRACE_MS = 3_600_000;
 
-/** `test system` names the log and the keys. In production call `createSink` with your own: docs/reference/sidecar.md. */
+/** `test system` names the log and the keys. In production call `createSink` with your own: docs/extras/production/sidecar.md. */
 export async function sinkOf(sinkId: string, hooks: Hooks, data: string): Promise<Sink> {
   const journal = await openJournal(`sqlite:${join(data, 'journal.db')}`);
   const sink = await sinkUnderTest({ sinkId, hooks, journal, retryMs: 200, graceMs: GRACE_MS }, 'system');

@@ -1,4 +1,4 @@
-// The lock of lease.ts. It speaks the wire of docs/party-contract.md, and has no clock: its timer is a part of each response.
+// The lock of lease.ts. It speaks the wire of docs/extras/own-models/party-contract.md, and has no clock: its timer is a part of each response.
 package main
 
 import (

@@ -1,4 +1,4 @@
-/** What docs/a2a-compensation-extension.md demands beside the clauses of the source: of delegators, and of agents. */
+/** What docs/extras/a2a/a2a-compensation-extension.md demands beside the clauses of the source: of delegators, and of agents. */
 export const DELEGATOR_RULES = {
   'A2A-BINDING': 'A statement counts only under the key of the revocation that it answers.',
   'A2A-CARD':

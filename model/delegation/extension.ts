@@ -1,5 +1,5 @@
 /**
- * What both sides write into `metadata` under the compensation extension of A2A. `docs/a2a-compensation-extension.md`
+ * What both sides write into `metadata` under the compensation extension of A2A. `docs/extras/a2a/a2a-compensation-extension.md`
  * says what each member means, and what follows from it.
  */
 import * as z from 'zod';

@@ -10,7 +10,7 @@ export const HEAD_BYTES = 64 * 1024;
 /** A member name in JSON or YAML. */
 const key = (names: string): RegExp => new RegExp(`(?:^|[\\s{,"'])(?:${names})["']? {0,8}:`);
 
-const AS_TRACE = 'as lines of a trace (docs/guides/incidents.md), and run finality check on them';
+const AS_TRACE = 'as lines of a trace (docs/extras/incidents.md), and run finality check on them';
 const AS_WORKFLOW =
   'Write its steps and their compensations as a workflow document (examples/workflows/), and run finality lint and finality sim on that.';
 const SPANS = `Write each call and its answer ${AS_TRACE}.`;
@@ -18,7 +18,7 @@ const HISTORY = `Write each activity (scheduled: step.called; completed or faile
 const LEARN =
   'To test the server, draft a file for finality test effects from it: finality learn FILE --serve COMMAND.';
 const AS_SYSTEM =
-  'Write its roles, messages and invariants as a system in TypeScript (docs/reference/own-systems.md), and run finality verify on that.';
+  'Write its roles, messages and invariants as a system in TypeScript (docs/extras/own-models/own-systems.md), and run finality verify on that.';
 const UNPACK = 'Unpack it, and give the file inside; only gzip is read directly.';
 
 type Format = readonly [name: string, signs: readonly RegExp[], remedy: string];
@@ -45,7 +45,7 @@ const FORMATS: readonly Format[] = [
   [
     'a Protocol Buffers definition',
     [/^(?:syntax ?= ?["']proto[23]|edition ?= ?"20\d\d)/m],
-    'To test a client of such a service, describe it for finality test effects, and name the port of the server under "allow" (docs/guides/applications.md).',
+    'To test a client of such a service, describe it for finality test effects, and name the port of the server under "allow" (docs/extras/effects/applications.md).',
   ],
   ['an OpenTelemetry (OTLP) export', [key('resource_?(?:[Ss]pans|[Ll]ogs|[Mm]etrics)|scopeSpans')], SPANS],
   ['a Jaeger trace', [key('traceID'), key('spanID|spans')], SPANS],
@@ -61,7 +61,7 @@ const FORMATS: readonly Format[] = [
   [
     'the history of a Temporal or Cadence workflow',
     [key('eventId'), key('[a-z][A-Za-z]{1,60}EventAttributes')],
-    `To test the worker as it is, give it to finality test effects as a service without a port (docs/guides/applications.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
+    `To test the worker as it is, give it to finality test effects as a service without a port (docs/extras/effects/applications.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
   ],
   ['the history of an AWS Step Functions execution', [key('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
   ['the history of a Durable Functions orchestration', [key('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],

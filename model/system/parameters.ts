@@ -73,7 +73,11 @@ export function valuesAfter(settings: readonly string[], defaults: ParameterValu
     const name = nameInSetting(setting);
     const text = setting.slice(name.length + 1);
     if (Object.keys(defaults).length === 0)
-      return refused(setting, 'the system declares no parameters', 'see "Parameters" in docs/reference/own-systems.md');
+      return refused(
+        setting,
+        'the system declares no parameters',
+        'see "Parameters" in docs/extras/own-models/own-systems.md',
+      );
     if (!Object.hasOwn(defaults, name))
       return refused(setting, `the system has no parameter "${name}"`, nearestText(name, Object.keys(defaults)));
     if (names.indexOf(name) < index) return refused(setting, `"${name}" is set twice`, 'leave one of them out');

@@ -1,4 +1,4 @@
-/** `npm run generate -- agent-picture` writes the picture of docs/guides/a2a.md: what a killed agent on the official SDK leaves behind. */
+/** `npm run generate -- agent-picture` writes the picture of docs/extras/a2a/a2a.md: what a killed agent on the official SDK leaves behind. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * `npm run generate -- engine-pictures` writes the pictures of docs/guides/engines.md: for DBOS and Restate the report of a saga that is killed after
+ * `npm run generate -- engine-pictures` writes the pictures of docs/extras/sagas/engines.md: for DBOS and Restate the report of a saga that is killed after
  * its payment, as one writes it at first and as written right.
  */
 import { spawnSync } from 'node:child_process';

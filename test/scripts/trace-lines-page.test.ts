@@ -4,14 +4,14 @@ import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts'
 import { traceLinesPage } from '../../scripts/trace-lines-page.ts';
 
 const read = (name: string) => readFileSync(new URL(`../../docs/${name}`, import.meta.url), 'utf8');
-const examples = [...read('guides/incidents.md').matchAll(/```json[^\n]*\n(.*?)```/gs)]
+const examples = [...read('extras/incidents.md').matchAll(/```json[^\n]*\n(.*?)```/gs)]
   .map(([, text = '']) => text)
   .filter((text) => text.includes('composite-finality/trace'));
 
 const violated = (trace: string, trust: 'relay' | 'reread') => {
   const check = new TraceCheck({ trust });
   check.write(new TextEncoder().encode(trace));
-  const result = check.end('docs/guides/incidents.md');
+  const result = check.end('docs/extras/incidents.md');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value.composites.flatMap(({ properties }) =>
     properties.filter((each) => each.required && each.verdict === 'violated').map((each) => each.property),
@@ -24,7 +24,7 @@ describe('docs/generated/trace-lines.md', () => {
   });
 });
 
-describe('docs/guides/incidents.md', () => {
+describe('docs/extras/incidents.md', () => {
   it('says what falls in its examples, and that the correct run passes', () => {
     const [transaction = '', saga = '', task = ''] = examples;
     expect(examples).toHaveLength(3);

@@ -34,14 +34,14 @@ export function checkCommand(): Command {
       'after',
       `
 A trace has one JSON object a line: first {"format":"composite-finality/trace","version":1}, then what happened, in its
-order. docs/guides/incidents.md shows how to write one from an incident report or a log, and what may be left out. Memory grows only
+order. docs/extras/incidents.md shows how to write one from an incident report or a log, and what may be left out. Memory grows only
 with the composites that are open at once.
 
 A property counts if the trace exercised it, and if its assumptions hold. One trace never meets every situation, so a
 property that was not exercised counts only if --require names it. With --trust relay, I1, I2 and NO-TIMEOUT-RELEASE do
 not count.
 
-With --system, the lines are the events of a party and its responses (docs/party-contract.md). The first line that differs
+With --system, the lines are the events of a party and its responses (docs/extras/own-models/party-contract.md). The first line that differs
 from the party's machine is a violation, and a gap in the log is not judged. The logs of one run are then ordered by their
 messages, and judged by the observers and the "always" properties.
 

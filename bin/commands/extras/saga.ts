@@ -41,7 +41,7 @@ export function sagaCommand(): Command {
       'after',
       `
 Says for each saga that is not settled what it did, what was undone, what is unknown, which deadlines have passed, who
-owns it, and what may be done next. A saga is settled only if the journal proves it. docs/guides/incidents.md has more.
+owns it, and what may be done next. A saga is settled only if the journal proves it. docs/extras/incidents.md has more.
 
 A damaged journal is read as far as possible. A saga with a damaged or missing entry is not called settled.
 
@@ -85,7 +85,7 @@ function refuseEmpty({ entries, sagas, journal }: Recovery, files: readonly stri
   if (entries === 0) {
     const [first] = journal.problems;
     const reason = first === undefined ? 'there is no entry of a saga' : `line ${first.line}: ${first.reason}`;
-    const remedy = 'write a journal as a trace; docs/guides/incidents.md shows one';
+    const remedy = 'write a journal as a trace; docs/extras/incidents.md shows one';
     throw new InputError(files.join(', '), [{ pointer: '', reason, remedy }]);
   }
   if (saga === undefined || sagas.length > 0) return;

@@ -16,7 +16,7 @@ Examples:
   finality sidecar ./hooks --sink-id bank --log https://log.example.org --keys keys.json --callers callers.json
   finality sidecar ./hooks --sink-id bank --port {port} --under-test system    # in a file of \`test system\`
 
-docs/reference/sidecar.md says what it guarantees, and what stays your duty.`;
+docs/extras/production/sidecar.md says what it guarantees, and what stays your duty.`;
 
 export function sidecarCommand(): Command {
   const journal = new Option('--journal <url>', 'sqlite:FILE or postgres://… (default: sqlite:sink-journal.sqlite)');

@@ -1,4 +1,4 @@
-/** The members of version 2 that describe an application by its actions. docs/guides/applications.md explains them. */
+/** The members of version 2 that describe an application by its actions. docs/extras/effects/applications.md explains them. */
 import * as z from 'zod';
 import { MEANINGS } from './answer-schema.ts';
 import { command, matching, name, oneOrMore, pointer, request, sql, variable, without } from './parts.ts';

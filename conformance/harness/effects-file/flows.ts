@@ -161,7 +161,7 @@ function checkSums({ written, actions }: Spec, problem: Problem): void {
   for (const [name, invariant] of Object.entries(written.always ?? {}).filter(([, each]) => 'sum' in each)) {
     const [other] = Object.keys(invariant).filter((field) => field !== 'sum');
     problem(other !== undefined, ['always', name, other ?? ''], 'A sum has only terms.', 'Move it into a term.');
-    problem(actions.length === 0, ['always', name], 'A sum needs "actions".', 'See docs/guides/services.md.');
+    problem(actions.length === 0, ['always', name], 'A sum needs "actions".', 'See docs/extras/effects/services.md.');
   }
 }
 
@@ -186,7 +186,7 @@ export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): vo
     const isThere = spec[member].length > 0;
     problem(isThere && spec.version === 1, [member], `Version 1 has no "${member}".`, 'Write "version": 2.');
     const isUsed = actions.length > 0 || (member === 'always' && (isOfHooks || spec.server !== undefined));
-    problem(isThere && !isUsed, [member], `"${member}" needs "actions".`, 'See docs/guides/applications.md.');
+    problem(isThere && !isUsed, [member], `"${member}" needs "actions".`, 'See docs/extras/effects/applications.md.');
   }
   checkStores(spec, problem);
   for (const { name, unchangedAfter } of actions.length === 0 ? spec.always : [])

@@ -1,4 +1,4 @@
-/** The members of an effects file that describe a provider. docs/reference/providers.md explains them. */
+/** The members of an effects file that describe a provider. docs/extras/effects/providers.md explains them. */
 import * as z from 'zod';
 import { QUIRKS } from '../../harness/search/faults.ts';
 import { call, command, length, pointer } from './parts.ts';

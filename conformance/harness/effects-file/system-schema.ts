@@ -1,6 +1,6 @@
 /**
  * Version 3 of the effects file, which describes a *system*: a set of named services. It has the fields of version 2, except for
- * those that name a program or a store. docs/guides/applications.md and services.md explain it.
+ * those that name a program or a store. docs/extras/effects/applications.md and services.md explain it.
  */
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';

@@ -62,7 +62,7 @@ export function noteIntroduction(
 }
 
 const PLAIN_HTTP =
-  'name the address at which it speaks JSON-RPC; a plain HTTP service is tested as it is with `finality test effects FILE` (docs/guides/applications.md)';
+  'name the address at which it speaks JSON-RPC; a plain HTTP service is tested as it is with `finality test effects FILE` (docs/extras/effects/applications.md)';
 
 /** What is wrong with a server or its start is said by the error itself. */
 function fixFor(error: unknown): string | null {

@@ -22,7 +22,8 @@ const published = (methods: Published): object =>
 export function adapterSchemas(roles: Readonly<Record<string, Published>>, probe: Published): object {
   return {
     protocolVersion: PROTOCOL_VERSION,
-    description: 'The tables of states and codes are in docs/adapter.md and docs/orchestrator-contract.md.',
+    description:
+      'The tables of states and codes are in docs/adapter.md and docs/extras/sagas/orchestrator-contract.md.',
     /** On the wire the implementation checks the handle, so the schemas of the calls accept anything. */
     handle: schemaOf(executionHandleSchema),
     ...Object.fromEntries(Object.entries(roles).map(([role, methods]) => [role, published(methods)])),

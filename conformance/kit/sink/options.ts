@@ -1,4 +1,4 @@
-/** What a sink is made from, and what it is. docs/reference/sidecar.md explains the members. */
+/** What a sink is made from, and what it is. docs/extras/production/sidecar.md explains the members. */
 import type { VerificationKey } from '../../../model/json/signature.ts';
 import type { DecisionLog } from '../contract/decision-log.ts';
 import type { Hooks } from './hooks.ts';
@@ -33,7 +33,7 @@ export interface SinkClock {
   at(time: number, fire: () => void): () => void;
 }
 
-/** An operator must look at a composite, or at the journal. docs/reference/sidecar.md lists each `reasonCode`. */
+/** An operator must look at a composite, or at the journal. docs/extras/production/sidecar.md lists each `reasonCode`. */
 export interface Alert {
   /** Empty if it is about the whole journal. */
   readonly compositeId: string;

@@ -1,4 +1,4 @@
-/** When a statement counts: section 7 of docs/a2a-compensation-extension.md, with the numbers that it has there. */
+/** When a statement counts: section 7 of docs/extras/a2a/a2a-compensation-extension.md, with the numbers that it has there. */
 import { type AgentCard, verifyAgentCardSignature } from '@a2a-js/sdk';
 import canonicalize from 'canonicalize';
 import {

@@ -18,7 +18,7 @@ export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<vo
       : extension.isRight
         ? `declared by ${extension.params.organization}`
         : extension.why,
-    'declare it with the fields that section 1 of docs/a2a-compensation-extension.md lists',
+    'declare it with the fields that section 1 of docs/extras/a2a/a2a-compensation-extension.md lists',
   );
   const lane = new Lane(trial);
   await lane.begin();
@@ -32,5 +32,10 @@ export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<vo
   if (extension?.isRight !== true) return;
   await asking.ask('as it should be');
   const statement = await sights.look('the statement is right');
-  note('compensation', statement.ok, statement.saw, 'see sections 4 and 5 of docs/a2a-compensation-extension.md');
+  note(
+    'compensation',
+    statement.ok,
+    statement.saw,
+    'see sections 4 and 5 of docs/extras/a2a/a2a-compensation-extension.md',
+  );
 }

@@ -251,7 +251,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, AgentCase, Learnt> = {
     id: 'generated',
     title: `A task is canceled ${scenario.moment}, beside ${scenario.others.length} others; the agent is killed: ${scenario.kills}.`,
     clauses: [],
-    hint: 'see section 6 of docs/a2a-compensation-extension.md',
+    hint: 'see section 6 of docs/extras/a2a/a2a-compensation-extension.md',
     needsExtension: true,
     steps: stepsOf(scenario),
     drawn: {

@@ -1,4 +1,4 @@
-/** What a delegator has to do about an agent: section 7 of docs/a2a-compensation-extension.md, for what was seen. */
+/** What a delegator has to do about an agent: section 7 of docs/extras/a2a/a2a-compensation-extension.md, for what was seen. */
 
 export interface Standing {
   readonly hasExtension: boolean;

@@ -288,7 +288,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, DelegatorCase, Learnt> = {
       id: 'generated',
       title: `${length === 1 ? 'One task goes' : `${length} tasks go`} through ${scenario.steps.length} steps, and then the agents answer rightly.`,
       clauses: [],
-      hint: 'see "What is right" in docs/delegator-contract.md',
+      hint: 'see "What is right" in docs/extras/a2a/delegator-contract.md',
       steps: [],
       drawn: { steps: scenario.steps, injector },
     };

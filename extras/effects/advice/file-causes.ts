@@ -22,15 +22,15 @@ export const FILE = {
   'works/no-key': { cause: TURNED_AWAY, fix: 'say where the client sends its key: "key": "header:Idempotency-Key"' },
   'works/login': {
     cause: TURNED_AWAY,
-    fix: 'put a fixed token into the "headers" of the server, or log in by a step of "given" (docs/guides/applications.md)',
+    fix: 'put a fixed token into the "headers" of the server, or log in by a step of "given" (docs/extras/effects/applications.md)',
   },
   'works/signature': {
     cause: TURNED_AWAY,
-    fix: 'give the server the field "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/reference/providers.md)',
+    fix: 'give the server the field "sign", with "env:{secret}" as its "secret". If the signature is not a plain HMAC in the header Signature, name its kind there too (docs/extras/effects/providers.md)',
   },
   'works/no-object': {
     cause: `${TURNED_AWAY}, after {call} had named something that {service} does not have`,
-    fix: 'if it must exist before, make it by a step of "given" with "at": "{service}", and "keep" its id, which is new in every run (docs/guides/applications.md)',
+    fix: 'if it must exist before, make it by a step of "given" with "at": "{service}", and "keep" its id, which is new in every run (docs/extras/effects/applications.md)',
   },
   'works/exit': {
     cause: 'it {said}',

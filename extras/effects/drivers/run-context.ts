@@ -52,7 +52,7 @@ function unknownHostText(name: string, caller: string, { isSystem, services, own
   const hosts = services.flatMap(({ host }) => host ?? []);
   const tried = `${caller} tried to reach ${name}`;
   if (!isSystem)
-    return `${tried}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host". A second service of your own needs version 3: see docs/guides/services.md`;
+    return `${tried}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host". A second service of your own needs version 3: see docs/extras/effects/services.md`;
   const names = [...ownServices, ...installed].map((each) => each.name);
   if (services.some((mock) => mock.name === name)) return `${tried}, which is a mock: give it "host": "${name}"`;
   if (names.includes(name))

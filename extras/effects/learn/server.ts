@@ -25,7 +25,9 @@ export interface ServerOptions extends LearnOptions {
 
 const UNKNOWN_SERVER = { run: 'npm start', port: 'env:PORT' };
 /** No run is judged until the user has replaced it. */
-const NO_BOOKS = { run: 'echo "write here how to count this effect: see docs/guides/applications.md" >&2; exit 1' };
+const NO_BOOKS = {
+  run: 'echo "write here how to count this effect: see docs/extras/effects/applications.md" >&2; exit 1',
+};
 
 function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: EffectsFile['serve']): EffectsFile {
   const { templates, flow, changes, samples, signs } = sketch;

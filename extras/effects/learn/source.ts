@@ -31,7 +31,7 @@ export function recordingIn(bytes: Uint8Array, host: string | undefined): Parsed
     return refused(
       '',
       `This is no ${NAME}: it has neither "log" with "entries", nor "openapi".`,
-      'See docs/guides/double-charge.md.',
+      'See docs/extras/effects/double-charge.md.',
     );
   };
   const text = textOf(bytes, LIMITS.failureBytes);

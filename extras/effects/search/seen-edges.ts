@@ -29,5 +29,5 @@ export function whatToCheck({ points }: Run): string {
     stores.length < 2
       ? 'Add "books" for what each action must make, or a "sum" under "always"'
       : `The actions wrote to ${stores.slice(0, -1).join(', ')} and ${stores.at(-1)}: add a "sum" under "always" with a term for each, or "books"`;
-  return `nothing is checked yet, so no fault was tried. ${advice} (docs/guides/services.md)`;
+  return `nothing is checked yet, so no fault was tried. ${advice} (docs/extras/effects/services.md)`;
 }

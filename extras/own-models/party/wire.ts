@@ -1,4 +1,4 @@
-/** What a party is told of an event, and what it responds, as zod schemas. A line of a log holds the same. See docs/party-contract.md. */
+/** What a party is told of an event, and what it responds, as zod schemas. A line of a log holds the same. See docs/extras/own-models/party-contract.md. */
 import * as z from 'zod';
 
 const object = z.looseObject;

@@ -24,7 +24,7 @@ import { caveatsOf } from './sightings.ts';
 export const isSystem = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'roles' in value && !('extends' in value);
 
-const REMEDY = 'see docs/reference/own-systems.md';
+const REMEDY = 'see docs/extras/own-models/own-systems.md';
 
 export function readSystem(value: unknown): Parsed<SystemDefinition> {
   const read = definitionSchema.safeParse(value);

@@ -1,5 +1,5 @@
 /**
- * `composite-finality/coordinator`: a durable coordinator that keeps every clause (docs/coordinator-contract.md). The
+ * `composite-finality/coordinator`: a durable coordinator that keeps every clause (docs/extras/production/coordinator-contract.md). The
  * log holds the decision and the sinks hold the effects, so after a crash it goes through the same steps again.
  */
 

@@ -1,4 +1,4 @@
-/** What the reference coordinator is given, and what it keeps. docs/coordinator-contract.md explains the members. */
+/** What the reference coordinator is given, and what it keeps. docs/extras/production/coordinator-contract.md explains the members. */
 
 import type { DecisionLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
 import type { CompositeState } from '../../../model/names.ts';

@@ -1,4 +1,4 @@
-/** What the issuer is asked to approve. docs/reference/sidecar.md shows these descriptions. */
+/** What the issuer is asked to approve. docs/extras/production/sidecar.md shows these descriptions. */
 import * as z from 'zod';
 import { actSchema } from '../../../conformance/kit/contract/act.ts';
 import { generationSchema, idSchema, nameSchema } from '../../../model/composite/handle-format.ts';

@@ -23,7 +23,8 @@ const ROWS_PER_CHECKPOINT = 2_000;
 const NOTE_LOSS = `INSERT OR IGNORE INTO finality_sink_marks VALUES ('loss')`;
 /** An earlier release left no mark, but a young journal of it has even its table in the WAL. */
 const BYTES_WITHOUT_TABLES = 4_096;
-const LOSS = 'its file was parted from its -wal; see "A journal that has lost records" in docs/reference/sidecar.md';
+const LOSS =
+  'its file was parted from its -wal; see "A journal that has lost records" in docs/extras/production/sidecar.md';
 const SELECT = 'SELECT key, value, live FROM finality_sink_journal';
 /** Always one row, for any number of keys. */
 const READ = `SELECT json_group_array(json_object('key', key, 'value', value, 'live', live)) AS found

@@ -1,4 +1,4 @@
-/** `composite-finality/sink`: a whole sink from four functions. docs/reference/sidecar.md is its manual. */
+/** `composite-finality/sink`: a whole sink from four functions. docs/extras/production/sidecar.md is its manual. */
 
 import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
 import { notNow } from '../../../conformance/kit/sink/answers.ts';

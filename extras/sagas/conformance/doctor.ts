@@ -33,7 +33,7 @@ export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void
       'saga.result',
       outcome?.state === 'success',
       outcome === undefined ? 'it neither calls a service nor answers any more' : `it ends as ${outcome.state}`,
-      'answer {"state":"success"} once every step has taken effect; see docs/orchestrator-contract.md',
+      'answer {"state":"success"} once every step has taken effect; see docs/extras/sagas/orchestrator-contract.md',
     );
   }
 }

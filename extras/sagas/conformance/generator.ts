@@ -146,7 +146,7 @@ export const SAGA_GENERATOR: ScheduleGenerator<Scenario, SagaCase, Learnt> = {
     id: 'generated',
     title: titleOf(scenario),
     clauses: ['CONTRACT-END'],
-    hint: 'compare the schedule with "What is right" in docs/orchestrator-contract.md',
+    hint: 'compare the schedule with "What is right" in docs/extras/sagas/orchestrator-contract.md',
     scenario,
     injector,
   }),

@@ -107,7 +107,7 @@ export const SAGA_ADVICE: readonly Advice[] = [
   // By the rule alone.
   advice('CONTRACT-START', null, 'accept every start; one under a known id is the same saga, and changes nothing'),
   advice('CONTRACT-ORDER', null, 'call a step only when all that it builds on have taken effect, and its condition holds'),
-  advice('CONTRACT-SERVICES', null, 'use the paths, methods and keys of "The services" in docs/orchestrator-contract.md'),
+  advice('CONTRACT-SERVICES', null, 'use the paths, methods and keys of "The services" in docs/extras/sagas/orchestrator-contract.md'),
   advice('SAGA-15', 'a step has no key of its own that stays the same', 'derive the key from saga and step alone, and use it for every try, also after a restart'),
   advice('SAGA-31 SAGA-33 SAGA-KEY', null, 'give each step and each inverse of each saga one key of its own, and repeat a call only while its service remembers that key'),
   advice('SAGA-51 SAGA-DOUBLE', 'a call was repeated, and the service did not recognize it', 'repeat a call only under a key that the service still knows; otherwise read its status, or hand the saga to a person'),
@@ -138,6 +138,6 @@ export const SAGA_ADVICE: readonly Advice[] = [
   advice('SAGA-82 SAGA-SUCCESS', null, 'report success only when every step is confirmed and still stands'),
   advice('SAGA-06 SAGA-INVARIANT', 'the invariants were not checked at the end', 'read the services and evaluate the invariants before you close; escalate if one fails'),
   advice('SAGA-26', null, 'after a restart go on with every open saga from where it was, and keep every end'),
-  advice('CONTRACT-END', null, 'end a saga only for a reason that "What is right" in docs/orchestrator-contract.md names, and send no POST after the end'),
+  advice('CONTRACT-END', null, 'end a saga only for a reason that "What is right" in docs/extras/sagas/orchestrator-contract.md names, and send no POST after the end'),
   advice('SAGA-56 SAGA-CLOSE', 'nothing drives the saga on', 'give every wait a timer that retries, undoes or hands the saga to a person'),
 ];

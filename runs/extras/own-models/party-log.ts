@@ -110,5 +110,8 @@ async function readInto(check: LogCheck, { log, name }: NamedLog, values: Logged
   orThrow(name, await streamInto(sourceOf(log), write));
   for (const line of lines.end()) read(line);
   if (check.records === 0 && check.gap !== undefined)
-    throw badInput(`${name} is no log of a party: ${check.gap}`, 'see "Logs" in docs/party-contract.md');
+    throw badInput(
+      `${name} is no log of a party: ${check.gap}`,
+      'see "Logs" in docs/extras/own-models/party-contract.md',
+    );
 }

@@ -45,7 +45,7 @@ export function systemGiven(options: SystemOptions, foundIn?: string): GivenSyst
   if (own instanceof ProtocolSystem)
     throw badInput(
       `${name} is a protocol, and a party needs a system`,
-      'write it with defineSystem: docs/reference/own-systems.md',
+      'write it with defineSystem: docs/extras/own-models/own-systems.md',
     );
   const made = orThrow(name, mutantOf(own, own.more));
   return {
@@ -65,7 +65,9 @@ export function testedRoleOf({ name, definition, limits }: GivenSystem, role: st
     tested.searched;
   } catch (error) {
     if (!(error instanceof SystemRefused)) throw error;
-    throw new InputError(name, [{ pointer: '', reason: error.message, remedy: 'see docs/reference/own-systems.md' }]);
+    throw new InputError(name, [
+      { pointer: '', reason: error.message, remedy: 'see docs/extras/own-models/own-systems.md' },
+    ]);
   }
   return tested;
 }

@@ -64,7 +64,7 @@ function fileOf<T>(path: string, schema: z.ZodType<T>): T {
   try {
     value = JSON.parse(text);
   } catch {
-    throw badInput(`${path} is not JSON`, 'docs/reference/sidecar.md shows the files of keys and callers');
+    throw badInput(`${path} is not JSON`, 'docs/extras/production/sidecar.md shows the files of keys and callers');
   }
   const read = schema.safeParse(value);
   if (read.success) return read.data;

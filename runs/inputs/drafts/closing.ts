@@ -75,7 +75,7 @@ export function problemOf(error: MachineRefused, text = ''): InputProblem {
       pointer: '',
       reason: error.message,
       remedy:
-        'a machine must close to a finite table: see docs/guides/authors.md. For data and guards, use defineSystem (docs/reference/own-systems.md)',
+        'a machine must close to a finite table: see docs/guides/authors.md. For data and guards, use defineSystem (docs/extras/own-models/own-systems.md)',
     };
   const name = new RegExp(`(?<!\\w)${error.unknown.replace(/[^\w\s]/g, '\\$&')}(?!\\w)`);
   const line = text.split('\n').findIndex((each) => !/^\s*(\/\/|\/?\*|import )/.test(each) && name.test(each));

@@ -1,4 +1,4 @@
-/** The reference agent over real HTTP, killed without warning: what docs/a2a-compensation-extension.md asks of agents. */
+/** The reference agent over real HTTP, killed without warning: what docs/extras/a2a/a2a-compensation-extension.md asks of agents. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, expect, it } from 'vitest';
 import * as z from 'zod';

@@ -1,4 +1,4 @@
-/** `finality test agent` about the agent on the official SDK, as docs/guides/a2a.md shows it. */
+/** `finality test agent` about the agent on the official SDK, as docs/extras/a2a/a2a.md shows it. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

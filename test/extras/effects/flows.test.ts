@@ -20,7 +20,7 @@ it('the golden file is valid', () => {
 });
 
 it.each(['applications', 'services'])('the files of the guide %s are valid, and of version 3', (page) => {
-  const blocks = textOf(`docs/guides/${page}.md`).matchAll(/```yaml\n(format:[^`]*)```/g);
+  const blocks = textOf(`docs/extras/effects/${page}.md`).matchAll(/```yaml\n(format:[^`]*)```/g);
   const shown = [...blocks].map(([, text = '']) => text);
   expect(shown.length).toBeGreaterThan(0);
   for (const text of shown) {

@@ -1,4 +1,4 @@
-/** The examples of docs/a2a-compensation-extension.md are what people copy, so each of them is read here. */
+/** The examples of docs/extras/a2a/a2a-compensation-extension.md are what people copy, so each of them is read here. */
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { AgentCard, canonicalizeAgentCard, generateAgentCardSignature } from '@a2a-js/sdk';
@@ -17,7 +17,7 @@ import {
 } from '../../../model/delegation/extension.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 
-const page = readFileSync(new URL('../../../docs/a2a-compensation-extension.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/extras/a2a/a2a-compensation-extension.md', import.meta.url), 'utf8');
 const examples = [...page.matchAll(/```json\n([\s\S]*?)```/g)].map(([, text = '']) => JSON.parse(text) as unknown);
 
 const carried = z.object({ [COMPENSATION_URI]: z.unknown() }).transform((metadata) => metadata[COMPENSATION_URI]);
@@ -41,7 +41,7 @@ const kindOf = (example: unknown) =>
 const only = <Schema extends z.ZodType>(schema: Schema): z.output<Schema> =>
   schema.parse(examples.find((example) => schema.safeParse(example).success));
 
-describe('docs/a2a-compensation-extension.md', () => {
+describe('docs/extras/a2a/a2a-compensation-extension.md', () => {
   it('has an example of every message, and each fits its schema', () => {
     expect(examples.map((example) => kindOf(example).join())).toEqual([
       ...['declaration', 'cancel', 'request', 'response', 'answer', 'answer', 'header'],

@@ -96,7 +96,7 @@ function withWayToVersion3(problem: InputProblem, file: unknown): InputProblem {
   const isUrlAsRoute = reason.includes('no route') && CALL_OF_URL.test(String(pointedAt(file, pointer)));
   if (pointedAt(file, '/version') === 3 || !(isUrlAsRoute || FIELD_OF_SYSTEM.test(pointer))) return problem;
   const way =
-    'For a second service or a "sum", write "version": 3, and name the service by "at": see docs/guides/services.md.';
+    'For a second service or a "sum", write "version": 3, and name the service by "at": see docs/extras/effects/services.md.';
   return { ...problem, remedy: `${remedy} ${way}` };
 }
 
@@ -155,7 +155,12 @@ function checkSubject(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
   problem(lacksAction, ['actions'], 'The file has no action.', example);
   const lacksEffect = !spec.isSystem && !hasCheck(spec);
-  problem(lacksEffect, ['effects'], 'There is no effect to count.', 'Name one; see docs/guides/applications.md.');
+  problem(
+    lacksEffect,
+    ['effects'],
+    'There is no effect to count.',
+    'Name one; see docs/extras/effects/applications.md.',
+  );
   problem(
     spec.clock !== undefined && spec.version === 1,
     ['clock'],

@@ -39,7 +39,7 @@ export function partyJsonSchema(): object {
   return {
     ...z.toJSONSchema(logLineSchema, { io: 'input' }),
     title: `A line of a party's log, and in $defs the methods of contract ${PARTY_CONTRACT.versions.at(-1)}`,
-    description: 'See docs/party-contract.md.',
+    description: 'See docs/extras/own-models/party-contract.md.',
     $defs: Object.fromEntries(methods),
   };
 }

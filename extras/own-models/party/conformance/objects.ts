@@ -11,7 +11,7 @@ import type { PartyEvent } from '../../../../model/system/model.ts';
 import { fromJsonForm, toJsonForm } from '../json-form.ts';
 import type { Seat } from '../model-party.ts';
 
-/** As the result of a request in docs/party-contract.md. */
+/** As the result of a request in docs/extras/own-models/party-contract.md. */
 export interface PartyReaction {
   readonly sends?: readonly { readonly to: string; readonly event: PartyEvent }[];
   readonly timers?: {

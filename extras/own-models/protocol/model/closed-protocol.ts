@@ -45,7 +45,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
   if (!read.success)
     return refusedWith(
       read.error.issues,
-      'see docs/guides/your-own-system.md; for machines with data, use defineSystem (docs/reference/own-systems.md)',
+      'see docs/extras/own-models/your-own-system.md; for machines with data, use defineSystem (docs/extras/own-models/own-systems.md)',
     );
   const { faults = [], ...written } = value as ProtocolDefinition;
   const definition = { ...written, mishaps: [...faults, ...(written.mishaps ?? [])] };

@@ -190,7 +190,7 @@ export const CASES: readonly CoordinatorCase[] = [
     id: 'statechart-paths',
     title: "the faults that lead the model's coordinator through the transitions of its head and legs",
     clauses: cef('COO-02'),
-    hint: 'follow the schedule to the first step that docs/coordinator-contract.md does not allow',
+    hint: 'follow the schedule to the first step that docs/extras/production/coordinator-contract.md does not allow',
     schedules: [],
     afterwards: playPaths,
   },

@@ -1,4 +1,4 @@
-/** What a coordinator owes for a composite, and by when: the bounds of "Time" in docs/coordinator-contract.md. */
+/** What a coordinator owes for a composite, and by when: the bounds of "Time" in docs/extras/production/coordinator-contract.md. */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Network } from './network.ts';
 import { whyOverdue } from './overdue.ts';

@@ -1,4 +1,4 @@
-/** What a coordinator is asked, what it may call, and what docs/coordinator-contract.md demands beside the draft. */
+/** What a coordinator is asked, what it may call, and what docs/extras/production/coordinator-contract.md demands beside the draft. */
 import * as z from 'zod';
 import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';

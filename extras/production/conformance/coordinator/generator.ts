@@ -159,7 +159,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
       ...(scenario.logAlways ?? []).map((style) => `whenever it could ${FAULTS[style].text}`),
     ].join(', '),
     clauses: ['CEF-COO-02'],
-    hint: 'follow the schedule to the first step that docs/coordinator-contract.md does not allow',
+    hint: 'follow the schedule to the first step that docs/extras/production/coordinator-contract.md does not allow',
     schedules: [[scenario, () => injector]],
   }),
 };

@@ -17,7 +17,7 @@ import { StandingFaults } from './standing-faults.ts';
 import type { CoordinatorTrial } from './trial.ts';
 import { whyRefused } from './wrong-steps.ts';
 
-/** The bounds of "Time" in docs/coordinator-contract.md. */
+/** The bounds of "Time" in docs/extras/production/coordinator-contract.md. */
 const [SECOND, MINUTE, MAX_MINUTES, MAX_STEP_MS] = [1_000, 60_000, 30, 400_000_000];
 /** So many of a crowd are given together. */
 const BATCH = 6;

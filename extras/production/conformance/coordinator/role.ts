@@ -58,7 +58,7 @@ export const COORDINATOR = defineRole({
       'coordinator.effectuate',
       failure === undefined,
       saw,
-      'see "What is right" in docs/coordinator-contract.md',
+      'see "What is right" in docs/extras/production/coordinator-contract.md',
       true,
     );
   },

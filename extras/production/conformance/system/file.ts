@@ -1,4 +1,4 @@
-/** The system file: its schema, and what its parts must have in common. docs/reference/test-system.md explains it. */
+/** The system file: its schema, and what its parts must have in common. docs/extras/production/test-system.md explains it. */
 import * as z from 'zod';
 import { missing } from '../../../../conformance/io/libraries/optional.ts';
 import { actSchema } from '../../../../conformance/kit/contract/act.ts';

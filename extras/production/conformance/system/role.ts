@@ -22,7 +22,11 @@ export const SYSTEM = defineRole({
   own: (name) =>
     name.startsWith('builtin:')
       ? undefined
-      : refused('', `"${name}" is no system`, 'give the name of a system file: see docs/reference/test-system.md'),
+      : refused(
+          '',
+          `"${name}" is no system`,
+          'give the name of a system file: see docs/extras/production/test-system.md',
+        ),
   builtin: (name) =>
     refused('', `there is no built-in system "${name}"`, `use one of ${[...DEMONSTRATIONS.keys()].join(', ')}`),
   starters: {},

@@ -16,7 +16,7 @@ export interface System {
   readonly warnings: readonly string[];
 }
 
-const NO_SYSTEM = 'a system is given by the name of its file: see docs/reference/test-system.md';
+const NO_SYSTEM = 'a system is given by the name of its file: see docs/extras/production/test-system.md';
 
 export function systemFile(name: string): TargetFile | undefined {
   const demonstration = DEMONSTRATIONS.get(name);

@@ -1,4 +1,4 @@
-/** What an orchestrator is asked and what it answers, as zod schemas. `docs/orchestrator-contract.md` is the text. */
+/** What an orchestrator is asked and what it answers, as zod schemas. `docs/extras/sagas/orchestrator-contract.md` is the text. */
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';

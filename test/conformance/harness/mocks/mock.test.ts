@@ -1,4 +1,4 @@
-/** The mock answers as docs/reference/providers.md says. */
+/** The mock answers as docs/extras/effects/providers.md says. */
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

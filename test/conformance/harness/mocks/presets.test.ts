@@ -1,4 +1,4 @@
-/** The presets for PayPal and Adyen answer as docs/reference/providers.md says. */
+/** The presets for PayPal and Adyen answer as docs/extras/effects/providers.md says. */
 import { describe, expect, it } from 'vitest';
 import type { News } from '../../../../conformance/harness/mocks/ledger.ts';
 import { isLiveHost, PRESETS } from '../../../../conformance/harness/mocks/presets/index.ts';

@@ -1,4 +1,4 @@
-/** The Stripe preset answers as docs/reference/providers.md says. */
+/** The Stripe preset answers as docs/extras/effects/providers.md says. */
 import { describe, expect, it } from 'vitest';
 import { STRIPE } from '../../../../conformance/harness/mocks/presets/stripe.ts';
 import { mock } from './mock.ts';

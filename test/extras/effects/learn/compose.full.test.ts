@@ -1,4 +1,4 @@
-/** From a Compose file to a fault between two services, by the steps of docs/guides/services.md. */
+/** From a Compose file to a fault between two services, by the steps of docs/extras/effects/services.md. */
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdirSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';

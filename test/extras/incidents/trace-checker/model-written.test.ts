@@ -2,7 +2,7 @@
  * The folders of test/corpus/traces. `blind/`: traces by a model that had read the documentation only, of what goes wrong in shops, banks and sagas, and of histories that
  * are odd and right. `reported/`: public failures, model-written from the report alone; `-right` is how it should
  * have gone. `relatives/`: other handles, lists that change, a log that forgets, refunds in part, and words without facts.
- * A trace has all lines of a sort or none (docs/guides/incidents.md), so a right one stays right without any of them.
+ * A trace has all lines of a sort or none (docs/extras/incidents.md), so a right one stays right without any of them.
  */
 
 import { readFileSync } from 'node:fs';
@@ -85,7 +85,7 @@ test('of several composites only the wrong one is blamed', () => {
   expect(blamed.map(({ composite }) => composite)).toEqual(['order-2']);
 });
 
-/** Sorts of lines that a recorder may not have, as docs/guides/incidents.md lists them. */
+/** Sorts of lines that a recorder may not have, as docs/extras/incidents.md lists them. */
 const SORTS: Readonly<Record<string, readonly ObservationType[]>> = {
   'what happened in the world': [
     'posted',

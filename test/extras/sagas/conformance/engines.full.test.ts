@@ -1,4 +1,4 @@
-/** Sagas on engines that others wrote, with real servers, by the commands of docs/guides/engines.md: red as written at first, green as written right. */
+/** Sagas on engines that others wrote, with real servers, by the commands of docs/extras/sagas/engines.md: red as written at first, green as written right. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -52,7 +52,8 @@ async function withServer(engine: keyof typeof ENGINES, work: () => Promise<void
 
 const commandsFor = (engine: string): string =>
   quicker(
-    blocksOf('docs/guides/engines.md').find(({ text }) => text.startsWith(`finality init saga ${engine}`))?.text ?? '',
+    blocksOf('docs/extras/sagas/engines.md').find(({ text }) => text.startsWith(`finality init saga ${engine}`))
+      ?.text ?? '',
     engine,
   );
 

@@ -1,6 +1,6 @@
 /**
  * Each mutant of the orchestrator, and the clauses that the named cases must find broken: no other ones. The first list has
- * those that its change breaks by docs/orchestrator-contract.md. The second has what follows from that, and was taken from a run.
+ * those that its change breaks by docs/extras/sagas/orchestrator-contract.md. The second has what follows from that, and was taken from a run.
  */
 import type { SagaMutant } from '../../../../extras/sagas/conformance/builtin.ts';
 import type { Expected } from '../../../conformance/kills.ts';

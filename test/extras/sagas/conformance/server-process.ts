@@ -18,7 +18,7 @@ export async function startServer(url: string, start: (folder: string) => ChildP
   for (let tries = 0; !(await isUp(url)); tries++) {
     if (tries > 600 || server.exitCode !== null) {
       await stop();
-      throw new Error(`${server.spawnfile} does not answer; docs/guides/engines.md says how to install it`);
+      throw new Error(`${server.spawnfile} does not answer; docs/extras/sagas/engines.md says how to install it`);
     }
     await pause(100);
   }

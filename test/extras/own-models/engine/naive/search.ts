@@ -1,5 +1,5 @@
 /**
- * Every state of a sketch and every fair cycle, found in the plainest way and by the rules of docs/reference/own-systems.md. It uses no
+ * Every state of a sketch and every fair cycle, found in the plainest way and by the rules of docs/extras/own-models/own-systems.md. It uses no
  * code of the engine, and no XState.
  */
 import { type Action, NODES, type Seen, type Sketch, type STATES, type Transition, type Trigger } from './sketches.ts';

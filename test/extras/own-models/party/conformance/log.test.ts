@@ -181,7 +181,10 @@ test('a timer that fires after it was cancelled must change nothing', async () =
 });
 
 test("the log on the contract's page passes", async () => {
-  const page = readFileSync(new URL('../../../../../docs/party-contract.md', import.meta.url), 'utf8');
+  const page = readFileSync(
+    new URL('../../../../../docs/extras/own-models/party-contract.md', import.meta.url),
+    'utf8',
+  );
   const { ok, result } = await checked(page.match(/^\{"seq".*$/gm) ?? []);
   expect([ok, result.party?.events]).toEqual([true, 2]);
 });

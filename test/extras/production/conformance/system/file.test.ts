@@ -14,7 +14,7 @@ import { demoFile } from './systems.ts';
 const folder = mkdtempSync(join(tmpdir(), 'finality-system-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const manual = readFileSync(new URL('../../../../../docs/reference/test-system.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../../../docs/extras/production/test-system.md', import.meta.url), 'utf8');
 const RIGHT = /```yaml\n(.*?)```/s.exec(manual)?.[1] ?? '';
 
 test.each([
