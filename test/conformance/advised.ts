@@ -1,16 +1,17 @@
 /**
- * The fit of advice. `ROLE/reasons.json` names for a mutant (`mutants/NAME`) or a model-written fault (`BATCH/NAME`) the reason
+ * The fit of advice. A role's `reasons.json` names for a mutant (`mutants/NAME`) or a model-written fault (`BATCH/NAME`) the reason
  * code whose cause and fix a model has judged to fit it; null if the advice by its rule alone does.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { ADVICE } from '../../reports/explanation/rules/index.ts';
+import { fileOfRole } from './role-files.ts';
 
 /** `name` is `ROLE/BATCH/NAME`. The cases are those that have caught the fault. */
 export function expectAdvised(name: string, cases: readonly CaseResult[]): void {
-  const [role, ...rest] = name.split('/');
-  const file = new URL(`${role}/reasons.json`, import.meta.url);
+  const [role = '', ...rest] = name.split('/');
+  const file = fileOfRole(role, 'reasons.json');
   const wanted: string | null | undefined = existsSync(file)
     ? JSON.parse(readFileSync(file, 'utf8'))[rest.join('/')]
     : undefined;

@@ -1,13 +1,13 @@
 /**
- * Mutants on two levels. `.ci/search` runs every case on a mutant and checks `ROLE/kills.json`, which has one case for each mutant
+ * Mutants on two levels. `.ci/search` runs every case on a mutant and checks the role's `kills.json`, which has one case for each mutant
  * that breaks an expected clause. Elsewhere a mutant meets only that case. This command rewrites the file:
  * `CHECKS=search SEED=1 npx vitest run test/conformance/ROLE/mutants.full.test.ts --update` (for agents, `mutants.realtime.test.ts`).
  */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import type { CaseResult } from '../../properties/results/result.ts';
 import { expectAdvised } from './advised.ts';
+import { fileOfRole } from './role-files.ts';
 
 export interface Expected<Name extends string = string> {
   readonly mutant: Name;
@@ -40,7 +40,7 @@ export class Kills {
   constructor(role: string) {
     this.role = role;
     this.withProperties = role === 'sink';
-    this.file = fileURLToPath(new URL(`${role}/kills.json`, import.meta.url));
+    this.file = fileOfRole(role, 'kills.json');
     this.recorded = JSON.parse(readFileSync(this.file, 'utf8'));
   }
 
