@@ -1,6 +1,6 @@
 /**
  * A deterministic world: a virtual clock, one agenda of events, a network, timers and crashes. It knows no protocol, and has no
- * randomness of its own. Wherever something may go wrong, it asks `Faults` what is due. docs/explanation/simulator.md has a picture.
+ * randomness of its own. Wherever something may go wrong, it asks `Faults` what is due. The README beside this file has a picture.
  */
 import { Agenda } from './agenda.ts';
 import { type FaultPoint, type Faults, type NetworkFault, PlannedFaults } from './faults.ts';
