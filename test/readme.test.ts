@@ -71,9 +71,15 @@ describe('the README', () => {
 });
 
 describe('the indexes', () => {
-  it('docs/README.md links every page of docs/', () => {
+  it('docs/README.md links every page of docs/, or the README of the extra that links it', () => {
     const own = pages.filter((page) => /^docs(?!\/generated)/.test(page) && page !== 'docs/README.md');
-    expect(own.filter((page) => !read('docs/README.md').includes(`](${relative('docs', page)}`))).toEqual([]);
+    const indexOf = (page: string) => {
+      const indexOfExtra = join(dirname(page), 'README.md');
+      const isInExtra = page.startsWith('docs/extras/') && page !== indexOfExtra && pages.includes(indexOfExtra);
+      return isInExtra ? indexOfExtra : 'docs/README.md';
+    };
+    const isLinkedFrom = (index: string, page: string) => read(index).includes(`](${relative(dirname(index), page)}`);
+    expect(own.filter((page) => !isLinkedFrom(indexOf(page), page))).toEqual([]);
   });
 
   it('examples/README.md links everything in examples/', () => {

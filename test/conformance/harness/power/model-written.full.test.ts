@@ -1,4 +1,4 @@
-/** The batch of the blind trial (docs/explanation/figures.md), with default options. `.ci/full` gives its right programs a shorter search. */
+/** The batch of the blind trial (test/corpus/power/README.md), with default options. `.ci/full` gives its right programs a shorter search. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';

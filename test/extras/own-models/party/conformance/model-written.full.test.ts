@@ -1,4 +1,4 @@
-/** The batch of the blind trial (docs/explanation/figures.md), each program as a real process with default options. */
+/** The batch of the blind trial (test/corpus/party/README.md), each program as a real process with default options. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
