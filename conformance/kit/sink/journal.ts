@@ -1,4 +1,4 @@
-/** What the sink must remember over a crash. It is a stored format: docs/reference/formats.md. */
+/** What the sink must remember over a crash. It is a stored format: docs/extras/production/journal-format.md. */
 import type { ChildState } from '../../../model/names.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { HookCall } from './hooks.ts';
