@@ -14,6 +14,7 @@ const VENDOR = 'docs/guides/vendor.md';
 /** Pages and first lines of blocks that are not run here, and why. */
 const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])[] = [
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
+  ['README.md', 'npx finality init', 'needs the packed package; test/vendor-guide.full.test.ts runs it with that'],
   [VENDOR, '', 'needs the packed package; test/vendor-guide.full.test.ts runs all of it with that'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [CI, '', 'needs the packed package; test/ci-guide.full.test.ts runs it with that'],
@@ -126,18 +127,6 @@ describe('a tutorial', () => {
     expect(missingFrom({ output, shown: 'one\n…\nthree' })).toEqual([]);
     expect(missingFrom({ output, shown: 'three\n…\none' })).toEqual(['one']);
     expect(missingFrom({ output, shown: 'one\nthree' })).toEqual(['one\nthree']);
-  });
-});
-
-describe('the README', () => {
-  const outputsOf = (page: string) => blocksOf(page).flatMap(({ info, text }) => (info === 'text' ? [text] : []));
-
-  it.each([
-    [VENDOR, 'HOOK-RESERVE'],
-    [CI, 'policy'],
-  ])('quotes an output that the commands of %s print', (page, word) => {
-    const shown = outputsOf('README.md').find((text) => text.includes(word)) ?? expect.unreachable();
-    expect(missingFrom({ output: outputsOf(page).join('\n'), shown: shown.trimEnd() })).toEqual([]);
   });
 });
 

@@ -94,7 +94,7 @@ test('an unknown option, property or kind of document is refused', () => {
 test('the README shows the counterexample that its property gets', () => {
   const section = readFileSync('README.md', 'utf8')
     .split('\n## ')
-    .find((each) => each.startsWith('A claim as a property'));
+    .find((each) => each.startsWith('See a bug'));
   const [, seed, shown = ''] = /seed: (\d+).*```text\n(.*?)\n```/s.exec(String(section)) ?? [];
   const { plans, run } = compositeModel(INVOICE, { draft: 'reference+release-on-timeout' });
   const result = fc.check(
