@@ -116,6 +116,10 @@ export const observationSchema = z.discriminatedUnion('type', [
     'A child was told a decision; this does not count as a read of the log. `foreign`: the decision is about another handle, child or composite.',
     { value: decision, foreign },
   ),
+  kind('message.sent', 'A party sends a message that a draft file has added.', { message: z.string().max(256) }),
+  kind('message.received', 'A party reacts to a message that a draft file has added.', {
+    message: z.string().max(256),
+  }),
   kind('timer.armed', 'A timer was set.', { timer: z.enum(TIMERS).or(z.string().max(64)) }),
   kind('timer.fired', 'A timer went off. `reservation` is the timer of a promise, at the child or at another party.', {
     timer: z.enum(TIMERS).or(z.string().max(64)),
@@ -337,6 +341,10 @@ export type ObservationBody = WithoutEnvelope<Observation>;
 export function childOf(observation: Pick<Observation, 'child' | 'party' | 'role'>): string | undefined {
   return observation.child ?? (observation.role === 'child' ? observation.party : undefined);
 }
+
+/** These lines only help a reader. No monitor reads them, they are no registry steps, and a replay does not compare them. */
+export const isAddedMessage = ({ type }: Pick<Observation, 'type'>): boolean =>
+  type === 'message.sent' || type === 'message.received';
 
 export const traceHeaderSchema = z.looseObject({
   format: z.literal(TRACE_FORMAT),

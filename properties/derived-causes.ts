@@ -28,6 +28,8 @@ function sentBy(observation: Observation): string | undefined {
       return `REJECTED ${about}`;
     case 'decision.sent':
       return `${observation.value} ${about}`;
+    case 'message.sent':
+      return `message ${observation.message} ${about}`;
     case 'log.invoked':
       return `${observation.operation} ${observation.party}`;
     case 'compensation.issued':
@@ -60,6 +62,8 @@ function receivedBy(observation: Observation): string | undefined {
       return `${observation.vote} ${about}`;
     case 'decision.received':
       return observation.foreign === true ? undefined : `${observation.value} ${about}`;
+    case 'message.received':
+      return `message ${observation.message} ${about}`;
     case 'log.answered':
       return `${observation.operation} ${observation.party}`;
     case 'compensation.posted':

@@ -8,6 +8,8 @@ const KINDS: Readonly<Partial<Record<ObservationType, TimelineEvent['kind']>>> =
   'vote.received': 'message',
   'decision.sent': 'message',
   'decision.received': 'message',
+  'message.sent': 'message',
+  'message.received': 'message',
   'compensation.issued': 'message',
   'compensation.answered': 'message',
   'cancel.sent': 'message',

@@ -103,6 +103,10 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return `tells ${child}: ${observation.value}`;
     case 'decision.received':
       return `is told ${observation.value}${observation.foreign === true ? ', which is about another act' : ''}`;
+    case 'message.sent':
+      return `sends ${observation.message}${observation.role === 'child' ? '' : ` to ${child}`}`;
+    case 'message.received':
+      return `receives ${observation.message}${observation.role === 'child' ? '' : ` from ${child}`}`;
     case 'timer.armed':
       return `starts its timer "${observation.timer}"`;
     case 'timer.fired':

@@ -36,7 +36,8 @@ export function neverReleasesOnTimeout(trace: Trace): boolean {
     if (!has(child, 'dropped')) return true;
     const whileReserved = before(since(child, 'prepared'), 'dropped');
     const logAnsweredAbort = whileReserved.some(
-      ({ type, value }) => (type === 'log.answered' || type === 'certificate.accepted') && value === 'ABORT',
+      ({ type, value, foreign }) =>
+        (type === 'log.answered' || type === 'certificate.accepted') && value === 'ABORT' && foreign !== true,
     );
     return !has(whileReserved, 'timer.fired') || logAnsweredAbort;
   });
@@ -51,7 +52,10 @@ export function keepsBudget(trace: Trace): boolean {
   const status = whileHeld.find((event) => event.type === 'status.received')?.status;
   const hasCompleted = status === 'completed' && !has(whileHeld, 'cancel.sent');
   const evidence = whileHeld.filter((event) => event.type === 'evidence.received');
-  const isAcknowledged = evidence.some(({ accepted, says }) => accepted && (says === 'reversed' || says === 'nothing'));
+  const signedForThisTask = evidence.filter(({ flaw }) => flaw === undefined);
+  const isAcknowledged = signedForThisTask.some(
+    ({ accepted, says }) => accepted && (says === 'reversed' || says === 'nothing'),
+  );
   const isWrittenOff = since(whileHeld, 'writeoff.decided').some(({ state }) => state === 'written_off');
   return hasCompleted || isAcknowledged || isWrittenOff;
 }

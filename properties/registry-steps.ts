@@ -155,6 +155,8 @@ export function arrowOf(observation: Observation): { readonly from: string; read
     case 'decision.received':
     case 'prepare.received':
       return { from: 'coordinator', to: party };
+    case 'message.received':
+      return { from: observation.role === 'child' ? 'coordinator' : (child ?? party), to: party };
     case 'stepped':
       return observation.from === undefined ? { from: party, to: null } : { from: observation.from, to: party };
     case 'decision.sent':

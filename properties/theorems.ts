@@ -35,7 +35,7 @@ export const COMPOSITE_THEOREMS = {
   },
   noReleaseOnTimeout: {
     name: 'No release on a timeout',
-    statement: 'a timer only asks the log, and the answer decides',
+    statement: 'no timer ends a reservation unless the log has answered ABORT',
     property: 'NO-TIMEOUT-RELEASE',
   },
 } as const satisfies Record<string, Theorem>;
@@ -51,7 +51,7 @@ export const TASK_THEOREMS = {
     statement: 'no timer frees the budget or settles the obligation while the task runs or compensation is owed',
     property: 'GATE-TIMEOUT',
   },
-  /** The two above go by the delegator's own record, so they survive if it accepts forged evidence. This one goes by the effects. */
+  /** The two above go by what has reached the delegator, so they survive a signed statement that is untrue. This one goes by the effects. */
   noLeak: {
     name: 'No leak',
     statement: 'no budget is free while an effect of its canceled task is neither reversed nor written off',

@@ -4,7 +4,7 @@
  */
 
 import type { Role } from '../model/names.ts';
-import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
+import { childOf, isAddedMessage, type Observation, type ObservationType } from '../model/observation.ts';
 import { reasonInTrace } from './composite/reasons.ts';
 import { callEndedBy, isNote, kindOf } from './event-kinds.ts';
 import { formOf, isOfAll, traceWords } from './event-words.ts';
@@ -149,7 +149,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       ...(isOfAll(observation) ? { isOfAll: true } : {}),
       ...(observation.type === 'released' ? { isClaim: true } : {}),
       ...callEndedBy(observation),
-      ...(steps.has(place) || isNote(observation) ? {} : { isDetail: true }),
+      ...(steps.has(place) || isNote(observation) || isAddedMessage(observation) ? {} : { isDetail: true }),
       ...(states.length === 0 ? {} : { states }),
       ...(changed.length === 0 ? {} : { verdicts: changed }),
     };

@@ -2,6 +2,7 @@
  * The checks of commands that judge drafts: comparing two, running their mutations, and confirming defects of their
  * text.
  */
+
 import type { FindingsResult, ReviewEvidence } from '../properties/results/findings.ts';
 import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properties/results/matrix-result.ts';
 import type { ClaimAnswer, ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
@@ -21,6 +22,14 @@ export const comparisonChecks = (result: ComparisonResult): readonly Check[] => 
 export const isLostToLies = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>
   coordinator === 'dishonest' && run !== undefined && inBaseline !== true;
 
+/** The name of the check that has the run of a claim. */
+export const checkOfClaim = ({ claim, property, coordinator }: ClaimAnswer, baseline: string): string =>
+  coordinator === undefined ? propertyCheckName(property, baseline) : claimCheckName(claim);
+
+const claimCheckName = (claim: string): string => `the claim "${claim}" is kept`;
+const propertyCheckName = (property: string, baseline: string): string =>
+  `${property} falls no sooner than in ${baseline}`;
+
 /** An interruption has come before the other properties were compared. */
 export const hasOnlyClaims = ({ claims, settings }: ComparisonResult): boolean =>
   claims !== undefined && settings.length === 0;
@@ -34,7 +43,7 @@ function claimChecks(result: ComparisonResult): readonly Check[] {
     .map(
       ({ claim, detail, run }): Check => ({
         ...common,
-        name: `the claim "${claim}" is kept`,
+        name: claimCheckName(claim),
         required: true,
         verdict: run === undefined ? 'not judged' : 'violated',
         why: detail,
@@ -53,7 +62,7 @@ function claimChecks(result: ComparisonResult): readonly Check[] {
 }
 
 function propertyChecks(result: ComparisonResult): readonly Check[] {
-  const { drafts, properties, settings, schedules, accepted = [] } = result;
+  const { drafts, properties, settings, schedules, claims = [], accepted = [] } = result;
   const [first, second] = drafts;
   const isWhole = settings.every(({ upTo }) => upTo[0] === null && upTo[1] === null);
   return properties.map(({ property, verdicts, change }): Check => {
@@ -65,14 +74,19 @@ function propertyChecks(result: ComparisonResult): readonly Check[] {
     };
     const isOpen = now.why !== undefined && now.verdict !== 'violated';
     const seen = isWhole ? '' : ', and not every schedule was seen';
-    const telling = schedules.filter((each) => each.falls === 1 && each.property === property);
+    /** The run of a claim was printed before the shortest one was known, and all formats show the same. */
+    const ofClaim = claims.find((each) => each.property === property && each.coordinator === undefined)?.run;
+    const telling = ofClaim ? [ofClaim] : schedules.filter((each) => each.falls === 1 && each.property === property);
+    const isUnseen = !isWhole && verdicts.every(({ steps, why }) => steps === null && why === undefined);
     return {
       suite: 'properties',
       subject: second,
-      name: `${property} falls no sooner than in ${first}`,
+      name: propertyCheckName(property, first),
       required: now.claimed && !accepted.includes(property),
       verdict: isWorse ? 'violated' : isOpen ? now.verdict : isWhole ? 'held' : 'not judged',
-      why: `it falls ${falls(now)}, and in ${first} ${falls(before)}${seen}`,
+      why: isUnseen
+        ? 'no violation was found, but a search stopped at --max-states'
+        : `it falls ${falls(now)}, and in ${first} ${falls(before)}${seen}`,
       shows: isWorse ? telling.map((each) => evidenceOfDifference(each, result)) : [],
     };
   });

@@ -3,7 +3,17 @@ import type { ComparisonResult, ProofResult, ProvedProperty } from '../propertie
 import type { Check } from './check.ts';
 import { evidenceOfFailure } from './evidence.ts';
 
-export function proofChecks({ draft, subject, properties, failures }: ProofResult): readonly Check[] {
+const MOST_NAMED = 2;
+
+/** What stands beside each "proved" of a draft whose transitions have not all run. Undefined if all have. */
+export function neverRanText(transitions: readonly string[] = []): string | undefined {
+  if (transitions.length === 0) return undefined;
+  const more = transitions.length > MOST_NAMED ? ` and ${transitions.length - MOST_NAMED} more` : '';
+  return `but this says nothing about what never ran: ${transitions.slice(0, MOST_NAMED).join(', ')}${more}`;
+}
+
+export function proofChecks({ draft, subject, properties, failures, unreached }: ProofResult): readonly Check[] {
+  const scope = [subject, neverRanText(unreached) ?? []].flat().join('; ');
   return properties.map((each): Check => {
     const own = failures.filter(({ property }) => property === each.property);
     return {
@@ -13,7 +23,7 @@ export function proofChecks({ draft, subject, properties, failures }: ProofResul
       required: each.required,
       ...verdictOf(
         each,
-        subject,
+        scope,
         own.flatMap(({ seen }) => seen),
       ),
       shows: own.map(evidenceOfFailure),

@@ -10,6 +10,7 @@ import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
 import { withOptions } from '../../reports/index.ts';
 import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import {
+  changeLines,
   claimLine,
   claimNoteLines,
   claimRunLines,
@@ -90,10 +91,11 @@ export function compareCommand(): Command {
     .addHelpText(
       'after',
       `
-The report begins with one line for each claim of the source: proved, passed within stated bounds, broken, or undecided.
+The report begins with the change, and a line for each claim: proved, passed within stated bounds, broken, or undecided.
 Each is printed when it is known, and Ctrl-C keeps it. One run follows for a broken claim, beside what A does with it.
 A change of reference that keeps Theorem 1 and NoSplit gets a line on the repairs of the Internet-Draft that those need.
 Then both drafts are model-checked in all other rules, and each rule that B departs from gets a line.
+The report ends with the clauses of the text to rewrite.
 \`finality draft init my-draft.ts\` writes a draft to edit; docs/guides/spec-author.md has an example.
 \`finality report latest --format markdown\` then prints the change, the claims and the run for a pull request.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
@@ -218,6 +220,8 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const started = performance.now();
   /** With `--json`, standard output has only the result. */
   const say = options.json === true ? note : print;
+  const changes = changeLines(change.rules, change.transitions, options.verbose === true);
+  if (options.json !== true && changes.length > 0) print(`${changes.join('\n')}\n`);
   const { compared, interrupted } = await withRunner(workers, async ({ runner, stop, show }) => {
     const how: ComparisonOptions = {
       children,
@@ -236,7 +240,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
         print(
           [
             ...claimNoteLines(answered, paint(), options.verbose === true),
-            ...claimRunLines(answered, theorems, paint()),
+            ...claimRunLines(answered, paint(), options.verbose === true),
             '',
             '',
           ].join('\n'),

@@ -24,6 +24,7 @@ import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
 import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
 import { familyOf } from '../../runs/kinds/families.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
+import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/bounds.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 
 /** A file is run only if neither a name nor the document tells the family. */
@@ -54,18 +55,22 @@ export function comparedFamilies(
     refuseIdle({ allow }, 'drafts of the delegation gate', () => allow !== undefined);
     const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
     const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
+    const subject = on === undefined ? 'one task of each kind' : 'this task';
     return {
       drafts,
       change: familyChange(family, drafts, tasks),
       theorems: Object.values(TASK_THEOREMS),
-      bounds: () =>
-        `for ${on === undefined ? 'one task of each kind' : 'this task'}, with any number of crashes and retries`,
+      proofCovers: `for ${subject}, with any number of crashes and retries`,
+      bounds: () => `for ${subject}, with ${delegationFaultsText(DELEGATION_BOUNDS)}`,
       settings: tasks.flatMap(settingsOfTask),
       provables: [provableGate(drafts[0], tasks), provableGate(drafts[1], tasks)],
     };
   }
   if (on === undefined) {
-    const words = { sagas: 'sagas of one or two steps', usualFaults: 'no fault more than once' };
+    const words = {
+      sagas: 'sagas of one or two steps',
+      usualFaults: 'no fault more than once, and at most two kinds in a saga of two steps',
+    };
     return { ...readFor([EVERY_KIND_OF_STEP]), ...sagaSearches(usualSagaSettings(), allow, words) };
   }
   const plan = sagaFrom(on, { name: b }, {});
@@ -81,7 +86,9 @@ function sagaSearches(
   const allowed = allow === undefined ? undefined : sagaBoundsOf(allow);
   const settings = allowed === undefined ? usual : sagaSettingsWithin(usual, allowed);
   const closure = closureAfterFaults(settings, allowed);
-  const ofSafety = `with ${allowed === undefined ? usualFaults : 'the allowed faults'}`;
+  const searched = settings.flatMap(({ bounds }) => Object.entries(bounds).filter(([, times]) => times !== 0));
+  const names = [...new Set(searched.map(([name]) => name))].join(', ') || 'none';
+  const ofSafety = `with ${allowed === undefined ? usualFaults : 'the allowed faults'} (${names})`;
   const ofClosure = `without faults${closure.settings.length === 0 ? '' : `; one step also with ${closure.faults}`}`;
   return {
     theorems: Object.values(SAGA_THEOREMS),

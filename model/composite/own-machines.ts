@@ -5,10 +5,12 @@
 
 import { attested, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
+import { refuseHiddenState } from '../machine/chart-states.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
 import { handlerRemarks } from '../machine/handler-remarks.ts';
 import { type Outlines, outlineOf } from '../machine/outline.ts';
+import { MOST_STATES } from '../machine/redraw.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineRefused, MachineTable } from '../machine/table.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
@@ -36,7 +38,6 @@ import { withObservedPromises } from './promise-status.ts';
 import { firstAttemptOf } from './retries.ts';
 import type { Rules } from './rules.ts';
 
-const MOST_STATES = 1024;
 export const MOST_EVENTS = 256;
 /** An exploration has one bit for each. */
 const MOST_TIMERS = 30;
@@ -113,11 +114,13 @@ class Closing {
         within(name, () => this.listen(name, table));
       }
     }
+    const givenChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
+    this.surroundings.say('@repeating the steps of the machines');
+    refuseHiddenState([...this.charts].map(([name, role]) => [role, givenChart(name)]));
     for (const [name, table] of tables) within(name, () => this.check(name, table));
     const played = new Map(
       [...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), this.attested(name, table))]),
     );
-    const givenChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
     const outlines = Object.fromEntries(
       [...this.charts].map(([name, role]) => [name, outlineOf(role, givenChart(name))]),
     );

@@ -10,6 +10,7 @@ import { within } from '../composite/own-machines.ts';
 import { checkObservation, tagsOf } from '../composite/own-outputs.ts';
 import { attested, type Cause, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
+import { refuseHiddenState } from '../machine/chart-states.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
 import { handlerRemarks } from '../machine/handler-remarks.ts';
@@ -76,6 +77,7 @@ export function ownMachinesFor(family: Family, draft: FamilyDraft, act: unknown,
       machines[each.name] = { ...closed, alphabet: [...each.alphabet], definition: prunedChart(each) };
     }
   }
+  refuseHiddenState(own.map((each) => [each, each.given.machine]));
   for (const each of own) within(each.name, () => wiring.checkLooseEnds(each));
   for (const each of own) redrawing.noteOutline(each.name, outlineOf(each, each.given.machine));
   const { timers, messages } = wiring;

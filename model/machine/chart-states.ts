@@ -4,9 +4,18 @@
  *
  * The key of a state is the canonical JSON of [value, context, status].
  */
-import { type AnyActorScope, type AnyMachineSnapshot, createActor, type EventObject, initialTransition } from 'xstate';
+
+import {
+  type AnyActorScope,
+  type AnyMachineSnapshot,
+  type AnyStateMachine,
+  createActor,
+  type EventObject,
+  initialTransition,
+} from 'xstate';
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { dependsOn, watchingAmbient } from './ambient.ts';
+import { type ComputedMachine, hiddenStateIn } from './hidden-state.ts';
 import { MachineRefused } from './machine-refused.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
 import { snapshotViolations, subsetViolations } from './subset.ts';
@@ -57,6 +66,15 @@ function shapeOf(context: object): string | undefined {
 /** Most events have no handler in a state. For those, XState need not be asked, nor the clock be watched. */
 const mayHandle = ({ _nodes }: AnyMachineSnapshot, { type }: EventObject): boolean =>
   _nodes.some(({ transitions }) => transitions.has(type) || [...transitions.keys()].some((key) => key.includes('*')));
+
+const areAlike = (one: Reaction | null, other: Reaction | null): boolean =>
+  one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
+
+/** Throws `MachineRefused`. Call it once the tables of these machines are closed. */
+export function refuseHiddenState(edited: readonly (readonly [role: RoleMachine, given?: AnyStateMachine])[]): void {
+  const problem = hiddenStateIn(edited.map(([role, given]) => statesOf(role).computed(given)));
+  if (problem !== undefined) throw new MachineRefused(problem);
+}
 
 export class ChartStates {
   readonly initial: ChartState;
@@ -109,6 +127,27 @@ export class ChartStates {
     return state.reactions[event];
   }
 
+  /** The reactions so far. `given`: the built-in machine that this one was made from. */
+  computed(given?: AnyStateMachine): ComputedMachine {
+    const { role, alphabet } = this.source;
+    const states = [...this.byKey.values()];
+    const steps = states.flatMap((state) =>
+      state.reactions.flatMap((first, number) => {
+        const event = alphabet[number] as EventObject;
+        if (first === undefined || !mayHandle(state.snapshot, event)) return [];
+        const where = (): string => `${role}: ${state.key} on ${eventKey(event)}`;
+        return {
+          snapshot: state.snapshot,
+          event,
+          where,
+          isSameAgain: () => areAlike(first, this.react(state, number)),
+        };
+      }),
+    );
+    const taken = new Set(states.flatMap(({ reactions }) => reactions.flatMap((reaction) => reaction?.taken ?? [])));
+    return { steps, given, wasTaken: (transition) => taken.has(transition) };
+  }
+
   private react({ key, snapshot }: ChartState, number: number): Reaction | null {
     const { role, alphabet } = this.source;
     const event = alphabet[number];
@@ -141,8 +180,7 @@ export class ChartStates {
         if (reaction === undefined || twin.compared.has(event)) continue;
         twin.compared.add(event);
         const other = this.react({ ...state, snapshot: twin.snapshot }, event);
-        if (other?.target === reaction?.target && JSON.stringify(other?.outputs) === JSON.stringify(reaction?.outputs))
-          continue;
+        if (areAlike(other, reaction)) continue;
         const on = eventKey(this.source.alphabet[event] as EventObject);
         throw new MachineRefused(
           `${this.source.role}: ${state.key} on ${on}: it depends on the order of keys or on the identity of objects, which a state does not keep: use a list, or compare contents`,

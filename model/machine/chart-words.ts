@@ -1,5 +1,7 @@
 /** The guards and actions of a draft's chart in words. A function without a name is shown as its source. */
+
 import type { AnyStateMachine } from 'xstate';
+import { isObject } from '../input.ts';
 import type { Output } from '../outputs.ts';
 import { placeOf } from './statechart.ts';
 
@@ -81,7 +83,7 @@ export class ChartWords {
   private condition(guard: unknown): string {
     if (typeof guard === 'string')
       return this.isReplaced('guards', guard) ? withSource(guard, this.condition(this.own.guards[guard])) : guard;
-    if (typeof guard !== 'function') return sourceOf(guard);
+    if (typeof guard !== 'function') return this.withParameters(guard);
     const { name, guards, stateValue } = guard as XStateHelper;
     if (stateValue !== undefined) return `in ${placeOf(stateValue)}`;
     if (guards === undefined) return sourceOf(guard);
@@ -89,6 +91,14 @@ export class ChartWords {
     /** A bundler may add digits to the names of `and`, `or` and `not`. */
     const operator = name.replace(/\d+$/, '');
     return operator === 'not' ? `not ${operands[0]}` : `(${operands.join(` ${operator} `)})`;
+  }
+
+  /** `refused with EF-081` for `{ type: 'refused with', params: { code: 'EF-081' } }`. */
+  private withParameters(guard: unknown): string {
+    const { type, params = {} } = Object(guard);
+    if (typeof type !== 'string') return sourceOf(guard);
+    const name = this.condition(type);
+    return isObject(params) ? eventText({ ...params, type: name }) : `${name} ${sourceOf(params)}`;
   }
 
   private action(action: unknown): string {

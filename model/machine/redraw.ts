@@ -96,11 +96,16 @@ export function copyOf<T>(value: T): T {
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copyOf(item)])) as T;
 }
 
+/** Of a machine that a draft file edits. */
+export const MOST_STATES = 1024;
+export const TOO_DEEP = `its states are nested too deeply: a machine may have at most ${MOST_STATES} states`;
+
 /** Every state of a chart with its path, the root first. */
 export function* statesIn(
   state: NewState,
   path: readonly string[] = [],
 ): Generator<readonly [NewState, readonly string[]]> {
+  if (path.length > MOST_STATES) throw new MachineRefused(TOO_DEEP);
   yield [state, path];
   for (const [name, inner] of Object.entries(state.states ?? {}))
     if (isObject(inner)) yield* statesIn(inner, [...path, name]);

@@ -29,6 +29,8 @@ export class MachineTable {
   /** 1 if the state ignores the event. */
   ignored: Uint8Array;
   private came = new Uint8Array(0);
+  /** The rows of messages that a search has dropped, because they can change nothing. */
+  private readonly dropped = new Set<number>();
   readonly tags: ReadonlySet<string>[] = [];
   readonly keys: string[] = [];
   private readonly states: ChartState[] = [];
@@ -82,18 +84,29 @@ export class MachineTable {
     return row;
   }
 
+  /** A search has dropped this event, which would otherwise come up in the state if the machine got there. */
+  noteDropped(state: number, event: number): void {
+    this.dropped.add(state * this.events.length + event);
+  }
+
+  private hasComeUp(state: number, event: number): boolean {
+    const first = state * this.events.length;
+    if (this.came[first + event] === 1) return true;
+    return this.dropped.has(first + event) && this.came.subarray(first, first + this.events.length).includes(1);
+  }
+
   /** Whether an event came up in a state; both are given by key. */
   hasHeard(state: string, event: string): boolean {
     const index = this.eventByKey.get(event);
     const at = this.keys.indexOf(state);
-    return index !== undefined && at >= 0 && this.came[at * this.events.length + index] === 1;
+    return index !== undefined && at >= 0 && this.hasComeUp(at, index);
   }
 
   /** Each state with each event that came up in it, by their keys. */
   heardRows(): readonly { readonly state: string; readonly event: string }[] {
     const events = this.events.map(eventKey);
     return this.keys.flatMap((state, number) =>
-      events.filter((_, index) => this.came[number * events.length + index] === 1).map((event) => ({ state, event })),
+      events.filter((_, index) => this.hasComeUp(number, index)).map((event) => ({ state, event })),
     );
   }
 

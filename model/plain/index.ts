@@ -14,20 +14,21 @@ import {
   type StateValue,
 } from 'xstate';
 import { referenceChild } from '../composite/child.ts';
-import type { ChildEvent } from '../composite/child-events.ts';
+import { CHILD_ALPHABET, type ChildEvent } from '../composite/child-events.ts';
 import { foldsOf } from '../composite/coordinator.ts';
 import { referenceHead } from '../composite/coordinator-head.ts';
-import type { HeadEvent } from '../composite/coordinator-head-events.ts';
-import { referenceLeg } from '../composite/coordinator-leg.ts';
-import { type LogEvent, referenceLog } from '../composite/decision-log.ts';
+import { HEAD_ALPHABET, type HeadEvent } from '../composite/coordinator-head-events.ts';
+import { LEG_ALPHABET, referenceLeg } from '../composite/coordinator-leg.ts';
+import { LOG_EVENTS, type LogEvent, referenceLog } from '../composite/decision-log.ts';
 import { REFERENCE } from '../composite/draft.ts';
 import { referenceDelegator } from '../delegation/delegator.ts';
-import type { DelegatorEvent } from '../delegation/delegator-events.ts';
+import { DELEGATOR_ALPHABET, type DelegatorEvent } from '../delegation/delegator-events.ts';
 import { termsOf } from '../delegation/delegator-guards.ts';
 import { ANY_TASK } from '../delegation/machines.ts';
 import type { DelegationMessage } from '../delegation/messages.ts';
+import { handles } from '../machine/dead-handlers.ts';
 import { type Message, OUTPUT_TYPES, type Output } from '../outputs.ts';
-import { type CoordinatorInput, type FROM_CHILD, wholeCoordinator } from './coordinator.ts';
+import { type CoordinatorInput, FROM_CHILD, wholeCoordinator } from './coordinator.ts';
 
 export type { ChildEvent, CoordinatorInput, DelegatorEvent as GateEvent, LogEvent };
 
@@ -87,3 +88,30 @@ export const log: Plain<LogEvent, LogOutput> = emitting(referenceLog());
 
 /** The delegator's record of one task that can have effects. */
 export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegator(termsOf(ANY_TASK)));
+
+const handledBy = <Event extends { readonly type: string }>(
+  machine: AnyStateMachine,
+  events: readonly Event[],
+): Event[] => events.filter(({ type }) => handles(machine, type));
+
+/** The events that `child` takes, with each of their values. `xstate/graph` takes such a list as its option `events`. */
+export const childEvents: ChildEvent[] = handledBy(child, CHILD_ALPHABET);
+
+export const logEvents: LogEvent[] = handledBy(
+  log,
+  LOG_EVENTS.map((type) => ({ type })),
+);
+
+export const gateEvents: DelegatorEvent[] = handledBy(gate, DELEGATOR_ALPHABET);
+
+/** The events that `coordinator` takes if it has this `input`. */
+export function coordinatorEvents({ children, optional = [] }: CoordinatorInput): CoordinatorEvent[] {
+  const own = handledBy(coordinator, HEAD_ALPHABET).filter(({ type }) => !type.startsWith('FOLD.'));
+  /** A leg knows a vote by the name of its event, and a child sends it as a field. */
+  const messages = LEG_ALPHABET.flatMap((event) => {
+    const [type, vote] = event.type.split('.');
+    return FROM_CHILD.some((each) => each === type) ? [{ ...event, type, ...(vote && { vote }) }] : [];
+  });
+  const ofChildren = [...children, ...optional].flatMap((name) => messages.map((each) => ({ ...each, child: name })));
+  return [...own, ...ofChildren] as CoordinatorEvent[];
+}

@@ -2,6 +2,7 @@
  * A system of any shape as the open engine takes it: parties that react to events, a network, what happens by itself,
  * and conditions. `defineSystem`, `defineProtocol` and drafts are all translated to this.
  */
+import type { ComputedMachine } from '../machine/hidden-state.ts';
 import { MachineRefused, type MachineTable } from '../machine/table.ts';
 import type { Role } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
@@ -95,6 +96,8 @@ export interface Behaviour<State = unknown> {
   renamed?(state: State, names: ReadonlyMap<string, string>): State;
   /** If the states are the numbers of this table, pages draw its chart. */
   readonly table?: MachineTable;
+  /** A sample of its reactions so far, if they run code of the author. */
+  computed?(): ComputedMachine;
   /** Its states and transitions by name, each with whether a reaction so far has come to it. */
   coverage?(): Readonly<Record<'states' | 'transitions', ReadonlyMap<string, boolean>>>;
 }

@@ -39,6 +39,10 @@ const STIMULI: readonly Observation['type'][] = [
   'prepare.received',
 ];
 
+/** The engines observe a message that a draft has added in one of these two ways. */
+const isMessageAtChild = ({ type, role }: Observation): boolean =>
+  role === 'child' && (type === 'message.received' || type === 'moved');
+
 function undecided(trace: readonly Observation[]): Reason | undefined {
   const act = trace.at(-1);
   const child = act && childOf(act);
@@ -47,7 +51,7 @@ function undecided(trace: readonly Observation[]): Reason | undefined {
   const [before, last] = [
     undefined,
     undefined,
-    ...trace.filter((each) => childOf(each) === child && STIMULI.includes(each.type)),
+    ...trace.filter((each) => childOf(each) === child && (STIMULI.includes(each.type) || isMessageAtChild(each))),
   ].slice(-2);
   if (last === undefined) return undefined;
   const events = [last.seq];
@@ -57,6 +61,10 @@ function undecided(trace: readonly Observation[]): Reason | undefined {
       return reason('composite/revocation-ended-promise', { child }, events);
     case 'restarted':
       return reason('composite/acted-at-restart', { child, did }, events);
+    case 'message.received':
+      return reason('composite/acted-on-added-message', { child, did, message: last.message }, events);
+    case 'moved':
+      return reason('composite/acted-on-added-message', { child, did, message: last.event }, events);
     case 'timer.fired':
       return reason('composite/acted-on-timer', { child, did }, events);
     case 'decision.received':

@@ -1,6 +1,6 @@
 /**
- * GATE-RELEASE, GATE-TIMEOUT, GATE-SKIP: what may free the budget, judged by the delegator's own records without an
- * oracle.
+ * GATE-RELEASE, GATE-TIMEOUT, GATE-SKIP: what may free the budget, judged by what has reached the delegator, and without an oracle
+ * of the effects.
  */
 
 import { OPEN_OBLIGATIONS, REPEATS } from '../../model/delegation/words.ts';
@@ -53,7 +53,11 @@ export const GATE_RELEASE = defineProperty<Release, null>({
       /** A write-off that nobody has decided settles nothing. A recorded trace may omit the decision. */
       const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
       if (isWrittenOff && witness === 'model' && !whole.isDecided) return { whole, child };
-      const owed = owedAfter(whole.owed, observation, witness);
+      /** Evidence that is unsigned, or is not for this delegation, settles nothing, even if the delegator accepts it. */
+      const hasFlaw = observation.type === 'evidence.received' && observation.flaw !== undefined;
+      /** The suite for delegators only infers an acceptance from the release, and has a clause of its own for each flaw. */
+      const isFlawed = hasFlaw && witness !== 'harness';
+      const owed = isFlawed ? whole.owed : owedAfter(whole.owed, observation, witness);
       const isFinal = observation.type === 'evidence.sent' && FINAL.includes(observation.says);
       const after = {
         owed,

@@ -69,6 +69,7 @@ const claimAnswerSchema = z.object({
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
   steps: z.int().optional().describe('The length of the run in registry steps, which leave out timers and some reads.'),
   run: tellingScheduleSchema.optional(),
+  isRunShown: z.literal(true).optional().describe('Every form of the report shows the run of this claim.'),
 });
 export type ClaimAnswer = Plain<typeof claimAnswerSchema>;
 

@@ -33,6 +33,7 @@ const timelineEventSchema = z.object({
     .optional()
     .describe('The party does not act: the text is an event at it, or a fault that it suffers.'),
   cause: index.optional().describe('Index of the event that led to it. An arrow if that is an event of another party.'),
+  message: text.optional().describe('In the explorer: the name of the message that arrives with this event.'),
   with: index
     .optional()
     .describe('Index of another party that takes part at the same moment, for example the log that is asked.'),

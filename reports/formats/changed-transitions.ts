@@ -1,6 +1,6 @@
 /** The transitions that a draft changes, in Markdown: a table, and for each machine a diagram of only the states concerned. */
 import type { TransitionChange } from '../../properties/results/result.ts';
-import { triggerText } from '../text/change-notes.ts';
+import { newActions, TRANSITION_HEADINGS, transitionRow, triggerText } from '../text/change-notes.ts';
 import { literal, markdownTable } from './markdown-text.ts';
 import { mermaidLabel } from './sequence-diagram.ts';
 
@@ -9,20 +9,6 @@ const MAX_DRAWN = 16;
 const MAX_ROWS = 40;
 const LONGEST_LABEL = 60;
 const COLOURS = { new: '#1a7f37', former: '#cf222e' };
-
-const effectText = (to: string, actions: string): string =>
-  [actions, to === '' ? '' : `go to ${to}`].filter((part) => part !== '').join('; ');
-
-/** An edit often appends one action to a long list. */
-const newActions = ({ actions, formerActions }: TransitionChange): string =>
-  actions.startsWith(`${formerActions}, `) ? `as before, and then ${actions.slice(formerActions.length + 2)}` : actions;
-
-function rowOf(transition: TransitionChange): readonly string[] {
-  const { machine, change, from, to, formerTo, formerActions } = transition;
-  const effect = effectText(to, newActions(transition));
-  const [before, now] = change === 'removed' ? [effect, ''] : [effectText(formerTo, formerActions), effect];
-  return [machine, from, triggerText(transition), change, before, now];
-}
 
 interface Arrow {
   readonly from: string;
@@ -89,8 +75,5 @@ export function changedTransitionsMarkdown(transitions: readonly TransitionChang
       '```',
     ];
   });
-  return [
-    ...markdownTable(['machine', 'state', 'on', 'change', 'before', 'now'], transitions.map(rowOf), MAX_ROWS),
-    ...diagrams,
-  ];
+  return [...markdownTable(TRANSITION_HEADINGS, transitions.map(transitionRow), MAX_ROWS), ...diagrams];
 }

@@ -5,6 +5,7 @@
 
 import { grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
+import { comparisonReport } from '../comparison-report.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { type Cause, causesOf } from '../explanation/index.ts';
 import { isComparisonRow } from '../run/comparison-facts.ts';
@@ -25,18 +26,9 @@ const NOTES = 8;
 /** Ends with a line break. `earlier`: the runs before it in the same summary. */
 export function markdown(run: RunRecord, envelope: RunEnvelope | null, earlier: readonly RunRecord[] = []): string {
   const checks = judgedChecks(run);
-  const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
-  const comparison = comparisonMarkdown(run.about, checks);
-  const isShownAlready = (check: Check): boolean =>
-    repeated.has(check) || (comparison !== undefined && check.shows.length > 0);
-  const open = openChecks(checks).filter((check) => !isShownAlready(check));
+  const comparison = comparisonReport(run.about, checks);
   const lines = [
-    `### composite-finality ${run.header.kind}: ${conclusionText(checks)}`,
-    ...(comparison ??
-      newCauses(causesOf(checks), run, earlier)
-        .slice(0, COUNTEREXAMPLES)
-        .flatMap((cause) => ['', ...section(cause)])),
-    ...(open.length === 0 ? [] : ['', ...openTable(open)]),
+    ...(comparison === undefined ? failureLines(run, checks, earlier) : comparisonMarkdown(comparison)),
     '',
     '<details><summary>What was run</summary>',
     '',
@@ -45,6 +37,18 @@ export function markdown(run: RunRecord, envelope: RunEnvelope | null, earlier: 
     '</details>',
   ];
   return `${lines.join('\n')}\n`;
+}
+
+function failureLines(run: RunRecord, checks: readonly Check[], earlier: readonly RunRecord[]): readonly string[] {
+  const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
+  const open = openChecks(checks).filter((check) => !repeated.has(check));
+  return [
+    `### composite-finality ${run.header.kind}: ${conclusionText(checks)}`,
+    ...newCauses(causesOf(checks), run, earlier)
+      .slice(0, COUNTEREXAMPLES)
+      .flatMap((cause) => ['', ...section(cause)]),
+    ...(open.length === 0 ? [] : ['', ...openTable(open)]),
+  ];
 }
 
 function openTable(open: readonly Check[]): readonly string[] {

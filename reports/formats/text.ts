@@ -1,17 +1,24 @@
 /** A stored run as text for a terminal, in the same frame as the command that made it. */
+
 import { grouped } from '../characters.ts';
+import { comparisonReport } from '../comparison-report.ts';
 import { type Paint, PLAIN } from '../paint.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
-import { type Fact, framed } from '../text/conclusion.ts';
+import { conclusionText, type Fact, framed } from '../text/conclusion.ts';
+import { storedComparisonLines } from '../text/stored-comparison.ts';
 import { judgedChecks } from './judged-checks.ts';
 
 export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Paint = PLAIN, isVerbose = false): string {
   const { kind, release, artifact } = run.header;
+  const checks = judgedChecks(run);
+  const comparison = comparisonReport(run.about, checks);
+  if (comparison !== undefined)
+    return [...storedComparisonLines(comparison, paint, isVerbose), '', conclusionText(checks)].join('\n');
   const facts: readonly Fact[] = [
     ['Run', `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${lasted(envelope)})`],
     ...run.about.map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),
   ];
-  return framed({ checks: judgedChecks(run), facts }, paint, isVerbose);
+  return framed({ checks, facts }, paint, isVerbose);
 }
 
 function lasted(envelope: RunEnvelope | null): string {

@@ -2,13 +2,23 @@
  * What the record of a comparison says of the change and the claims. A record has only checks and facts, so each row of a table is
  * one fact, whose value has the row's cells.
  */
+
 import type { ComparisonResult, TransitionChange } from '../../properties/results/result.ts';
 import { truncated } from '../characters.ts';
-import { baselineNote, neverTakenText, repairsText } from '../text/change-notes.ts';
+import { checkOfClaim } from '../draft-checks.ts';
+import {
+  baselineNote,
+  lostProofsText,
+  neverTakenText,
+  repairsText,
+  withoutObviousLosses,
+} from '../text/change-notes.ts';
 import type { Named } from './record.ts';
 
 const TABLES = ['changed rule', 'changed transition', 'claim', 'note', 'affected clause'] as const;
 type Table = (typeof TABLES)[number];
+
+export const IN_BASELINE = 'the baseline breaks it too';
 
 const SEPARATOR = ' ¦ ';
 const LONGEST_CELL = 2_000;
@@ -32,19 +42,23 @@ const row = (name: Table, ...cells: readonly string[]): Named => ({
 export function comparisonFacts(result: ComparisonResult): readonly Named[] {
   const { changedRules = [], transitions = [], claims = [], neverTaken = [], repairs, affectedClauses = [] } = result;
   const baseline = baselineNote(result);
+  const lostProofs = lostProofsText(withoutObviousLosses(result));
   return [
     ...changedRules.map(({ name, about, formerValue, value }) => row('changed rule', name, about, formerValue, value)),
     ...transitions.map((transition) => row('changed transition', ...TRANSITION_CELLS.map((cell) => transition[cell]))),
-    ...claims.map(({ claim, property, statement = '', verdict, detail, run, inBaseline, excuse }) => {
+    ...claims.map((answer) => {
+      const { claim, property, statement = '', verdict, detail, run, inBaseline, excuse } = answer;
       const remarks = [
         run === undefined ? detail : `found in the search "${detail}"`,
-        ...(inBaseline === true ? ['the baseline breaks it too'] : []),
+        ...(inBaseline === true ? [IN_BASELINE] : []),
         ...(verdict === 'broken' && excuse !== undefined ? [excuse] : []),
       ];
-      return row('claim', claim, property, statement, verdict, remarks.join('; '));
+      const checkWithShownRun = answer.isRunShown === true ? checkOfClaim(answer, result.drafts[0]) : '';
+      return row('claim', claim, property, statement, verdict, remarks.join('; '), checkWithShownRun);
     }),
     ...neverTaken.map((transition) => row('note', 'Not taken', neverTakenText(transition))),
     ...(repairs === undefined ? [] : [row('note', 'Repairs', repairsText(repairs))]),
+    ...(lostProofs === undefined ? [] : [row('note', 'Proofs', lostProofs)]),
     ...(baseline === undefined ? [] : [row('note', 'Baseline', `${baseline.text} ${baseline.command ?? ''}`)]),
     ...affectedClauses.map(({ clause, statement, because, related }) =>
       row('affected clause', clause, statement, because.join(', '), related.join(', ')),

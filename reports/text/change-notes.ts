@@ -5,6 +5,40 @@ import { commandWith } from '../evidence.ts';
 export const triggerText = ({ trigger, guard }: TransitionChange): string =>
   guard === '' ? trigger : `${trigger} if ${guard}`;
 
+const effectText = (to: string, actions: string): string =>
+  [actions, to === '' ? '' : `go to ${to}`].filter((part) => part !== '').join('; ');
+
+/** An edit often appends one action to a long list. */
+export const newActions = ({ actions, formerActions }: TransitionChange): string =>
+  actions.startsWith(`${formerActions}, `) ? `as before, and then ${actions.slice(formerActions.length + 2)}` : actions;
+
+export const TRANSITION_HEADINGS = ['machine', 'state', 'on', 'change', 'before', 'now'] as const;
+
+export function transitionRow(transition: TransitionChange): readonly string[] {
+  const { machine, change, from, to, formerTo, formerActions } = transition;
+  const effect = effectText(to, newActions(transition));
+  const [before, now] = change === 'removed' ? [effect, ''] : [effectText(formerTo, formerActions), effect];
+  return [machine, from, triggerText(transition), change, before, now];
+}
+
+export const PASSAGES_TITLE = 'Clauses to rewrite';
+export const NO_PASSAGE = 'No clause was found to be violated. The text must still describe the change.';
+
+/** Undefined if none is lost. */
+export function lostProofsText({ lostProofs = [], drafts }: ComparisonResult): string | undefined {
+  if (lostProofs.length === 0) return undefined;
+  const names = lostProofs.map(({ property }) => property).join(', ');
+  return `LOST: ${names}. Only ${drafts[0]} has them for any size and any number of faults; finality prove says why.`;
+}
+
+/** That a violated property has no proof goes without saying. */
+export function withoutObviousLosses({ lostProofs = [], ...result }: ComparisonResult): ComparisonResult {
+  const isWorse = (id: string): boolean =>
+    result.properties.some(({ property, change }) => property === id && (change === 'broken' || change === 'sooner'));
+  const lost = lostProofs.filter(({ property }) => !isWorse(property));
+  return lost.length === 0 ? result : { ...result, lostProofs: lost };
+}
+
 export function neverTakenText(transition: TransitionChange): string {
   const { machine, from, to } = transition;
   return `${machine} in ${from}, on ${triggerText(transition)}${to === '' ? '' : `, to ${to}`}. No run of these searches and proofs takes this transition, so the answers above say nothing about it.`;

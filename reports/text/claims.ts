@@ -1,12 +1,25 @@
-/** The report on a changed draft, in the three parts in which it is printed: the claims, one run, and the other rules. */
+/** The report on a changed draft, in the parts in which it is printed: the change, the claims, one run, the other rules, and the clauses. */
 
-import type { ClaimAnswer, ComparedProperty, ComparisonResult } from '../../properties/results/result.ts';
+import type {
+  ChangedRule,
+  ClaimAnswer,
+  ComparedProperty,
+  ComparisonResult,
+  TransitionChange,
+} from '../../properties/results/result.ts';
 import { counted, oneLine } from '../characters.ts';
 import { hasOnlyClaims, isLostToLies } from '../draft-checks.ts';
 import type { Paint } from '../paint.ts';
-import { neverTakenText, repairsText } from './change-notes.ts';
+import {
+  NO_PASSAGE,
+  neverTakenText,
+  PASSAGES_TITLE,
+  repairsText,
+  transitionRow,
+  withoutObviousLosses,
+} from './change-notes.ts';
 import { comparisonText, isWorse, lastLines, limitLines, scheduleLines } from './comparison.ts';
-import { labelled, wrapped } from './layout.ts';
+import { elided, indented, labelled, wrapped } from './layout.ts';
 
 /** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
 export const DISHONEST_COORDINATOR = 'dishonest-coordinator';
@@ -19,6 +32,30 @@ interface Theorem {
 const VERDICT_WIDTH = 'undecided'.length;
 
 const titleOf = (name: string, property: string): string => `${name} (${property})`;
+
+/** Without --verbose. */
+const MOST_CHANGES = 8;
+
+function transitionText(transition: TransitionChange): string {
+  const [machine, from, trigger, change, before, now] = transitionRow(transition);
+  if (trigger === 'the whole state') return `${machine}: the state ${from} is ${change}`;
+  const former = before === '' || now?.startsWith('as before') ? '' : ` (before: ${before})`;
+  return `${machine} in ${from}, on ${trigger}, ${change}${now === '' ? '' : `: ${now}`}${former}`;
+}
+
+/** Ends with an empty line, unless no change shows. */
+export function changeLines(
+  rules: readonly ChangedRule[],
+  transitions: readonly TransitionChange[],
+  isVerbose: boolean,
+): readonly string[] {
+  const all = [
+    ...rules.map(({ name, value, formerValue }) => `${name} is now ${value} (before: ${formerValue})`),
+    ...transitions.map(transitionText),
+  ];
+  const shown = isVerbose ? all : elided(all, MOST_CHANGES, (count) => `(--verbose shows ${count} more)`);
+  return all.length === 0 ? [] : [...labelled('change', VERDICT_WIDTH + 2, shown.map(oneLine)), ''];
+}
 
 /** `theorems`: all claims of the family, since a line is aligned before the others are known. */
 export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], paint: Paint): string {
@@ -63,31 +100,35 @@ export function claimNoteLines(
   return [...untaken, ...lines, ...(isVerbose ? runLines : [])];
 }
 
-/** The run of the first broken claim. One that counts against the change is preferred. */
+/** A run that the change is not to blame for is shown only with --verbose. */
 export function claimRunLines(
   { drafts, claims = [] }: Pick<ComparisonResult, 'drafts' | 'claims'>,
-  theorems: readonly Theorem[],
   paint: Paint,
+  isVerbose: boolean,
 ): readonly string[] {
-  const broken = theorems.flatMap(({ name }) => claims.filter(({ claim, run }) => claim === name && run !== undefined));
-  const { run } = broken.find(({ required, inBaseline }) => required && inBaseline !== true) ?? broken[0] ?? {};
+  const { run } =
+    claims.find(({ isRunShown }) => isRunShown) ?? claims.find((each) => isVerbose && each.run !== undefined) ?? {};
   return run === undefined ? [] : ['', ...scheduleLines([run], drafts, paint)];
+}
+
+function passageLines({ affectedClauses = [] }: ComparisonResult, paint: Paint): readonly string[] {
+  const width = Math.max(0, ...affectedClauses.map(({ clause }) => clause.length)) + 2;
+  const lines = affectedClauses.flatMap(({ clause, statement, because }) =>
+    labelled(clause, width, wrapped(`${statement.replaceAll('**', '')} (because of ${because.join(', ')})`)),
+  );
+  return ['', paint.bold(`${PASSAGES_TITLE}:`), ...indented(lines.length === 0 ? [NO_PASSAGE] : lines)];
 }
 
 export function departuresText(result: ComparisonResult, paint: Paint, isVerbose: boolean): string {
   if (hasOnlyClaims(result)) return 'interrupted: the answers above stand, and the other rules were not compared';
-  const { claims = [], properties, lostProofs = [] } = result;
+  const { claims = [], properties } = result;
   const isClaim = ({ property }: ComparedProperty): boolean => claims.some((claim) => claim.property === property);
   const departures = properties.filter((each) => isWorse(each) && !isClaim(each));
   const lines = [...departureLines(departures, result, paint), ...adviceLines(departures, result), ''];
-  if (isVerbose) return [...lines, comparisonText(result, paint)].join('\n');
-  /** That a violated property has no proof goes without saying. */
-  const lost = lostProofs.filter(
-    ({ property }) => !properties.some((each) => each.property === property && isWorse(each)),
-  );
-  const { lostProofs: _, ...withoutProofs } = result;
-  const limits = limitLines({ ...withoutProofs, ...(lost.length > 0 && { lostProofs: lost }) });
-  return [...lines, ...limits, ...lastLines(result)].join('\n');
+  const rest = isVerbose
+    ? [comparisonText(result, paint)]
+    : [...limitLines(withoutObviousLosses(result)), ...lastLines(result)];
+  return [...lines, ...rest, ...passageLines(result, paint)].join('\n');
 }
 
 function departureLines(

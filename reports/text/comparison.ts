@@ -10,7 +10,7 @@ import { counted, grouped, oneLine } from '../characters.ts';
 import { isLostToLies, settingText } from '../draft-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
-import { baselineNote } from './change-notes.ts';
+import { baselineNote, lostProofsText } from './change-notes.ts';
 import { stepLines } from './failure.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
 
@@ -103,13 +103,8 @@ function baselineLines(result: ComparisonResult): readonly string[] {
     : [...wrapped(note.text), ...(note.command === undefined ? [] : [oneLine(note.command)])];
 }
 
-function proofLines({ lostProofs, drafts }: ComparisonResult): readonly string[] {
-  if (lostProofs === undefined) return [];
-  if (lostProofs.length === 0) return ['none is lost'];
-  const names = lostProofs.map(({ property }) => property).join(', ');
-  return wrapped(
-    `LOST: ${names}. Only ${drafts[0]} has them for any size and any number of faults; finality prove says why.`,
-  );
+function proofLines(result: ComparisonResult): readonly string[] {
+  return result.lostProofs === undefined ? [] : wrapped(lostProofsText(result) ?? 'none is lost');
 }
 
 const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired' && !isUndecided(each);

@@ -3,7 +3,7 @@ import type { ProofResult, ProvedProperty } from '../../properties/results/resul
 import { counted } from '../characters.ts';
 import { checksOf } from '../checks.ts';
 import type { Paint } from '../paint.ts';
-import { proofCaveat } from '../proof-checks.ts';
+import { neverRanText, proofCaveat } from '../proof-checks.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, wrapped } from './layout.ts';
 
@@ -18,7 +18,8 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
     const ids = properties
       .filter(({ verdict, exercised }) => verdict === wanted && exercised !== false)
       .map(({ property }) => (Object.hasOwn(MEANINGS, property) ? MEANINGS[property] : property));
-    return ids.length === 0 ? [] : [[label, ids.join(', ')]];
+    const caveat = wanted === 'proved' ? neverRanText(unreached) : undefined;
+    return ids.length === 0 ? [] : [[label, [ids.join(', '), caveat ?? []].flat().join('; ')]];
   };
   const remarked = properties.filter(({ verdict, remark }) => REMARKED.includes(verdict) && remark !== null);
   const facts: readonly Fact[] = [

@@ -45,6 +45,8 @@ export interface ComparisonOptions extends Lanes {
   readonly onClaims?: (answered: Pick<ComparisonResult, 'drafts' | 'claims' | 'neverTaken' | 'repairs'>) => void;
   /** Is given the tables of the changed draft after each search and proof of a claim. */
   readonly onTables?: ((tables: Tables) => void) | undefined;
+  /** What the searches and proofs so far say nothing about. It ends the line of each claim that is kept. */
+  readonly caveat?: (() => string | undefined) | undefined;
   /** Awaited between two slices of a search in this thread, so that an interruption is heard. */
   readonly pause?: () => Promise<unknown>;
   /** Receives a message about a change that had no effect. */
@@ -155,9 +157,12 @@ export function tellingSchedule(
     clauses,
     falls,
     setting: setting.name,
-    ...sideBySide({ timeline, trace, endless }, replayed),
+    ...sideBySide({ timeline, trace, endless: endless.map(withoutFields) }, replayed),
   };
 }
+
+/** `deliver PREPARE to child 2`, without the fields that the engine gives a built-in message. */
+const withoutFields = (steps: string): string => steps.replace(/\bPREPARE\{[^}]*\}/g, 'PREPARE');
 
 /** Within a step, each observation leads to the next one. A run shows the timers that have led to one of its steps. */
 function withCausesInSteps({ trace, steps }: Way): readonly Observation[] {

@@ -13,6 +13,7 @@ import { MachineTable } from '../../model/machine/table.ts';
 import { judgementFor } from '../../properties/property.ts';
 import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '../../properties/results/result.ts';
 import type { Theorem } from '../../properties/theorems.ts';
+import { neverRanText } from '../../reports/proof-checks.ts';
 import type { Provable } from '../../sims/prover/proving.ts';
 import { CompositeSystem, sent } from '../../sims/systems/composite/system.ts';
 import { compareOpenDrafts } from '../extras/own-models/open-comparison.ts';
@@ -21,7 +22,7 @@ import { affectedClauses } from './affected-clauses.ts';
 import { answerClaims, type ClaimPlan } from './claims/answers.ts';
 import { compositeClaims, provableIn } from './claims/composite.ts';
 import { type Rereading, repairsAnswer } from './claims/repairs.ts';
-import { lostProofsOf, withClaims } from './claims/result.ts';
+import { lostProofsOf, withClaims, withShownRun } from './claims/result.ts';
 import { specialisedSearch } from './claims/search.ts';
 import { TakenTransitions } from './claims/taken-transitions.ts';
 import { ComparedRuns } from './compared-runs.ts';
@@ -39,7 +40,7 @@ import { judgedIn } from './scenes.ts';
 /** The stages of a comparison, in their order. */
 export interface Stages {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
-  claims(onTables?: ComparisonOptions['onTables']): Promise<readonly ClaimAnswer[]>;
+  claims(watch?: Pick<ComparisonOptions, 'onTables' | 'caveat'>): Promise<readonly ClaimAnswer[]>;
   /** Only for composites. */
   repairs?(claims: readonly ClaimAnswer[]): Promise<RepairsAnswer | undefined>;
   /** Undefined if it was stopped. */
@@ -61,7 +62,11 @@ export async function compareInStages(
   options: ComparisonOptions,
 ): Promise<ComparisonResult> {
   const taken = new TakenTransitions(change.transitions);
-  const claims = await stages.claims((tables) => taken.note(tables));
+  const answers = await stages.claims({
+    onTables: (tables) => taken.note(tables),
+    caveat: () => neverRanText(taken.names),
+  });
+  const claims = withShownRun(answers);
   const repairs = await stages.repairs?.(claims);
   const notes = { neverTaken: taken.neverTaken(claims).map(withoutRows), ...(repairs && { repairs }) };
   options.onClaims?.({ ...stages.about, claims, ...notes });
@@ -97,7 +102,8 @@ export function compositeStages(
   const isGeneric = needsGenericEngine(drafts);
   return {
     about: { drafts: [drafts[0].name, drafts[1].name], children: options.children },
-    claims: (onTables) => compositeClaims(drafts, runs, { ...options, onTables }),
+    /** The generic engine has no tables, so it cannot tell which transitions have run. */
+    claims: (watch) => compositeClaims(drafts, runs, { ...options, ...(!isGeneric && watch) }),
     repairs: async (claims) => rereading && repairsAnswer(drafts[1], claims, rereading, options),
     async properties(claims) {
       if (isGeneric) return compareOpenDrafts(drafts, options, false);
@@ -149,24 +155,26 @@ export interface FamilyComparison {
   /** Further settings, in which only the claims are checked. */
   readonly settingsOfClaims?: readonly NamedSetting[];
   readonly bounds: ClaimPlan['bounds'];
+  /** What a proof of the claims covers. */
+  readonly proofCovers?: string;
   readonly provables?: Pair<Provable>;
 }
 
 export function familyStages(
   runner: JobRunner,
-  { drafts, theorems, settings, settingsOfClaims = [], bounds, provables }: FamilyComparison,
+  { drafts, theorems, settings, settingsOfClaims = [], bounds, proofCovers = '', provables }: FamilyComparison,
   options: ComparisonOptions,
 ): Stages {
   const properties = [...new Set(settings.flatMap(judgedIn))];
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const side = (draft: FamilyDraft): Compared => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [side(drafts[0]), side(drafts[1])] as const;
-  const proof = provables && { provable: provables[1], covers: bounds };
+  const proof = provables && { provable: provables[1], covers: () => proofCovers };
   const doubt = (): string | undefined => drafts[1].written?.unchecked?.[0];
   return {
     about: { drafts: [drafts[0].name, drafts[1].name], children: 0 },
-    claims(onTables) {
-      const watched = { ...options, onTables };
+    claims(watch) {
+      const watched = { ...options, ...watch };
       const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, watched));
       return answerClaims({ theorems, searches, bounds, proof, doubt }, watched);
     },

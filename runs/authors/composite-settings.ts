@@ -1,13 +1,15 @@
 /** The settings in which two drafts of composites are compared. */
+
 import type { Draft } from '../../model/composite/draft.ts';
 import { fairnessOf } from '../../sims/systems/composite/fairness.ts';
 import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 import { settingsFor } from '../../sims/systems/composite/model-checked/settings.ts';
 import { CUT_OFF, countKindsOfChildren } from '../../sims/systems/composite/model-checked/small-closure.ts';
-import type { ComparisonOptions, NamedSetting, Pair } from './compared-scenes.ts';
+import type { CompositeSetting } from './claims/larger-searches.ts';
+import type { ComparisonOptions, Pair } from './compared-scenes.ts';
 
-const withoutAnswers = (drafts: Pair<Draft>): NamedSetting => ({
+const withoutAnswers = (drafts: Pair<Draft>): CompositeSetting => ({
   name: 'Theorem 2, with a child that cannot reach the log',
   judgedBy: 'closure',
   act: plainAct(countKindsOfChildren(drafts)),
@@ -21,7 +23,7 @@ export const needsGenericEngine = (drafts: Pair<Draft>): boolean =>
 export function compositeSettings(
   drafts: Pair<Draft>,
   { children, allowed }: ComparisonOptions,
-): readonly NamedSetting[] {
+): readonly CompositeSetting[] {
   return [
     ...settingsFor(drafts, allowed).map((setting) => ({
       name: setting.name,

@@ -22,6 +22,7 @@ import { notice } from '../notices.ts';
 import { FAILURE_FILE, fileFrom } from './document-file.ts';
 import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';
 import { readCheckingMutation } from './drafts/idle-mutation.ts';
+import { refuseUnfitXState } from './xstate-version.ts';
 
 /** What a reader makes of the bytes of a file, or of `value`, which the caller gave in its place. */
 export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>, value?: object): T {
@@ -54,6 +55,7 @@ const DEFINITIONS = new WeakMap<Draft, object>();
 
 /** By its name, by a file that says it, or by its definition. `keepsCharts`: it is to run on the open engine in any case. */
 export function draftFrom(name: string, definition?: object, keepsCharts = false): Draft {
+  refuseUnfitXState();
   const isFile = isDraftFile(name);
   const read = (asked: string): Parsed<Draft> => {
     if (definition !== undefined) return draftFromValue(asked, definition, keepsCharts);

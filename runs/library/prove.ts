@@ -20,6 +20,7 @@ import {
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
+import { TakenTransitions } from '../authors/claims/taken-transitions.ts';
 import { ownFrom } from '../extras/own-models/own-system.ts';
 import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
@@ -27,6 +28,7 @@ import { compositeFrom } from '../inputs/composite-file.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { familyFrom } from '../inputs/drafts/family-draft.ts';
+import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { EVERY_KIND_OF_TASK, STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
@@ -130,9 +132,24 @@ function askedOf(asked: Given, options: ProveOptions): Asked {
     delegationFrom(each, inline.document),
   );
   const gate = delegationSystemFrom(draft, tasks, inline.definition).draft;
-  const provable = provableGate(gate, tasks);
+  const provable = namingUntaken(provableGate(gate, tasks), gate);
   const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
   return { provable, test, faults: provable.settings.map(({ name }) => name) };
+}
+
+/** The tables of a draft do not show a transition whose guard is never true, but the outline of its file does. */
+function namingUntaken(provable: Provable, draft: object): Provable {
+  const outlines = Object.entries(FILE_DETAILS.get(draft)?.outlines ?? {});
+  const isNamedByTables = (rows: readonly string[]): boolean => provable.unreached !== undefined && rows.length > 0;
+  const written = outlines.flatMap(([machine, outline]) =>
+    outline.filter(({ rows }) => rows !== undefined && !isNamedByTables(rows)).map((each) => ({ ...each, machine })),
+  );
+  const unreached: Provable['unreached'] = (tables) => {
+    const taken = new TakenTransitions(written);
+    for (const each of tables) taken.note(each);
+    return [...(provable.unreached?.(tables) ?? []), ...taken.names];
+  };
+  return { ...provable, unreached };
 }
 
 function ofProtocol({ file, inline }: Given, options: ProveOptions): Asked {
@@ -172,7 +189,7 @@ function ofComposite({ file, draft: name, inline }: Given, options: ProveOptions
   const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
   return {
     test: formOfDraft(draft, options.document === undefined ? undefined : act),
-    provable: provableComposite(draft, act, faults),
+    provable: namingUntaken(provableComposite(draft, act, faults), read),
     faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
   };
 }

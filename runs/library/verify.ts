@@ -327,6 +327,7 @@ function openSearch(
       crossCheckRuns,
       deadlock: deadlock ? 'fails' : 'warns',
       namesIdleHandlers: true,
+      refusesHiddenState: true,
       madeUpTries: someTrySucceeds,
     }),
   };

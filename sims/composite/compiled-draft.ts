@@ -2,7 +2,9 @@
  * A draft compiled for the engines: the five machine tables with their outputs as integer operations, observations as
  * letters, and the monitors as tables.
  */
+
 import type { EventObject } from 'xstate';
+import { narratedMachineOf } from '../../model/composite/added-messages.ts';
 import { type Draft, timersOf } from '../../model/composite/draft.ts';
 import { heardByChild, legEvent } from '../../model/composite/heard-events.ts';
 import { type MachineKind, machineOf } from '../../model/composite/machines.ts';
@@ -76,10 +78,10 @@ export class CompiledDraft {
     this.draft = draft;
     this.timers = timersOf(draft);
     this.head = new MachineTable(machineOf(draft, 'head'));
-    this.leg = new MachineTable(machineOf(draft, 'leg'));
-    this.child = new MachineTable(machineOf(draft, 'child'));
+    this.leg = new MachineTable(narratedMachineOf(draft, 'leg'));
+    this.child = new MachineTable(narratedMachineOf(draft, 'child'));
     this.log = new MachineTable(machineOf(draft, 'log'));
-    this.operator = new MachineTable(machineOf(draft, 'operator'));
+    this.operator = new MachineTable(narratedMachineOf(draft, 'operator'));
     const program = (kind: MachineKind) => new MachineProgram(this[kind], (row) => this.operationsOf(kind, row));
     this.programs = {
       head: program('head'),

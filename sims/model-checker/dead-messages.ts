@@ -85,6 +85,8 @@ export class DeadMessages {
     const bits = this.alive(toLeg, (bit) =>
       reactions.heardByLeg(bit).flatMap((event) => residual(listening.map((leg) => futures.residual(leg, event)))),
     );
+    for (const bit of reactions.toLeg.numbersOf(toLeg & ~bits))
+      for (const leg of listening) futures.noteDropped(leg, reactions.heardByLeg(bit));
     return this.aliveToLeg.set(kind * 2 + Number(mayCrash), states, toLeg, bits);
   }
 
@@ -94,6 +96,8 @@ export class DeadMessages {
     const bits = this.alive(toChild, (bit) =>
       this.reactions.heardByChild(bit, kind).flatMap((event) => residual([this.child.residual(child, event)])),
     );
+    for (const bit of this.reactions.toChild.numbersOf(toChild & ~bits))
+      this.child.noteDropped(child, this.reactions.arrivalsOf(bit, kind));
     return this.aliveToChild.set(kind, child, toChild, bits);
   }
 
@@ -124,6 +128,7 @@ class Futures {
   private readonly letters: (event: number) => string;
   private readonly closures = new Map<number, readonly number[]>();
   private readonly residuals = new Map<number, string>();
+  private readonly noted = new Set<number>();
 
   /** `letters`: observations on delivery, besides those of the machine. */
   constructor(table: MachineTable, mayHappen: (event: EventObject) => boolean, letters: (event: number) => string) {
@@ -146,6 +151,16 @@ class Futures {
     const made = column.every((each) => each === '') ? '' : `${column.join()} ${letters(event)}`;
     this.residuals.set(key, made);
     return made;
+  }
+
+  /** A message that stayed would come up in every state from this one on. A report must not say that it never came. */
+  noteDropped(state: number, events: readonly number[]): void {
+    for (const event of events) {
+      const key = state * this.table.events.length + event;
+      if (this.noted.has(key)) continue;
+      this.noted.add(key);
+      for (const reachable of this.closure(state)) this.table.noteDropped(reachable, event);
+    }
   }
 
   private closure(state: number): readonly number[] {

@@ -16,7 +16,7 @@ import { lostAlong } from './no-return.ts';
 import { observationsOf, stepName, stepParts, stepWords } from './step-words.ts';
 import type { Successor } from './successors.ts';
 import { Walks } from './walk.ts';
-import { pathTimeline } from './way-timeline.ts';
+import { pathTimeline, withMessageNames } from './way-timeline.ts';
 
 /** That are looked at for one place, to know whether a good end is left. */
 const MOST_STEPS = 30_000;
@@ -74,7 +74,7 @@ export class Places {
     const [first] = violations;
     const property = system.properties.find(({ id }) => id === first?.property);
     const witnesses = halvesOf(property, trace.slice(0, (first?.at ?? -1) + 1)).map((each) => trace.indexOf(each));
-    const timeline = pathTimeline(way.path, way, system);
+    const timeline = withMessageNames(pathTimeline(way.path, way, system), way);
     const noReturn = lostAlong(this.withPlaces(steps), trace, {
       scene: this.explorable.scene,
       successors: this.walks.successors,

@@ -330,6 +330,11 @@ export class Reactions {
     return this.assembly.heardByLeg(this.toLeg.messageOf(number)).map((event) => this.leg.event(event));
   }
 
+  /** Events of a child that can deliver a kind of message while its handle is not revoked. */
+  arrivalsOf(number: number, kind: number): readonly number[] {
+    return this.hearings(this.toChild.messageOf(number), kind, false).map((event) => this.child.event(event));
+  }
+
   /** Events of a child that can deliver a kind of message, before and after its handle was revoked. */
   heardByChild(number: number, kind: number): readonly number[] {
     const message = this.toChild.messageOf(number);

@@ -1,5 +1,5 @@
 /** A step of an exploration in words. */
-import type { Observation } from '../../model/observation.ts';
+import { isAddedMessage, type Observation } from '../../model/observation.ts';
 import type { NextStep } from '../../properties/results/exploration.ts';
 import { stepText } from '../../properties/results/step-grammar.ts';
 import { stepInWords, toldOf } from '../../properties/step-in-words.ts';
@@ -31,7 +31,7 @@ export function stepWords(
 
 /** The same as a failure file has it. */
 export function storedStepWords(scene: Pick<Scene, 'rows' | 'nameOf'>, step: Successor): string {
-  const told = toldOf(observationsOf(scene, step));
+  const told = toldOf(observationsOf(scene, step).filter((each) => !isAddedMessage(each)));
   const [first] = told;
   if (first === undefined || first.role === 'engine') return stepName(step, scene.nameOf);
   return `${first.party}: ${[...new Set(told.map(storedWords))].join(', ')}`;

@@ -48,6 +48,30 @@ export function pathTimeline(
   return { ...timeline, events: timeline.events.map((event) => ({ ...event, at: stepOf(event.seq) })) };
 }
 
+function messageOfLog(observation: Observation): string | undefined {
+  if (observation.type === 'log.effective') return `CAS ${observation.value}`;
+  if (observation.type !== 'log.answered') return undefined;
+  return `${observation.operation.toUpperCase()} ${observation.value ?? observation.outcome}`;
+}
+
+/** Gives each event at which an arrow ends the name of its message. A delivery that shows nothing names the next event. */
+export function withMessageNames(timeline: Timeline, { steps }: Way): Timeline {
+  const names = new Map<number, string | undefined>();
+  let delivered: string | undefined;
+  for (const { name, said } of steps) {
+    delivered = /^deliver ([^{ ]+)/.exec(name)?.[1] ?? delivered;
+    for (const observation of said) {
+      names.set(observation.seq, delivered ?? messageOfLog(observation));
+      delivered = undefined;
+    }
+  }
+  const events = timeline.events.map((event) => {
+    const message = names.get(event.seq);
+    return message === undefined ? event : { ...event, message };
+  });
+  return { ...timeline, events };
+}
+
 /** That an act stays open for ever is seen in the graph, and in none of its observations. */
 function brokenAtLast(events: readonly TimelineEvent[], property: number): readonly TimelineEvent[] {
   const last = events.at(-1);

@@ -181,6 +181,13 @@ function isOfTheEngine(line: string): boolean {
   return [...ENGINE].some((type) => line.includes(`"type":"${type}"`));
 }
 
+/** The files of releases before 0.10.0 lack the lines about added messages, so those are not compared. */
+const withoutAddedMessages = (steps: Failure['recorded']): Failure['recorded'] =>
+  steps.map((step) => ({
+    ...step,
+    showed: step.showed.filter((line) => !/"type":"message\.(sent|received)"/.test(line)),
+  }));
+
 /**
  * Compares a replay with what was recorded. The first difference decides what it means: a different reaction of a party is
  * a change of the thing judged, so the verdict on the property counts; a different stimulus while all reactions were the
@@ -191,8 +198,8 @@ export function judgeReplay(
   system: ReplayRules,
   run: Pick<Run, 'trace' | 'steps' | 'violations'>,
 ): Replayed {
-  const now = recordedSteps(run, run.trace.length);
-  for (const [index, then] of failure.recorded.entries()) {
+  const now = withoutAddedMessages(recordedSteps(run, run.trace.length));
+  for (const [index, then] of withoutAddedMessages(failure.recorded).entries()) {
     const step = now[index];
     if (step === undefined || step.stimulus !== then.stimulus || step.at !== then.at) {
       if (system.ownsStimuli === true) break;

@@ -66,7 +66,6 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
 
   'wrong-models/timers-and-hidden-state/drafts/08-leg-lets-go-in-a-crash': STATED_LIMIT,
   'wrong-models/timers-and-hidden-state/drafts/12-release-by-lot': STATED_LIMIT,
-  'wrong-models/timers-and-hidden-state/drafts/15-failed-reads-in-a-variable': STATED_LIMIT,
   'wrong-models/timers-and-hidden-state/systems/08-job-dropped-by-lot': STATED_LIMIT,
   'wrong-models/timers-and-hidden-state/systems/15-second-timer-overtakes-the-warning': STATED_LIMIT,
   'wrong-models/timers-and-hidden-state/systems/20-identity-at-the-end-of-a-long-import': STATED_LIMIT,

@@ -17,11 +17,7 @@ const example = (name: string) => packaged(`examples/drafts/${name}.ts`);
 const words = (line: string) => line.split(' ').filter(Boolean);
 const compare = (draft: string, more = '', baseline = 'reference') =>
   finality(['compare', baseline, draft, '--workers', '1', ...words(more)]);
-const verdictsIn = (out: string) =>
-  out
-    .split('\n')
-    .slice(0, 5)
-    .map((line) => line.split(' ')[0]);
+const verdictsIn = (out: string) => out.match(/^(proved|passed|broken|undecided)\b/gm) ?? [];
 const LOST_TO_LIES = /^broken +Theorem 1, dishonest coordinator/m;
 
 describe('children that trust the coordinator', () => {
@@ -73,15 +69,15 @@ test('a broken theorem is printed when it is found, and an interruption keeps it
   let out = '';
   child.stdout.on('data', (text) => {
     out += text;
+    if (/^broken/m.test(out) && !child.killed) child.kill('SIGINT');
   });
-  child.stdout.once('data', () => child.kill('SIGINT'));
   const [code] = await once(child, 'close');
-  expect([code, out]).toEqual([130, expect.stringMatching(/^broken +Theorem 1 .*Closure.*violates T1.*interrupted/s)]);
+  expect([code, out]).toEqual([130, expect.stringMatching(/^broken +Theorem 1 .*Closure.*violates T1.*interrupted/ms)]);
   expect(finality(words('report latest --format junit')).out).toMatch(/name="all of it ran">\s*<error/);
 });
 
 describe('a safe change', () => {
-  test('begins with its proofs, and says how to accept its departure', () => {
+  test('has its proofs, and says how to accept its departure', () => {
     const { code, out } = compare(input('one-extension.ts'));
     expect([code, verdictsIn(out)]).toEqual([1, Array(5).fill('proved')]);
     expect(out).toMatch(/^ {2}TB {2}A prepare is answered.*\nIf you mean this, run the command with --accept TB$/m);

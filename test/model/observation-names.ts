@@ -92,6 +92,8 @@ export const OWN_OBSERVATIONS: Readonly<Partial<Record<ObservationType, string>>
   'bound.passed': 'properties judge timing bounds by this line, because they have no clock',
   declared: 'a coordinator declares a state without asking the log; M-34 and M-35 show in it',
   fault: 'tells readers of the trace which faults the engine injected',
+  'message.sent': 'shows a reader a message that a draft file has added',
+  'message.received': 'shows a reader a message that a draft file has added',
   'protocol.begun': 'belongs to a custom protocol, which the registry does not know',
   'protocol.ended': 'belongs to a custom protocol, which the registry does not know',
   stepped: 'belongs to a custom system, which the registry does not know',

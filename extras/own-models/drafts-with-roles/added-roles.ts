@@ -108,6 +108,7 @@ export class AddedRoles {
       key: (state) => inner.key(state),
       view: (state) => inner.view(state),
       renamed: (state, names) => inner.renamed?.(state, names) ?? state,
+      ...(inner.computed !== undefined && { computed: inner.computed.bind(inner) }),
       ...(inner.coverage !== undefined && { coverage: inner.coverage.bind(inner) }),
     };
   }

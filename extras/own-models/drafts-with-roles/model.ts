@@ -3,7 +3,7 @@
 import { foldsIn } from '../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../model/composite/draft.ts';
 import { leastOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
-import { type ChartName, kindOfChart, startOfChild } from '../../../model/composite/machines.ts';
+import { builtInMachine, type ChartName, kindOfChart, startOfChild } from '../../../model/composite/machines.ts';
 import { chartOf, isAddressed, outputsIn } from '../../../model/composite/open-part.ts';
 import { PROMISED } from '../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -201,7 +201,8 @@ class Composition {
   }
 
   private stepsOf(name: ChartName): Steps {
-    const steps = this.steps.get(name) ?? new Steps(kindOfChart(name), chartOf(this.draft, name));
+    const kind = kindOfChart(name);
+    const steps = this.steps.get(name) ?? new Steps(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind));
     this.steps.set(name, steps);
     return steps;
   }

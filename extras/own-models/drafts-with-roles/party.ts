@@ -2,12 +2,15 @@
  * A head, a leg, a child or the operator as a party of the open engine. Beside the state of its chart it keeps what the tuned
  * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs.
  */
+
+import { withAddedMessages } from '../../../model/composite/added-messages.ts';
 import { foldHolds } from '../../../model/composite/coordinator.ts';
 import { effectiveOutputs } from '../../../model/composite/crash.ts';
 import { ROLE_OF } from '../../../model/composite/own-outputs.ts';
 import { promiseStatusAfter } from '../../../model/composite/promise-status.ts';
 import { areAlike, retryOf } from '../../../model/composite/retries.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
+import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { GROUPS, type LogReply, type Message, type Output, SENDER } from '../../../model/outputs.ts';
@@ -54,6 +57,10 @@ export class CompositeParty implements Behaviour<State> {
     const tags = legs.map(({ text }) => text).sort();
     const idle = { waiting: [], pending: null, isDown: false, marks: [], crashes: 0, about: null };
     return { state: { chart: steps.initial, legs: tags, promise: 'none', ...idle }, outputs: [] };
+  }
+
+  computed(): ComputedMachine {
+    return this.wiring.steps.computed();
   }
 
   key({ chart, waiting, pending, isDown, promise, marks, legs, crashes, about }: State): string {
@@ -148,7 +155,9 @@ export class CompositeParty implements Behaviour<State> {
     const effective = effectiveOutputs(event.type, steps.attested(reaction.outputs, event, isOrder));
     const promise = kind === 'child' ? promiseStatusAfter(state.promise, effective) : state.promise;
     let after = this.tidied({ ...state, chart: reaction.target, crashes, promise });
-    const outputs = [...first, ...effective.flatMap((output) => this.outputsOf(output, state, event))];
+    /** `isTold` has observed a message that names its sender. */
+    const narrated = withAddedMessages(kind, event, effective, isOrder || 'from' in event);
+    const outputs = [...first, ...narrated.flatMap((output) => this.outputsOf(output, state, event))];
     const [access, another] = effective.flatMap((output) => (output.type === 'call' ? [output.access] : []));
     if (another !== undefined)
       throw new SystemRefused(`${id}: two accesses to the log in one reaction to ${event.type}`);

@@ -8,6 +8,7 @@ import { checkOutput } from '../../../model/composite/own-outputs.ts';
 import { causeOf, counts } from '../../../model/machine/attested.ts';
 import { type ChartState, type ChartStates, type Reaction, statesOf } from '../../../model/machine/chart-states.ts';
 import { handles } from '../../../model/machine/dead-handlers.ts';
+import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { type NewState, statesIn } from '../../../model/machine/redraw.ts';
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
@@ -23,6 +24,7 @@ export class Steps {
   readonly initial: ChartState;
   private readonly kind: MachineKind;
   private readonly role: RoleMachine & { readonly alphabet: EventObject[] };
+  private readonly given: RoleMachine;
   private readonly builtInEvents: readonly EventObject[];
   private readonly chart: ChartStates;
   private readonly numbers: Map<string, number>;
@@ -30,7 +32,9 @@ export class Steps {
   private readonly paths: readonly string[];
   private readonly tags: readonly string[];
 
-  constructor(kind: MachineKind, role: RoleMachine) {
+  /** `given`: the built-in machine under the rules of the draft. */
+  constructor(kind: MachineKind, role: RoleMachine, given: RoleMachine) {
+    this.given = given;
     this.kind = kind;
     this.builtInEvents = BUILT[kind](REFERENCE.rules).alphabet;
     this.role = grown.get(role) ?? { ...role, alphabet: [...role.alphabet] };
@@ -41,6 +45,10 @@ export class Steps {
     const states = [...statesIn(role.machine.config as NewState)];
     this.paths = states.slice(1).map(([, path]) => path.join('.'));
     this.tags = states.flatMap(([{ tags = [] }]) => tags);
+  }
+
+  computed(): ComputedMachine {
+    return this.chart.computed(this.given.machine);
   }
 
   handles(type: string): boolean {

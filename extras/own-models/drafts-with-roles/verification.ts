@@ -98,6 +98,7 @@ export function* verifyingOpenDraft(
     const verified = yield* searching(draft, search, {
       ...options,
       ample: AMPLE_STATES,
+      refusesHiddenState: search.mode === 'search',
       madeUpTries: search.mode === 'search' ? options.madeUpTries : undefined,
       ...(interrupted && { mostStates: 0 }),
     });

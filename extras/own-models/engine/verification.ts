@@ -19,6 +19,7 @@ import {
   NO_DEADLOCK,
 } from './deadlock-verdict.ts';
 import { lacksRoom } from './hidden.ts';
+import { refuseHiddenState } from './hidden-state.ts';
 import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
@@ -41,6 +42,8 @@ export interface OpenVerificationOptions extends Limits {
   readonly deadlock?: 'warns' | 'fails';
   /** Whether a search that finds no violation reports the handlers that it has never triggered. */
   readonly namesIdleHandlers?: boolean;
+  /** Before a pass, steps are repeated to find state outside the contexts. That takes up to a second if a guard is in doubt. */
+  readonly refusesHiddenState?: boolean;
   /** With this it then also asks if each `always` could have failed. */
   readonly madeUpTries?: Tries | undefined;
 }
@@ -185,6 +188,8 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
   const isWhole = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
+  if (options.refusesHiddenState === true && found.length === 0 && !search.isWrong && !interrupted)
+    refuseHiddenState(model);
   const unreached = options.namesIdleHandlers === true && isWhole ? unreachedIn(system.compiled) : undefined;
   const beyondWithin = runsBeyondWithin(search);
   /** These come first, since a made-up state may make a condition ask for what no run does. */
@@ -256,7 +261,14 @@ function* withSpareHandlers(
   const model = system.compiled.model.withEventsOf?.(spare);
   if (model === undefined) return first;
   try {
-    const plain = { ...options, namesIdleHandlers: false, madeUpTries: undefined, crossCheckRuns: 0, ample: 0 };
+    const plain = {
+      ...options,
+      namesIdleHandlers: false,
+      refusesHiddenState: false,
+      madeUpTries: undefined,
+      crossCheckRuns: 0,
+      ample: 0,
+    };
     const second = yield* verifyingOpen(
       new OpenSystem({ ...system.sent, name: `${system.name} widened`, model }),
       plain,

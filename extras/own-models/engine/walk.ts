@@ -1,6 +1,7 @@
 /** One schedule of a space, taken step by step, with its trace and what it violates. */
 
 import type { Observation } from '../../../model/observation.ts';
+import { isAddedMessage } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { storedWords } from '../../../properties/stored-words.ts';
 import type { TakenStep } from '../../../sims/model-checker/saved-walk.ts';
@@ -173,7 +174,9 @@ export class Walk {
   taken(): readonly TakenStep[] {
     return this.steps.map(({ step, from, to }) => {
       const lines = this.trace.slice(from, to);
-      const shows = lines.map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${storedWords(each)}`);
+      const shows = lines
+        .filter((each) => !isAddedMessage(each))
+        .map((each) => `${each.role === 'engine' ? '' : `${each.party}: `}${storedWords(each)}`);
       return { step: step.name, child: null, shows: shows.join('; ').slice(0, 4_000) };
     });
   }

@@ -1,5 +1,7 @@
 /** An XState machine as the behaviour of one party. */
+
 import type { AnyMachineSnapshot } from 'xstate';
+import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText, eventText, otherOrders, renamed, reorderedFields } from '../../../model/system/data.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from '../../../model/system/model.ts';
@@ -22,6 +24,7 @@ import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { assignedBy } from './short-cut.ts';
 import { countOfObjectReads, strict, viewOf } from './state-view.ts';
 import { type ResultTest, type StepResult, sameAs } from './step-results.ts';
+import { StepSamples } from './step-samples.ts';
 import { prefixesOf } from './torn-steps.ts';
 
 /** An event as a machine gets it, and the same with its data in other orders. */
@@ -52,6 +55,7 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly constants: ConstantObjects;
   private readonly known = new Map<string, State>();
   private readonly events = new WeakMap<PartyEvent, GivenEvent>();
+  private readonly samples = new StepSamples();
   private first: Reaction<State> | undefined;
   private started: State | undefined;
   /** The reaction that is being computed has begun with the originals. */
@@ -98,7 +102,22 @@ export class MachineBehaviour implements Behaviour<State> {
       first ??= { result, reaction };
       return reaction;
     };
-    return this.checked(state, event, compute, given.orders, () => maySeeOrder);
+    const reaction = this.checked(state, event, compute, given.orders, () => maySeeOrder);
+    this.samples.note(state, event, reaction);
+    return reaction;
+  }
+
+  computed(): ComputedMachine {
+    const steps = this.samples.all.map(({ state, event, reaction }) => ({
+      snapshot: state.snapshot,
+      event: this.givenOf(event).strict,
+      where: () => this.placeOf(state, event),
+      isSameAgain: () => {
+        const result = this.resultOf(state, undefined, this.givenOf(event).strict, false);
+        return reactionText(result && this.reactionTo(state, event, result)) === reactionText(reaction);
+      },
+    }));
+    return { steps, wasTaken: (transition) => this.played.reached.has(transition) };
   }
 
   /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
@@ -358,6 +377,11 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
   }
 
+  private placeOf(state: State | undefined, event: PartyEvent | string): string {
+    const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
+    return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
+  }
+
   /** `compute` gets the context that replaces that of the state, if one does. */
   private checked(
     state: State | undefined,
@@ -376,10 +400,7 @@ export class MachineBehaviour implements Behaviour<State> {
       return reaction;
     };
     return this.checks.checked({
-      where: () => {
-        const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
-        return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
-      },
+      where: () => this.placeOf(state, event),
       first: () => compute(),
       again: () => compute(undefined, 'by XState'),
       withOriginals: state?.originals && withOriginals,

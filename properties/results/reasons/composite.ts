@@ -8,6 +8,7 @@ export const COMPOSITE_REASONS = {
   'composite/foreign-decision': ['child', 'did'],
   'composite/message-believed': ['child', 'did', 'value'],
   'composite/unclear-answer-acted-on': ['child', 'did'],
+  'composite/acted-on-added-message': ['child', 'did', 'message'],
   'composite/acted-on-timer': ['child', 'did'],
 
   'composite/commit-after-revocation': [],

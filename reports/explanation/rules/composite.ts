@@ -14,6 +14,8 @@ export const CHILD_ADVICE: readonly Advice[] = [
   certain(because('composite/foreign-decision', '{child} {did} on a decision about another composite', 'follow only the register of the composite id and digest in the promise')),
   because('composite/message-believed', '{child} believed the message {value}: it {did} without having read that in the log',
     'a message is only a reason to read the log: post on COMMIT there, release on ABORT, and otherwise do neither'),
+  certain(because('composite/acted-on-added-message', '{child} {did} after the message {message}, without having read the decision in the log',
+    'let that message only lead to the log: post on COMMIT there, release on ABORT, and otherwise do neither')),
   because('composite/unclear-answer-acted-on', '{child} took an unclear answer of the log for a decision, and {did}',
     'act only on a clear COMMIT or ABORT from the log; after any other answer keep the reservation, and read the log again'),
   because('composite/acted-on-timer', '{child} {did} because a timer fired, without an answer of the log',

@@ -162,10 +162,11 @@ export const DELEGATION_ADVICE: readonly Advice[] = [
   advice('GATE-25', null, 'store all references of the effects in the statement, and list them with the obligation'),
   advice('GATE-ALERT', 'an overdue obligation was not escalated', 'after the timeout mark the obligation compensation_unconfirmed, and tell a person'),
   advice('GATE-31', null, 'repeat the cancel until the task has ended, and keep the budget'),
+  // Flawed evidence breaks GATE-RELEASE too, and is then the cause.
+  advice('GATE-BIND', null, 'count a statement only if it is signed by that organization, for this task and key, after the task has ended'),
   advice('GATE-06 GATE-17 GATE-19 GATE-24 GATE-RELEASE', 'the end of the task was taken for the end of its effects',
     'canceled, failed and rejected tasks may have had effects: open an obligation, and keep the budget until a signed statement says that none stands'),
   // Properties that a clause above usually comes with.
-  advice('GATE-BIND', null, 'count a statement only if it is signed by that organization, for this task and key, after the task has ended'),
   advice('GATE-UNDO', 'an effect was reversed again', 'record each reversal on disk, and handle the questions about one task one at a time'),
   advice('GATE-TRUE', null, 'record every call before you make it, and state "reversed" only once the other side has confirmed it'),
   advice('GATE-QUIET', null, 'begin no call after a cancel, and answer "pending" until every call is over'),

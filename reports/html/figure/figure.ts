@@ -102,6 +102,12 @@ function drawingsOf(layout: Layout, from: number, to: number): readonly (readonl
       [each.to.lane, each.to.row + 0.5],
       ' tip',
     );
+  for (const { from: start, to: end, message } of layout.arrows) {
+    if (message === undefined) continue;
+    const side = start.lane < end.lane ? 'left' : 'right';
+    const label = html`<text class="message ${side}" x="${middle(end.lane, layout.lanes.length)}" y="50%">${message}</text>`;
+    drawings[end.row - from]?.push(label);
+  }
   return drawings;
 }
 

@@ -16,6 +16,8 @@ export interface Arrow {
   readonly to: Place;
   /** Another party, which is not shown here, passed it on. */
   readonly isIndirect: boolean;
+  /** The name of the message, if the timeline has it. */
+  readonly message?: string;
 }
 
 /** From the crash of a party to its restart, or from the loss of the log to its return. */
@@ -76,7 +78,10 @@ export function layoutOf(
     if (event === undefined) continue;
     const between: (number | undefined)[] = [];
     let cause = earlier(index, event.cause);
+    /** The message may have arrived with an earlier event of the same party, which is not shown. */
+    let { message } = event;
     while (cause !== undefined && !rowOf.has(cause)) {
+      if (events[cause]?.party === event.party) message = events[cause]?.message ?? message;
       between.push(events[cause]?.party);
       cause = earlier(cause, events[cause]?.cause);
     }
@@ -87,7 +92,7 @@ export function layoutOf(
     arrived.add(`${cause} ${event.party}`);
     if (cause !== undefined && origin !== undefined && origin.party !== event.party && !hasArrived) {
       const isIndirect = between.some((party) => party !== event.party && party !== origin.party);
-      arrows.push({ from: placeOf(cause), to: placeOf(index), isIndirect });
+      arrows.push({ from: placeOf(cause), to: placeOf(index), isIndirect, ...(message && { message }) });
     }
     const other = reply?.to ?? (origin?.party === event.with ? undefined : event.with);
     const lane = other === event.party ? undefined : laneOf.get(other ?? -1);

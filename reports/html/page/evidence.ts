@@ -24,7 +24,12 @@ export function evidenceBody(evidence: Evidence, index: number): Markup {
       : timeline === undefined
         ? steps(schedule.map(({ text }) => text))
         : undefined
-  }${timeline !== undefined && html`${historyOf(timeline)}<figure data-timeline="${index}">${figureContent(timeline)}</figure>`}${wire(evidence)}${origin(evidence)}`;
+  }${timelineBody(evidence, index)}${wire(evidence)}${origin(evidence)}`;
+}
+
+export function timelineBody(evidence: Evidence, index: number): Part {
+  const timeline = drawnTimeline(evidence);
+  return timeline && html`${historyOf(timeline)}<figure data-timeline="${index}">${figureContent(timeline)}</figure>`;
 }
 
 /** One of many: the script draws its diagram when it is opened, and until then its steps are there to read. */

@@ -1,6 +1,8 @@
 /** A whole run as one page: whether to merge, why not, and what shows it. */
+
 import type { Check, Evidence } from '../../check.ts';
 import { conclusionOf } from '../../checks.ts';
+import { comparisonReport } from '../../comparison-report.ts';
 import { causesOf } from '../../explanation/index.ts';
 import { judgedChecks, openChecks } from '../../formats/judged-checks.ts';
 import type { RunEnvelope, RunRecord } from '../../run/record.ts';
@@ -10,6 +12,7 @@ import { causeSection } from './cause-section.ts';
 import { checksSection } from './checks-section.ts';
 import { clausesSection, type DraftTexts } from './clauses-section.ts';
 import { codesSection } from './codes-section.ts';
+import { comparisonPage } from './comparison-page.ts';
 import { drawnTimeline } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
 import { masthead } from './masthead.ts';
@@ -25,6 +28,8 @@ export interface PageMeans extends DraftTexts {
 /** Says nothing about when and where it ran. Equal records give pages that differ only in their durations. */
 export function runPage(run: RunRecord, { assets, meaningOf, clausesOf, envelope }: PageMeans): string {
   const checks = judgedChecks(run);
+  const comparison = comparisonReport(run.about, checks);
+  if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf);
   const violated = openChecks(checks).filter(({ verdict }) => verdict === 'violated');
   const survivors = violated.filter(isSurvivor);
   const causes = causesOf(checks);

@@ -11,6 +11,14 @@ import { BASELINE, CHANGED, type ClaimSearch, interruptibly, type Violation } fr
 
 const MAX_VIEWS = 1_000_000;
 
+/** Searches that the line of a claim names together. */
+interface SearchGroup {
+  readonly covers: string;
+  readonly searches: readonly ClaimSearch[];
+  /** It covers all that the group before it does, so it is tried only if that group was searched to the end. */
+  readonly isWider?: boolean;
+}
+
 /** How some claims are checked. Each has a property of its own. */
 export interface ClaimPlan {
   readonly theorems: readonly Theorem[];
@@ -19,8 +27,8 @@ export interface ClaimPlan {
   /** What they cover of a claim, in words. Closure is searched within narrower bounds than the others. */
   readonly bounds: (property: PropertyId) => string;
   readonly proof?: { readonly provable: Provable; readonly covers: (property: PropertyId) => string } | undefined;
-  /** They only look for a counterexample to a claim without a proof, so they need not end. */
-  readonly largerSearches?: readonly ClaimSearch[];
+  /** They take the place of a proof that has failed. They need not end, and the line of a claim says which of them did. */
+  readonly largerSearches?: readonly SearchGroup[];
   /** Why the changed draft need not keep a claim. */
   readonly excuse?: (property: PropertyId) => string | undefined;
   /** Why a claim cannot pass, whatever the searches find. */
@@ -48,6 +56,8 @@ class Answering {
   private readonly answers: ClaimAnswer[] = [];
   private readonly exercised = new Set<string>();
   private readonly unfinished = new Map<string, string>();
+  /** The larger groups that were tried, each with whether all its searches have ended. */
+  private readonly tried = new Map<SearchGroup, boolean>();
 
   constructor(plan: ClaimPlan, options: ComparisonOptions) {
     this.plan = plan;
@@ -62,11 +72,17 @@ class Answering {
       if (why !== undefined) this.answer(theorem, { verdict: 'undecided', detail: why });
     }
     await this.prove();
-    for (const search of largerSearches) await this.search(search);
+    let hasEnded = true;
+    for (const group of largerSearches) {
+      if (group.isWider === true && !hasEnded) continue;
+      hasEnded = true;
+      for (const search of group.searches) hasEnded = (await this.search(search)) && hasEnded;
+      this.tried.set(group, hasEnded);
+    }
     for (const theorem of this.open()) {
       if (this.options.stop()) this.answer(theorem, { verdict: 'undecided', detail: 'the comparison was interrupted' });
       else if (this.exercised.has(theorem.property))
-        this.answer(theorem, { verdict: 'passed', detail: bounds(theorem.property) });
+        this.answer(theorem, { verdict: 'passed', detail: this.searchedScope(theorem.property) });
       else
         this.answer(theorem, {
           verdict: 'undecided',
@@ -81,10 +97,25 @@ class Answering {
     return this.plan.theorems.filter(({ name }) => !this.answers.some(({ claim }) => claim === name));
   }
 
-  private async search(search: ClaimSearch): Promise<void> {
+  private searchedScope(property: PropertyId): string {
+    const tried = [...this.tried].filter(([{ searches }]) => searches.some((search) => search.checks(property)));
+    const isCoveredByNext = (index: number): boolean => {
+      const [next, hasEnded] = tried[index + 1] ?? [];
+      return next?.isWider === true && hasEnded === true;
+    };
+    const ended = tried.filter(([, hasEnded], index) => hasEnded && !isCoveredByNext(index));
+    const cut = tried.filter(([, hasEnded]) => !hasEnded);
+    const scopes = new Set([this.plan.bounds(property), ...ended.map(([{ covers }]) => `with ${covers}`)]);
+    const tooLarge =
+      cut.length === 0 ? '' : `. Too large to search to the end: ${cut.map(([{ covers }]) => covers).join('; ')}`;
+    return `${[...scopes].join('; ')}${tooLarge}`;
+  }
+
+  /** Returns whether the search has ended. */
+  private async search(search: ClaimSearch): Promise<boolean> {
     const asked = this.open().filter(({ property }) => search.checks(property));
     await this.options.pause?.();
-    if (asked.length === 0 || this.options.stop()) return;
+    if (asked.length === 0 || this.options.stop()) return true;
     this.options.show?.(`Checking the claims (${search.name})`);
     const { violations, exercised, unfinished } = await search.run(
       CHANGED,
@@ -105,6 +136,7 @@ class Answering {
       else if (unfinished !== undefined && !this.unfinished.has(property))
         this.unfinished.set(property, `the search "${search.name}" did not end: ${unfinished}`);
     }
+    return unfinished === undefined;
   }
 
   /**
@@ -143,6 +175,8 @@ class Answering {
     found: Pick<ClaimAnswer, 'verdict' | 'detail'> & Partial<ClaimAnswer>,
   ): void {
     const excuse = this.plan.excuse?.(property);
+    const isKept = found.verdict === 'proved' || found.verdict === 'passed';
+    const caveat = isKept ? this.options.caveat?.() : undefined;
     const answer: ClaimAnswer = {
       claim: name,
       statement,
@@ -150,6 +184,7 @@ class Answering {
       ...(coordinator && { coordinator }),
       required: excuse === undefined,
       ...found,
+      ...(caveat && { detail: `${found.detail}; ${caveat}` }),
       ...(excuse && { excuse }),
     };
     this.answers.push(answer);

@@ -1,4 +1,5 @@
 /** Under which faults, and by which engines, the claims of a composite are checked. */
+
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../properties/property.ts';
@@ -16,9 +17,17 @@ import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { genericRuns, genericSearch } from '../../extras/own-models/generic-searches.ts';
 import { setupsOf } from '../../extras/own-models/open-comparison.ts';
 import type { ComparedRuns } from '../compared-runs.ts';
-import type { ComparisonOptions, NamedSetting, Pair } from '../compared-scenes.ts';
+import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
 import { compositeSettings, needsGenericEngine } from '../composite-settings.ts';
 import { answerClaims, type ClaimPlan } from './answers.ts';
+import {
+  type CompositeSetting,
+  closureGroups,
+  combinedFaults,
+  type SettingGroup,
+  safetyGroups,
+  scopeOf,
+} from './larger-searches.ts';
 import { type ClaimSearch, specialisedSearch } from './search.ts';
 
 const { atomicityDespiteLies, ...UNDER_HONESTY } = COMPOSITE_THEOREMS;
@@ -30,15 +39,15 @@ const LIES: readonly (readonly [name: string, bounds: CompositeBounds])[] = [
 ];
 
 /** A split under this fault never closes, and a search shows that in fewer steps than a seeded run. */
-const CLOSURE_WITHOUT_REPLIES: NamedSetting = {
+const CLOSURE_WITHOUT_REPLIES: CompositeSetting = {
   name: 'Theorem 2, with lost replies to writes',
   judgedBy: 'closure',
   act: plainAct(2),
   bounds: { ...CALM, lostReplies: 'of writes' },
 };
 
-/** The limit of a search that need not end. */
-const MAX_STATES_WITHOUT_PROOF = 60_000;
+/** The limits of a search that need not end. The generic engine is several times slower. */
+const MAX_STATES_WITHOUT_PROOF = { specialised: 60_000, generic: 15_000 };
 
 /** `runs`: those of the specialised simulator. */
 export async function compositeClaims(
@@ -91,59 +100,50 @@ const faultsOf = ({ rules }: Draft, allowed: CompositeBounds | undefined): Compo
 
 const faultWords = ({ allowed }: ComparisonOptions): string =>
   allowed === undefined ? 'the usual faults' : 'the allowed faults';
-const childWords = (children: number): string => (children === 1 ? '1 child' : `${children} children`);
 
 function searchesIn(
   drafts: Pair<Draft>,
-  settings: readonly NamedSetting[],
+  settings: readonly CompositeSetting[],
   options: ComparisonOptions,
 ): readonly ClaimSearch[] {
+  if (needsGenericEngine(drafts))
+    return settings.map(({ name, judgedBy, act, bounds }) => {
+      const mode = judgedBy === 'steps' ? 'search' : 'ends';
+      return genericSearch(drafts, { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } }, options);
+    });
   const sides = [new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])] as const;
   return settings.map((setting) => specialisedSearch(sides, setting, options));
 }
 
+/**
+ * A proof always covers lost messages, and the searches do unless `--allow` leaves those out. With `--allow`, the first searches have
+ * combined all faults already.
+ */
+function groupsWithoutProof(drafts: Pair<Draft>, { allowed }: ComparisonOptions): readonly SettingGroup[] {
+  const [, changed] = drafts;
+  const faults = faultsOf(changed, allowed);
+  const withLosses = allowed ?? { ...faults, losses: 1 };
+  if (needsGenericEngine(drafts))
+    return allowed === undefined
+      ? [...safetyGroups(changed, faults).slice(0, 1), ...combinedFaults(withLosses, 2)]
+      : [];
+  return [
+    ...safetyGroups(changed, faults),
+    ...(allowed === undefined ? combinedFaults(withLosses) : []),
+    ...closureGroups(changed, withLosses),
+  ];
+}
+
 /** The proof, and the searches with the faults and sizes that it would have covered. */
 function beyondTheBounds(drafts: Pair<Draft>, options: ComparisonOptions): Pick<ClaimPlan, 'proof' | 'largerSearches'> {
-  if (needsGenericEngine(drafts)) return {};
-  const [, changed] = drafts;
-  const faults = faultsOf(changed, options.allowed);
-  const { refusals, rogueActs, childCrashes } = faults;
-  const settings: readonly NamedSetting[] = [
-    ...withBothAccesses(faults, changed).map(
-      (bounds): NamedSetting => ({
-        name: `${faultWords(options)} together${bounds.logAccess === 'split' ? ', the log in three steps' : ''}`,
-        judgedBy: 'steps',
-        act: plainAct(2),
-        bounds,
-      }),
-    ),
-    ...[3, 4].map(
-      (children): NamedSetting => ({
-        name: childWords(children),
-        judgedBy: 'steps',
-        act: plainAct(children),
-        bounds: { ...CALM, refusals, rogueActs },
-      }),
-    ),
-    {
-      name: 'Theorem 2, with the faults of children',
-      judgedBy: 'closure',
-      act: plainAct(2),
-      bounds: { ...CALM, refusals, childCrashes },
-    },
-    {
-      name: `Theorem 2, with ${faultWords(options)} together`,
-      judgedBy: 'closure',
-      act: plainAct(Math.max(1, Object.keys(changed.written?.starts ?? {}).length)),
-      bounds: { ...faults, stops: 0 },
-    },
-  ];
+  const isGeneric = needsGenericEngine(drafts);
+  const mostStates = Math.min(options.mostStates, MAX_STATES_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised']);
   return {
-    proof: proofFor(changed, options),
-    largerSearches: searchesIn(drafts, settings, {
-      ...options,
-      mostStates: Math.min(options.mostStates, MAX_STATES_WITHOUT_PROOF),
-    }),
+    proof: isGeneric ? undefined : proofFor(drafts[1], options),
+    largerSearches: groupsWithoutProof(drafts, options).map(({ settings, ...group }) => ({
+      ...group,
+      searches: searchesIn(drafts, settings, { ...options, mostStates }),
+    })),
   };
 }
 
@@ -157,29 +157,20 @@ function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   );
 }
 
-/** The searches for closure have their own sizes, whatever `--children` says. */
-function honestBounds(id: PropertyId, drafts: Pair<Draft>, { children, allowed }: ComparisonOptions): string {
-  const isClosure = id === UNDER_HONESTY.closure.property;
-  if (allowed !== undefined) return `with ${childWords(isClosure ? 2 : children)} and the allowed faults`;
-  if (!isClosure) return `with ${childWords(children)} and one kind of fault at a time`;
-  return needsGenericEngine(drafts)
-    ? 'with 1 or 2 children and one kind of fault at a time'
-    : 'with 2 children, and a crash of the coordinator or lost replies';
-}
-
 function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: ComparisonOptions): ClaimPlan {
-  const { allowed } = options;
-  const settings = [...compositeSettings(drafts, options), ...(allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
-  const searches = needsGenericEngine(drafts)
-    ? [
-        ...setupsOf(drafts, options, false).map((setup) => genericSearch(drafts, setup, options)),
-        genericRuns(drafts, options),
-      ]
-    : [...searchesIn(drafts, settings, options), runs.asSearch()];
+  const isGeneric = needsGenericEngine(drafts);
+  const setups = isGeneric ? setupsOf(drafts, options, false) : [];
+  const settings = [...compositeSettings(drafts, options), ...(options.allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
+  const searchedFor = (isClosure: boolean): Parameters<typeof scopeOf>[0] =>
+    isGeneric
+      ? setups.map(({ search }) => search).filter(({ mode }) => (mode === 'ends') === isClosure)
+      : settings.filter(({ judgedBy }) => (judgedBy === 'closure') === isClosure);
   return {
     theorems: Object.values(UNDER_HONESTY),
-    searches,
-    bounds: (id) => honestBounds(id, drafts, options),
+    searches: isGeneric
+      ? [...setups.map((setup) => genericSearch(drafts, setup, options)), genericRuns(drafts, options)]
+      : [...searchesIn(drafts, settings, options), runs.asSearch()],
+    bounds: (id) => `with ${scopeOf(searchedFor(id === UNDER_HONESTY.closure.property))}`,
     ...beyondTheBounds(drafts, options),
     excuse: (id) => unclaimed(drafts[1], id),
     doubt: (id) => doubtAbout(drafts, id),
@@ -196,28 +187,15 @@ function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPl
   const drafts = [withDishonestCoordinator(honest[0]), withDishonestCoordinator(honest[1])] as const;
   const act = plainAct(children);
   const lies = allowed === undefined ? LIES : [[faultWords(options), allowed] as const];
-  const searches = needsGenericEngine(drafts)
-    ? lies.map(([name, bounds]) =>
-        genericSearch(
-          drafts,
-          { name, search: { act, bounds, mode: 'search', onlyOwn: false, ownFaults: false } },
-          options,
-        ),
-      )
-    : searchesIn(
-        drafts,
-        lies.map(([name, bounds]) => ({ name, judgedBy: 'steps', act, bounds })),
-        options,
-      );
+  const settings = lies.map(([name, bounds]): CompositeSetting => ({ name, judgedBy: 'steps', act, bounds }));
   const excuse = (id: PropertyId): string | undefined => {
     if (honest[1].switches.profile === 'mitigation_nocdl') return 'it is claimed only if a log decides';
     return trustsCoordinator ? 'you accept that' : unclaimed(honest[1], id);
   };
   return {
     theorems,
-    searches,
-    bounds: () =>
-      `with ${childWords(children)} and ${allowed === undefined ? 'two lies, or one lie and a fault of the log' : faultWords(options)}`,
+    searches: searchesIn(drafts, settings, options),
+    bounds: () => `with ${scopeOf(settings)}`,
     ...beyondTheBounds(drafts, options),
     excuse,
     doubt: (id) => doubtAbout(honest, id),

@@ -1,4 +1,5 @@
 /** Joins the answers on the claims with the comparison of all properties. */
+
 import type {
   ClaimAnswer,
   ComparedProperty,
@@ -6,11 +7,24 @@ import type {
   ComparisonResult,
   LostProof,
 } from '../../../properties/results/result.ts';
+import { COMPOSITE_THEOREMS, SAGA_THEOREMS, TASK_THEOREMS, type Theorem } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
 import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
 import { proofsOf } from './answers.ts';
 
 const UNSEEN: ComparedVerdict = { verdict: 'not judged', claimed: true, steps: null, upTo: 0, runs: null };
+
+const THEOREMS: readonly Theorem[] = [COMPOSITE_THEOREMS, TASK_THEOREMS, SAGA_THEOREMS].flatMap(Object.values);
+
+/** A report shows the run of the first claim that the change itself breaks, preferably of one that it must keep. */
+export function withShownRun(claims: readonly ClaimAnswer[]): readonly ClaimAnswer[] {
+  const inOrder = THEOREMS.flatMap(({ name, property }) =>
+    claims.filter((each) => each.claim === name && each.property === property),
+  );
+  const broken = inOrder.filter(({ run, inBaseline }) => run !== undefined && inBaseline !== true);
+  const shown = broken.find(({ required }) => required) ?? broken.find(({ coordinator }) => coordinator === undefined);
+  return claims.map((claim) => (claim === shown ? { ...claim, isRunShown: true } : claim));
+}
 
 /** The searches for the claims go further than those with all monitors. What only they have found counts too. */
 export function withClaims(compared: ComparisonResult, claims: readonly ClaimAnswer[]): ComparisonResult {

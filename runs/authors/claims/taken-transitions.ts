@@ -6,10 +6,10 @@ import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import { property } from '../../../properties/registry.ts';
 import type { ClaimAnswer } from '../../../properties/results/result.ts';
 
-export class TakenTransitions {
-  private untaken: readonly OutlineChange[];
+export class TakenTransitions<Transition extends Pick<OutlineChange, 'machine' | 'from' | 'trigger' | 'rows'>> {
+  private untaken: readonly Transition[];
 
-  constructor(transitions: readonly OutlineChange[]) {
+  constructor(transitions: readonly Transition[]) {
     this.untaken = transitions.filter(({ rows }) => rows !== undefined);
   }
 
@@ -20,8 +20,13 @@ export class TakenTransitions {
     this.untaken = this.untaken.filter(({ rows = [] }) => !rows.some((row) => heard.has(row)));
   }
 
+  /** Each as `child in PREPARED.casing on CAS.won`. */
+  get names(): readonly string[] {
+    return [...new Set(this.untaken.map(({ machine, from, trigger }) => `${machine} in ${from} on ${trigger}`))];
+  }
+
   /** The searches end early once every claim is broken, and then show nothing about what can be reached. */
-  neverTaken(claims: readonly ClaimAnswer[]): readonly OutlineChange[] {
+  neverTaken(claims: readonly ClaimAnswer[]): readonly Transition[] {
     const wasSearchedToTheEnd = ({ property: id, coordinator, verdict }: ClaimAnswer): boolean =>
       property(id).kind === 'safety' && coordinator === undefined && (verdict === 'proved' || verdict === 'passed');
     return claims.some(wasSearchedToTheEnd) ? this.untaken : [];

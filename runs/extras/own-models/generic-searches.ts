@@ -12,6 +12,7 @@ import { property } from '../../../properties/registry.ts';
 import { cutAt } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/run-timeline.ts';
 import { sampling } from '../../../sims/run/sample.ts';
+import { allowedNames } from '../../../sims/systems/composite/model-checked/allowances.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
 import { BASELINE, CHANGED, type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
 import type { ComparisonOptions, Pair } from '../../authors/compared-scenes.ts';
@@ -28,10 +29,13 @@ const withoutOwnProperties = (draft: Draft): Draft =>
 export function genericSearch(
   drafts: Pair<Draft>,
   { name, search }: Setup,
-  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>,
+  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'allowed'>,
 ): ClaimSearch {
   const liveness = search.mode === 'ends';
+  /** Such a search reaches the most guards, and repeating the steps after every other search too would be slow. */
+  const hasAllFaults = options.allowed !== undefined || allowedNames(search.bounds).length > 2;
   const limits = {
+    refusesHiddenState: hasAllFaults && !liveness,
     mostStates: options.mostStates,
     mostBytes: Number.POSITIVE_INFINITY,
     symmetry: true,

@@ -1,4 +1,5 @@
 /** A file of code that is given as the subject of a command: a system or a protocol of one's own. */
+
 import { basename } from 'node:path';
 import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { EACH_PIECE, type Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
@@ -16,6 +17,7 @@ import { orThrow, usageError } from '../../input-error.ts';
 import { codeFromFile, fileOfDraft, isDraftFile, protocolFromValue } from '../../inputs/drafts/draft-file.ts';
 import { type Loaded, loadedValue } from '../../inputs/drafts/in-process.ts';
 import { definitionWith, isSetting } from '../../inputs/settings.ts';
+import { refuseUnfitXState } from '../../inputs/xstate-version.ts';
 
 /** A system as its file has it. */
 export interface OwnDefinition {
@@ -32,6 +34,7 @@ export type Own = ProtocolSystem | (OwnDefinition & { readonly more: readonly st
  * settings it takes over.
  */
 export function ownFrom(name: string, value?: object, foundIn?: string): Own {
+  refuseUnfitXState();
   if (value !== undefined && !isSystem(value)) return new ProtocolSystem(orThrow(name, protocolFromValue(name, value)));
   const [file = '', ...more] = name.split('+');
   const code = value === undefined ? orThrow(name, codeFromFile(name)) : { file, more, ...loadedValue(value) };

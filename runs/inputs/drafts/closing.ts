@@ -10,6 +10,7 @@ import { type Acts, type ClosedForActs, closedForActs } from '../../../model/fam
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
+import { TOO_DEEP } from '../../../model/machine/redraw.ts';
 import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { familyOf } from '../../kinds/families.ts';
@@ -87,6 +88,9 @@ export function thrownBy(error: unknown, path: string, text: string): InputProbl
   if (error instanceof MachineRefused) return problemOf(error, text);
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? '') : '';
+  /** XState and the harness walk a chart by recursion. */
+  const overflowsInChart = /call stack size/.test(message) && /StateNode|statesIn|copyOf/.test(stack);
+  if (overflowsInChart) return problemOf(new MachineRefused(TOO_DEEP));
   const at = stack.indexOf(path) < 0 ? undefined : /^:(\d+):/.exec(stack.slice(stack.indexOf(path) + path.length));
   const pointer = at === undefined || at === null ? '' : `line ${at[1]}`;
   return {

@@ -186,7 +186,11 @@ function looksLikeSystem(path: string, text: string): boolean {
 function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<SentProtocol> {
   if (!answer.ok) return answer;
   if (!('protocol' in answer.value))
-    return refused('', 'it exports a draft, not a protocol of its own', `name it as a draft: --draft ${path}`);
+    return refused(
+      '',
+      'it exports a draft, not a protocol of its own',
+      `check a draft with finality verify --draft ${path}, or finality compare`,
+    );
   const strange = more.find((each) => !each.startsWith(OMIT));
   if (strange !== undefined)
     return refused(

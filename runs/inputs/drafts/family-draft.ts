@@ -11,6 +11,7 @@ import { isDocumentName } from '../../files.ts';
 import { orThrow } from '../../input-error.ts';
 import { familyOf } from '../../kinds/families.ts';
 import { notice } from '../../notices.ts';
+import { refuseUnfitXState } from '../xstate-version.ts';
 import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';
 import { FILE_DETAILS } from './file-details.ts';
 import { readCheckingMutation } from './idle-mutation.ts';
@@ -49,6 +50,7 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
   acts: readonly Act[],
   definition?: object,
 ): Draft {
+  refuseUnfitXState();
   const { kind, prefix, of } = family;
   if (!isDraftFile(name))
     return orThrow('--draft', family.parse(familyOf(name) === undefined ? `${prefix}${name}` : name), EXIT.usage);

@@ -53,3 +53,10 @@ export function namedDelegationBounds(
     value: value === true ? 'yes' : value === false ? 'no' : String(value),
   }));
 }
+
+/** The faults that may happen, each with its budget if it has one. */
+export const delegationFaultsText = (bounds: DelegationBounds): string =>
+  namedDelegationBounds(bounds)
+    .filter(({ value }) => !['0', 'no', 'none'].includes(value))
+    .map(({ name, value }) => (value === 'yes' ? name : `${name} (${value})`))
+    .join(', ');

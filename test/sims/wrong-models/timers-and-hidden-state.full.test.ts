@@ -21,6 +21,7 @@ const NAMED = [
 const REFUSED: Record<string, string> = {
   'drafts/11': 'depends on the clock',
   'drafts/13': 'depends on the clock',
+  'drafts/15': 'keeps state outside its context',
   'systems/01': 'by identity',
   'systems/02': 'by identity',
   'systems/07': 'its input depends on Math.random()',

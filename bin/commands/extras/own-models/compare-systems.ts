@@ -47,7 +47,12 @@ export async function compareSystems(
   const drafts = systems.map(({ name, sent }) => ({ draft: name, written: sent.digest }));
   const test = formOfSystem(systems[1]);
   const run = new OpenRun({ ...headerOf('comparison', files, { drafts, mostStates }), test }, options);
-  const slices = comparingSystems(systems, { symmetry: true, mostStates, mostBytes: 2 ** 32 });
+  const slices = comparingSystems(systems, {
+    symmetry: true,
+    mostStates,
+    mostBytes: 2 ** 32,
+    refusesHiddenState: true,
+  });
   const { value: result, seconds } = await attended((control) =>
     inSlices(slices, ({ states }) => `${states} states`, control),
   );

@@ -7,6 +7,7 @@ import { type AnyStateMachine, createMachine } from 'xstate';
 import { withoutVersion } from '../../../../model/format-version.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
 import { refusedWith } from '../../../../model/json/schema-problems.ts';
+import { refuseHiddenState } from '../../../../model/machine/chart-states.ts';
 import type { ClosedMachine } from '../../../../model/machine/closed-machine.ts';
 import { type Omission, omissionsOf, readLeftOut, without } from '../../../../model/machine/omissions.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
@@ -95,7 +96,9 @@ function closed(
 ): ClosedMachine {
   const alphabet = [...eventsOf(definition[part])].map((type) => ({ type }));
   const made = omission === undefined ? machine : without(machine, omission);
-  const table = new MachineTable({ role: part, machine: made, alphabet }, { states: MOST_STATES }).closed();
+  const role = { role: part, machine: made, alphabet };
+  const table = new MachineTable(role, { states: MOST_STATES }).closed();
+  if (omission === undefined) refuseHiddenState([[role]]);
   return {
     ...table,
     rows: table.rows.map(([row, next, outputs]) => {

@@ -2,6 +2,7 @@
  * The parties of a draft as an assembly: one or two composites, coordinators, children, the log, and the faults that
  * may happen.
  */
+import { narratedMachineOf } from '../../../../model/composite/added-messages.ts';
 import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
 import { heardByChild, legEvent, refusalOf } from '../../../../model/composite/heard-events.ts';
@@ -63,10 +64,10 @@ export function compositeAssembly(
     ...compositeRules(draft, act, bounds),
     ...(properties.length === 0 ? {} : { observer: compositeObserver(draft, act, properties) }),
     head: machineOf(draft, 'head'),
-    leg: machineOf(draft, 'leg'),
-    child: machineOf(draft, 'child'),
+    leg: narratedMachineOf(draft, 'leg'),
+    child: narratedMachineOf(draft, 'child'),
     log: machineOf(draft, 'log'),
-    ...(hasOperator(draft, bounds) ? { operator: machineOf(draft, 'operator') } : {}),
+    ...(hasOperator(draft, bounds) ? { operator: narratedMachineOf(draft, 'operator') } : {}),
   };
 }
 

@@ -10,6 +10,7 @@ import { type Closure, closing } from '../../../model-checker/closure.ts';
 import type { Slices } from '../../../model-checker/slices.ts';
 import { fairnessOf } from '../fairness.ts';
 import { CALM, type CompositeBounds } from './bounds.ts';
+import { faultSets } from './fault-sets.ts';
 import { searchableComposite } from './scene.ts';
 
 const COMMON = { lostReplies: 'of writes', refusals: true } as const;
@@ -71,4 +72,18 @@ export function closingSmall(draft: Draft, act: Act, mostStates = MOST_STATES): 
     searchableComposite(draft, smaller(act, children), { ...CALM, ...bounds }),
   );
   return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
+}
+
+/**
+ * In place of a proof that has failed. That proof combines a lost message with every other fault, and the scenes do so only for a lone
+ * child. A further search that is too large leaves the verdict of the scenes as it is.
+ */
+export function* closingWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
+  const small = yield* closingSmall(draft, act, mostStates);
+  const twoChildren = smaller(act, 2);
+  if (small.verdict !== 'held' || twoChildren.children.length < 2) return small;
+  const withLoss = faultSets(faultsOfAllScenes(draft), 2).filter(({ losses }) => losses > 0);
+  const scenes = withLoss.map((bounds) => searchableComposite(draft, twoChildren, bounds));
+  const further = yield* closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
+  return further.verdict === 'violated' ? further : small;
 }

@@ -32,7 +32,7 @@ import { BY_STEP } from './observer.ts';
 import { provingClosure, provingCostlyMonitors } from './proved-first.ts';
 import { searchableComposite } from './scene.ts';
 import { inSeededRuns } from './seeded-runs.ts';
-import { closingSmall, smallScenesText } from './small-closure.ts';
+import { closingSmall, closingWithoutProof, smallScenesText } from './small-closure.ts';
 import { unseen } from './unseen.ts';
 import { judged, judgedBeside, withoutOccasion } from './verdicts.ts';
 
@@ -159,8 +159,10 @@ function* closureOf(
   if (closure.kind === 'small') {
     if (!isRequired(property('T2'), draft)) return undefined;
     /** After an incomplete search nothing passes, so only a counterexample could count. */
-    const isProved = searchAlone !== true && ended === 'complete' && (yield* provingClosure(draft, act));
-    return isProved ? PROVED_CLOSURE : yield* closingSmall(draft, act, mostStates);
+    if (searchAlone === true || ended !== 'complete') return yield* closingSmall(draft, act, mostStates);
+    if (yield* provingClosure(draft, act)) return PROVED_CLOSURE;
+    const isProvable = draft.switches.profile === 'strict';
+    return yield* (isProvable ? closingWithoutProof : closingSmall)(draft, act, mostStates);
   }
   const limit = Math.min(mostGraphStates, mostStates);
   return yield* closing(

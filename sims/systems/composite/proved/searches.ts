@@ -1,10 +1,12 @@
 /** The bounded searches for a counterexample, in rounds of growing size. None has a fault that the proof leaves out. */
+
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Act, resized, withChildren } from '../../../composite/act.ts';
 import type { BoundedSearch } from '../../../prover/refutation.ts';
 import { fairnessOf } from '../fairness.ts';
 import { boundOptions } from '../model-checked/allowances.ts';
 import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
+import { faultSets } from '../model-checked/fault-sets.ts';
 import { boundsOfSetting, searchableComposite } from '../model-checked/scene.ts';
 import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
 import { eachUpTo, USUAL } from './faults.ts';
@@ -56,6 +58,7 @@ export function searchesFor(
     searches(2, [...calm, ...(mixesComposites(draft) ? [{ ...CALM, composites: 2 } as const] : [])]),
     [...searches(2, oneKind), ...searches(few, calm, true)],
     [...searches(2, allowedOf(USUAL)), ...searches(few, faults)],
+    searches(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(allowedOf)),
     ...[3, 4, ...counts].map((children) => searches(children, allowedOf({ ...CALM, refusals: true }))),
     searches(
       2,

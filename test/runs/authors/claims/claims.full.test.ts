@@ -46,7 +46,7 @@ test.each([
 ])('closure of sagas names no fault that was not searched (%#)', (on, allow, words) => {
   const comparison = comparedFamilies('saga-reference', 'saga-published', on, allow);
   expect(comparison?.bounds('SAGA-CLOSE')).toMatch(words);
-  expect(comparison?.bounds('SAGA-LEAK')).toMatch(/the allowed faults$/);
+  expect(comparison?.bounds('SAGA-LEAK')).toContain(`the allowed faults (${allow.split('=')[0]})`);
 });
 
 test('a large search ends at the first pause after an interruption, and passes nothing', async () => {

@@ -1,0 +1,29 @@
+/** A few of a party's steps, which are repeated at the end of a search to find state outside the context. */
+import type { PartyEvent, Reaction } from '../../../model/system/model.ts';
+import type { State } from './machine-state.ts';
+
+interface Sample {
+  readonly state: State;
+  readonly event: PartyEvent;
+  readonly reaction: Reaction<State> | undefined;
+}
+
+/** By state without its context, and then by the type of the event. */
+type Samples = Map<string, Map<string, Sample>>;
+
+export class StepSamples {
+  private readonly taken: Samples = new Map();
+  private readonly ignored: Samples = new Map();
+
+  /** Keeps the first step that takes an event in a state, and the first that ignores it. */
+  note(state: State, event: PartyEvent, reaction: Sample['reaction']): void {
+    if (state.isUnstarted) return;
+    const samples = reaction === undefined ? this.ignored : this.taken;
+    const byType = samples.get(state.value) ?? samples.set(state.value, new Map()).get(state.value);
+    if (byType?.has(event.type) === false) byType.set(event.type, { state, event, reaction });
+  }
+
+  get all(): readonly Sample[] {
+    return [...this.taken.values(), ...this.ignored.values()].flatMap((byType) => [...byType.values()]);
+  }
+}

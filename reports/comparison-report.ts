@@ -1,0 +1,223 @@
+/**
+ * The stored comparison of two drafts as one report: the change, the claims, a run, the other rules, and the clauses to rewrite.
+ * The Markdown, the HTML and the text only lay it out.
+ */
+import type { TransitionChange } from '../properties/results/result.ts';
+import { counted } from './characters.ts';
+import type { Check, Evidence } from './check.ts';
+import { type Conclusion, conclusionOf } from './checks.ts';
+import { tallyText } from './explanation/index.ts';
+import { openChecks } from './formats/judged-checks.ts';
+import { IN_BASELINE, rowsOf, transitionsIn } from './run/comparison-facts.ts';
+import type { Named } from './run/record.ts';
+import { NO_PASSAGE, PASSAGES_TITLE } from './text/change-notes.ts';
+import { otherColumn } from './text/comparison.ts';
+
+export interface TableBlock {
+  readonly kind: 'table';
+  readonly headings: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+export type Block =
+  | TableBlock
+  | { readonly kind: 'text'; readonly text: string; readonly label?: string }
+  | { readonly kind: 'transitions'; readonly transitions: readonly TransitionChange[] }
+  /** `foldedAs`: the run is closed until a reader asks for it, under this title. */
+  | { readonly kind: 'run'; readonly evidence: Evidence; readonly foldedAs?: string };
+
+export interface Section {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+export interface ComparisonReport {
+  /** What has become of the claims. */
+  readonly headline: string;
+  /** Whether the command has passed, and why not. */
+  readonly outcome: string;
+  /** A change that keeps the claims is never shown as a violation, and a command that has failed is never green. */
+  readonly tone: Conclusion;
+  readonly sections: readonly Section[];
+}
+
+interface Claim {
+  readonly name: string;
+  readonly property: string;
+  readonly statement: string;
+  readonly verdict: string;
+  readonly scope: string;
+  /** Empty unless the report shows the run of this claim. Undefined in the records of earlier releases. */
+  readonly checkWithShownRun: string | undefined;
+}
+
+const MOST_NAMED = 8;
+
+const USUAL_FAULTS =
+  'The usual faults are crashes of the coordinator and of children, outages of the log, and lost replies from the log.';
+
+const NOT_LISTED =
+  'This section does not list changes to the lengths of timers, to folds, to claims, or to the constants and functions that a guard or an action uses.';
+
+const PARTS_OF_COORDINATOR = 'The coordinator consists of a head, which decides, and one leg for each child.';
+const ownMachine = (name: string, which: string): [string, string] => [
+  name,
+  `The ${which} child has a machine of its own, ${name}, so the rows for "child" do not apply to it. It differs from the baseline only in its own rows.`,
+];
+const ABOUT_MACHINES: ReadonlyMap<string, string> = new Map([
+  ['head', PARTS_OF_COORDINATOR],
+  ['leg', PARTS_OF_COORDINATOR],
+  ownMachine('firstChild', 'first'),
+  ownMachine('lastChild', 'last'),
+]);
+
+const text = (sentence: string, label?: string): Block => ({ kind: 'text', text: sentence, ...(label && { label }) });
+
+const table = (headings: readonly string[], rows: TableBlock['rows']): readonly Block[] =>
+  rows.length === 0 ? [] : [{ kind: 'table', headings, rows }];
+
+function listed(names: readonly string[]): string {
+  const more = names.length > MOST_NAMED ? ` and ${names.length - MOST_NAMED} more` : '';
+  return `${names.slice(0, MOST_NAMED).join(', ')}${more}`;
+}
+
+function changeSection(facts: readonly Named[]): Section {
+  const [draft, baseline] = ['draft', 'compared with'].map((fact) => facts.find(({ name }) => name === fact)?.value);
+  const transitions = transitionsIn(facts);
+  const changes: readonly Block[] = [
+    ...table(['rule or switch', 'decides', 'before', 'now'], rowsOf(facts, 'changed rule')),
+    ...(transitions.length === 0 ? [] : [{ kind: 'transitions', transitions } as const]),
+  ];
+  const lead =
+    changes.length === 0
+      ? `No difference between ${draft} and ${baseline} shows in their rules or in the text of their transitions.`
+      : `The draft ${draft} differs from ${baseline} as follows.`;
+  const parts = new Set(transitions.flatMap(({ machine }) => ABOUT_MACHINES.get(machine) ?? []));
+  return { title: 'The change', blocks: [text([lead, ...parts].join(' ')), ...changes, text(NOT_LISTED)] };
+}
+
+function claimsSection(claims: readonly Claim[], facts: readonly Named[]): Section {
+  const rows = claims.map(({ name, property, statement, verdict, scope }) => [
+    `${name} (${property})`,
+    statement,
+    verdict,
+    scope,
+  ]);
+  const notes = rowsOf(facts, 'note');
+  const namesUsualFaults = [...rows, ...notes].flat().some((cell) => cell.includes('the usual faults'));
+  return {
+    title: 'The claims',
+    blocks: [
+      ...table(['claim', 'says', 'answer', 'scope'], rows),
+      ...notes.map(([label, note = '']) => text(note, label)),
+      ...(namesUsualFaults ? [text(USUAL_FAULTS)] : []),
+    ],
+  };
+}
+
+const runTitle = ({ label, schedule }: Evidence): string =>
+  `A run that violates ${label}, in ${counted(schedule.length, 'step')}`;
+
+/** The steps of a run, beside what the baseline does. */
+export function runTable({ label, schedule, other }: Evidence): TableBlock {
+  const beside = otherColumn(schedule.length, other ?? null);
+  const rows = schedule.map((step, index) => [
+    String(index + 1),
+    index === schedule.length - 1 ? `${step.text} ← violates ${label}` : step.text,
+    beside[index] ?? '',
+  ]);
+  return { kind: 'table', headings: ['step', 'with the change', other?.draft ?? 'without the change'], rows };
+}
+
+export const runLead = ({ rule, where }: Evidence): string => `The rule: ${rule} The search: ${where.value}.`;
+
+/** Checks that are open for one reason share one sentence. */
+function openNotes(open: readonly Check[]): readonly Block[] {
+  return [...new Set(open.map(({ why }) => why))].map((why) => {
+    const own = open.filter((check) => check.why === why);
+    const names = own.map(({ name }) => name.replace(/ falls no sooner than in .*/, ''));
+    return text(`${listed(names)}: ${why}.`, own[0]?.verdict === 'violated' ? 'Failed' : 'Undecided');
+  });
+}
+
+function otherRulesSection(departures: readonly Check[], open: readonly Check[]): Section {
+  const rows = departures.flatMap(({ shows, required }) =>
+    shows.map(({ label, rule }) => [label, rule, required ? 'yes' : 'no: it is accepted, or not claimed']),
+  );
+  const runs = departures
+    .flatMap(({ shows }) => shows)
+    .map((evidence): Block => ({ kind: 'run', evidence, foldedAs: runTitle(evidence) }));
+  const lead =
+    rows.length === 0
+      ? 'No departure from the other rules of the text was found.'
+      : 'Besides its claims, the text has rules for how each party acts. The change departs from these:';
+  return {
+    title: 'The other rules',
+    blocks: [text(lead), ...table(['rule', 'says', 'fails the comparison'], rows), ...runs, ...openNotes(open)],
+  };
+}
+
+function passagesSection(facts: readonly Named[]): Section {
+  const rows = rowsOf(facts, 'affected clause').map((cells) => cells.map((cell) => cell.replaceAll('**', '')));
+  const headings = ['clause', 'says now, in our words', 'because of', 'also check'];
+  return { title: PASSAGES_TITLE, blocks: rows.length === 0 ? [text(NO_PASSAGE)] : table(headings, rows) };
+}
+
+function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departures: readonly Check[]): string {
+  const ofAll = `of the ${claims.length} claims`;
+  if (broken.length > 0)
+    return `The change breaks ${broken.length} ${ofAll}: ${broken.map(({ name }) => name).join('; ')}`;
+  const countOf = (verdict: string): number => claims.filter((claim) => claim.verdict === verdict).length;
+  const kept = countOf('proved') + countOf('passed');
+  const counts = ['proved', 'passed', 'undecided', 'broken']
+    .filter((verdict) => countOf(verdict) > 0)
+    .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the baseline too' : verdict}`);
+  const departs = departures.length === 0 ? '' : `, and departs from ${counted(departures.length, 'other rule')}`;
+  return `The change keeps ${kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`} (${counts.join(', ')})${departs}`;
+}
+
+function outcomeOf(checks: readonly Check[], departures: readonly Check[], breaksClaim: boolean): string {
+  const tally = `Its checks: ${tallyText(checks)}.`;
+  const conclusion = conclusionOf(checks);
+  if (conclusion === 'held') return `The comparison passes. ${tally}`;
+  if (conclusion === 'inconclusive') return `The comparison does not pass, because something is undecided. ${tally}`;
+  const unaccepted = departures.flatMap(({ required, shows }) => (required ? shows.map(({ label }) => label) : []));
+  if (breaksClaim || unaccepted.length === 0) return `The comparison fails. ${tally}`;
+  return `The comparison fails until you accept the departure, with --accept ${unaccepted.join(',')}. ${tally}`;
+}
+
+/** Undefined for a record without claims: one of another command, of two systems, or of a release before 0.9.0. */
+export function comparisonReport(facts: readonly Named[], checks: readonly Check[]): ComparisonReport | undefined {
+  const claims = rowsOf(facts, 'claim').map(
+    ([name = '', property = '', statement = '', verdict = '', scope = '', checkWithShownRun]): Claim => ({
+      name,
+      property,
+      statement,
+      verdict,
+      scope,
+      checkWithShownRun,
+    }),
+  );
+  if (claims.length === 0) return undefined;
+  const violated = checks.filter(({ shows }) => shows.length > 0);
+  const ofClaims = violated.filter(({ shows }) => claims.some(({ property }) => property === shows[0]?.label));
+  const departures = violated.filter((check) => !ofClaims.includes(check));
+  const isShown = ({ name }: Check): boolean =>
+    claims.some(({ checkWithShownRun = name }) => checkWithShownRun === name);
+  const run = ofClaims.find(isShown)?.shows[0];
+  const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
+  const breaksClaim = ofClaims.some(({ required }) => required);
+  const open = openChecks(checks).filter(({ shows }) => shows.length === 0);
+  return {
+    headline: headlineOf(claims, broken, departures),
+    outcome: outcomeOf(checks, departures, breaksClaim),
+    tone: breaksClaim ? 'violated' : conclusionOf(checks) === 'held' ? 'held' : 'inconclusive',
+    sections: [
+      changeSection(facts),
+      claimsSection(claims, facts),
+      ...(run === undefined ? [] : [{ title: runTitle(run), blocks: [{ kind: 'run', evidence: run } as const] }]),
+      otherRulesSection(departures, open),
+      passagesSection(facts),
+    ],
+  };
+}

@@ -1,0 +1,78 @@
+/** The report on a changed draft as a page. Each run also has its diagram. */
+import type { Evidence } from '../../check.ts';
+import type { Conclusion } from '../../checks.ts';
+import { type Block, type ComparisonReport, runLead, runTable, type TableBlock } from '../../comparison-report.ts';
+import type { RunRecord } from '../../run/record.ts';
+import { TRANSITION_HEADINGS, transitionRow } from '../../text/change-notes.ts';
+import { htmlDocument, type PageAssets } from '../document.ts';
+import type { MeaningOf } from '../figure/index.ts';
+import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { drawnTimeline, timelineBody } from './evidence.ts';
+import { factsSection } from './facts-section.ts';
+
+const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '!' };
+const LOOK_OF_ANSWER: ReadonlyMap<string, string> = new Map([
+  ['proved', 'held'],
+  ['passed', 'held'],
+  ['broken', 'violated'],
+  ['undecided', 'open'],
+]);
+
+function cellOf(text: string): Markup {
+  const look = LOOK_OF_ANSWER.get(text);
+  return look === undefined ? html`<td>${text}</td>` : html`<td class="verdict ${look}"><b>${text}</b></td>`;
+}
+
+/** `partedFrom`: the first row in which the two drafts differ. */
+function tableOf({ headings, rows }: Omit<TableBlock, 'kind'>, partedFrom = rows.length): Markup {
+  const body = rows.map(
+    (cells, index) =>
+      html`<tr${index >= partedFrom && { markup: ' class="parted"' }}>${cells.slice(0, headings.length).map(cellOf)}</tr>`,
+  );
+  return html`<div class="scroll" tabindex="0" role="group" aria-label="${headings.join(', ')}"><table><thead><tr>${headings.map(
+    (heading) => html`<th>${heading}</th>`,
+  )}</tr></thead><tbody>${body}</tbody></table></div>`;
+}
+
+/** `index`: the place of its timeline in the page's data. */
+const runOf = (evidence: Evidence, index: number): Markup =>
+  html`<p>${prose(runLead(evidence))}</p>${tableOf(runTable(evidence), evidence.other?.common)}
+<p>Replay: <code class="command">${evidence.replay}</code></p>${timelineBody(evidence, index)}`;
+
+function blockOf(block: Block, runs: readonly Evidence[]): Part {
+  switch (block.kind) {
+    case 'text':
+      return html`<p>${block.label !== undefined && html`<b>${block.label}:</b> `}${block.text}</p>`;
+    case 'table':
+      return tableOf(block);
+    case 'transitions':
+      return tableOf({ headings: TRANSITION_HEADINGS, rows: block.transitions.map(transitionRow) });
+    case 'run': {
+      const run = runOf(block.evidence, runs.indexOf(block.evidence));
+      return block.foldedAs === undefined ? run : html`<details><summary>${block.foldedAs}</summary>${run}</details>`;
+    }
+  }
+}
+
+export function comparisonPage(
+  record: RunRecord,
+  { headline, outcome, tone, sections }: ComparisonReport,
+  assets: PageAssets,
+  meaningOf: MeaningOf,
+): string {
+  const runs = sections.flatMap(({ blocks }) =>
+    blocks.flatMap((block) => (block.kind === 'run' ? block.evidence : [])),
+  );
+  const { artifact } = record.header;
+  const body = html`<header class="masthead ${tone}">
+<p class="run"><b>composite-finality</b> comparison${artifact !== null && html` of ${name(artifact)}`}</p>
+<h1><span class="mark" aria-hidden="true">${MARKS[tone]}</span> ${headline}</h1>
+<p>${outcome}</p>
+</header>
+<main>
+${sections.map(({ title, blocks }) => html`<section><h2>${title}</h2>${blocks.map((block) => blockOf(block, runs))}</section>`)}
+${factsSection(record)}
+</main>`;
+  const timelines = runs.map((run) => drawnTimeline(run) ?? null);
+  return htmlDocument({ title: headline, body, timelines, meaningOf }, assets);
+}

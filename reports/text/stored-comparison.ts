@@ -1,0 +1,41 @@
+/** The report on a changed draft, as `finality report` prints it from a record. */
+import { oneLine } from '../characters.ts';
+import { type Block, type ComparisonReport, runLead, runTable, type TableBlock } from '../comparison-report.ts';
+import type { Paint } from '../paint.ts';
+import { table } from '../table.ts';
+import { TRANSITION_HEADINGS, transitionRow } from './change-notes.ts';
+import { indented, wrapped } from './layout.ts';
+
+const tableLines = ({ headings, rows }: Omit<TableBlock, 'kind'>, paint: Paint): readonly string[] =>
+  table(
+    headings.map((title) => ({ title })),
+    rows,
+    paint,
+  );
+
+function blockLines(block: Block, paint: Paint, isVerbose: boolean): readonly string[] {
+  switch (block.kind) {
+    case 'text':
+      return wrapped(block.label === undefined ? block.text : `${block.label}: ${block.text}`);
+    case 'table':
+      return tableLines(block, paint);
+    case 'transitions':
+      return tableLines({ headings: TRANSITION_HEADINGS, rows: block.transitions.map(transitionRow) }, paint);
+    case 'run':
+      if (block.foldedAs !== undefined && !isVerbose) return [];
+      return [...wrapped(runLead(block.evidence)), ...tableLines(runTable(block.evidence), paint)];
+  }
+}
+
+export const storedComparisonLines = (
+  { headline, sections }: ComparisonReport,
+  paint: Paint,
+  isVerbose: boolean,
+): readonly string[] => [
+  paint.bold(oneLine(headline)),
+  ...sections.flatMap(({ title, blocks }) => [
+    '',
+    paint.bold(oneLine(title)),
+    ...indented(blocks.flatMap((block) => blockLines(block, paint, isVerbose))),
+  ]),
+];

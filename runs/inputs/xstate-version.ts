@@ -1,0 +1,17 @@
+/** The package takes any XState 5 from 5.33.3 on, so that a project has one copy of it. */
+import { createRequire } from 'node:module';
+import { lackingInternals } from '../../model/machine/xstate-internals.ts';
+import { badInput } from '../input-error.ts';
+
+let lacking: readonly string[] | undefined;
+
+/** Call it before a model is read. */
+export function refuseUnfitXState(): void {
+  lacking ??= lackingInternals();
+  if (lacking.length === 0) return;
+  const { version } = createRequire(import.meta.url)('xstate/package.json');
+  throw badInput(
+    `xstate ${version} cannot be used, because it lacks ${lacking.join(', ')}, which the engines read`,
+    'run npm install xstate@5.33.3, or upgrade composite-finality',
+  );
+}

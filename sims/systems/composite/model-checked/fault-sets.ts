@@ -1,0 +1,17 @@
+/** The combinations of some faults. A search of all faults together is often too large, and these are searched in its place. */
+import { allowedFrom, allowedText } from './allowances.ts';
+import { CALM, type CompositeBounds } from './bounds.ts';
+
+function subsetsOf<Item>(items: readonly Item[], size: number): readonly (readonly Item[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, index) => subsetsOf(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]));
+}
+
+/** Each way to choose `size` of the faults that `bounds` allows. A chosen fault keeps its budget. */
+export function faultSets(bounds: CompositeBounds, size: number): readonly CompositeBounds[] {
+  const faults = allowedText(bounds).split(',');
+  return subsetsOf(faults, size).flatMap((chosen) => {
+    const allowed = allowedFrom(chosen.join());
+    return allowed.ok ? [{ ...CALM, ...allowed.value }] : [];
+  });
+}
