@@ -27,7 +27,7 @@ export class StrayErrorWatch {
 
   constructor(target: unknown) {
     this.target = target;
-    if (openWatches.size === 0) restorers = [interceptErrors(), interceptExits()];
+    if (openWatches.size === 0) restorers = [interceptErrors(), interceptMicrotasks(), interceptExits()];
     openWatches.add(this);
   }
 
@@ -92,12 +92,31 @@ function interceptErrors(): () => void {
   });
 }
 
+/** Node 20 has left the asynchronous context by the time that it reports the error of a microtask. */
+function interceptMicrotasks(): () => void {
+  return wrapMethod(globalThis, 'queueMicrotask', (queue, [task]) => {
+    if (context.getStore() === undefined || typeof task !== 'function') return queue();
+    return queue([
+      () => {
+        try {
+          task();
+        } catch (error) {
+          if (!take(error)) throw error;
+        }
+      },
+    ]);
+  });
+}
+
 /** Many programs exit when a connection breaks, so that they are started anew. Under Jest, they call the sandbox's copy of `process`. */
 function interceptExits(): () => void {
-  return wrapMethod(process, 'exit', (exit, [code]) => {
+  const codeOfRunner = process.exitCode;
+  return wrapMethod(process, 'exit', (exit, [code = process.exitCode]) => {
     const isFailure = Number(code ?? 0) !== 0;
     const isKill = isFailure && killAfterFault(new Error(`process.exit(${code}) was called`));
-    return isKill ? undefined : exit();
+    if (!isKill) return exit();
+    process.exitCode = codeOfRunner;
+    return undefined;
   });
 }
 
@@ -105,11 +124,11 @@ function interceptExits(): () => void {
 function wrapMethod(
   owner: object,
   name: string,
-  around: (proceed: () => unknown, values: readonly unknown[]) => unknown,
+  around: (proceed: (instead?: readonly unknown[]) => unknown, values: readonly unknown[]) => unknown,
 ): () => void {
   const original: Method = Reflect.get(owner, name);
   const wasInherited = !Object.hasOwn(owner, name);
-  const wrapper: Method = (...values) => around(() => original.apply(owner, values), values);
+  const wrapper: Method = (...values) => around((instead = values) => Reflect.apply(original, owner, instead), values);
   Reflect.set(owner, name, wrapper);
   return () => {
     if (Reflect.get(owner, name) !== wrapper) return;

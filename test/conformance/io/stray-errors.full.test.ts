@@ -12,6 +12,7 @@ const SET_UP = `
   const driverError = (message) => Object.assign(new Error(message), { code: 'ECONNRESET' });
   const throwLater = (message) => setTimeout(() => { throw driverError(message); });
   const rejectLater = (message) => setTimeout(() => Promise.reject(driverError(message)));
+  const throwInMicrotask = (message) => setTimeout(() => queueMicrotask(() => { throw driverError(message); }));
   const { emit, exit } = process;
   const watch = new StrayErrorWatch('wallet');
   const fault = () => watch.inside(() => expectStrayErrors(reportAs('kill')));
@@ -30,7 +31,7 @@ function run(program: string): { readonly status: number | null; readonly lines:
   return { status, lines: stdout.split('\n').filter(Boolean).sort() };
 }
 
-describe.each(['throwLater', 'rejectLater'])('%s', (fail) => {
+describe.each(['throwLater', 'rejectLater', 'throwInMicrotask'])('%s', (fail) => {
   const both = `watch.inside(() => ${fail}('own')); ${fail}('other');`;
 
   test.each([
@@ -64,6 +65,11 @@ test('a fault does not excuse a failed assertion', () => {
 test('an exit after a fault is a kill, also after an await', () => {
   const ended = run('fault(); watch.inside(async () => { await new Promise(setImmediate); process.exit(3); });');
   expect(ended).toEqual({ status: 0, lines: ['kill: process.exit(3) was called'] });
+});
+
+test('an exit with the code that was set before is a kill, and leaves no code behind', () => {
+  const ended = run('fault(); watch.inside(() => { process.exitCode = 1; process.exit(); });');
+  expect(ended).toEqual({ status: 0, lines: ['kill: process.exit(1) was called'] });
 });
 
 test.each([
