@@ -65,6 +65,7 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const ofRunner = tests.map(
     (test): RunnerTest => ({
       name: test.name,
+      group: test.group,
       seconds: test.seconds + MARGIN_SECONDS,
       async run({ place, skip }) {
         const whySkipped = await suite.run(test, place);
@@ -100,24 +101,24 @@ const secondsFor = (usual: number, { timeout, callTimeout = 0 }: ConformanceOpti
   Number(timeout) || Math.max(usual, (10 * Number(callTimeout)) / 1000 || 0);
 
 /**
- * Which cases apply is known only once the target runs, and that must wait for `beforeAll`. So the cases that are only for some targets
- * share one test, unless they are named.
+ * Which cases apply is known only once the target runs, and that must wait for `beforeAll`. So each case is a test. The cases that are
+ * only for some targets come last, in one group for each kind of target, unless they are named.
  */
 function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] {
   const { cases, schedule, searchOnly, powerLoss } = options;
   if (schedule !== undefined || searchOnly === true) return [];
-  const wanted = role.cases
+  const tests = role.cases
     .filter((each) => isWanted(each, cases, powerLoss))
-    .map((each) => ({ ...each, onlyFor: cases === undefined ? role.onlyFor?.(each, options) : undefined }));
-  const single = wanted
-    .filter(({ onlyFor }) => onlyFor === undefined)
-    .map(({ id, title }) => ({ id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) }));
-  const shared = [...new Set(wanted.flatMap(({ onlyFor }) => onlyFor ?? []))].map((targets) => {
-    const ids = wanted.filter(({ onlyFor }) => onlyFor === targets).map(({ id }) => id);
-    const name = `the cases for ${targets}`;
-    return { id: name, name, cases: ids, seconds: secondsFor(SECONDS.several, options) };
-  });
-  return [...single, ...shared];
+    .map((each): Test => {
+      const { id, title } = each;
+      const targets = cases === undefined ? role.onlyFor?.(each, options) : undefined;
+      const test = { id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) };
+      if (targets === undefined) return test;
+      /** Such a case may try every fault of a slow provider. */
+      return { ...test, group: `the cases for ${targets}`, seconds: secondsFor(SECONDS.several, options) };
+    });
+  const groups = new Set([undefined, ...tests.map(({ group }) => group)]);
+  return [...groups].flatMap((group) => tests.filter((test) => test.group === group));
 }
 
 function testOfSearch({ generator }: Role, options: ConformanceOptions): readonly Test[] {

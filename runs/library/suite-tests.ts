@@ -19,6 +19,8 @@ export interface Test {
   /** What other tests call it. */
   readonly id: string;
   readonly name: string;
+  /** The name of the group of tests that it belongs to. */
+  readonly group?: string;
   /** None for the test of the search. */
   readonly cases: readonly string[];
   readonly seconds: number;

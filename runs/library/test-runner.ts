@@ -27,7 +27,7 @@ export interface RunningTest {
 /** vitest and node:test give it to the body of a test, and Mocha has it as `this`. */
 interface Context {
   readonly task?: {
-    readonly suite?: { readonly id: string };
+    readonly suite?: { readonly id: string; readonly suite?: { readonly id: string } };
     /** `name` is the path from the root of the project. */
     readonly file?: { readonly name: string; readonly filepath: string };
   };
@@ -88,11 +88,12 @@ function testFileOfJest(): string | undefined {
 /** Jest has no ids of suites. It loads this module anew for each test file, so their number in the file serves as one. */
 let suites = 0;
 
-function placeOf({ task, filePath, test }: Context, suiteNumber: number): SuitePlace {
+function placeOf({ task, filePath, test }: Context, suiteNumber: number, isInGroup: boolean): SuitePlace {
+  const suite = isInGroup ? task?.suite?.suite : task?.suite;
   const { name = '', filepath } = task?.file ?? {};
   const fileOfJest = testFileOfJest();
   return {
-    suiteId: task?.suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${suiteNumber}`),
+    suiteId: suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${suiteNumber}`),
     testFile: filepath ?? filePath ?? test?.file ?? fileOfJest,
     projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
   };
@@ -103,12 +104,14 @@ const show = (text: string): void => console.info(text);
 
 export interface RunnerTest {
   readonly name: string;
+  /** The tests of one group must follow each other. */
+  readonly group?: string | undefined;
   readonly seconds: number;
   run(test: RunningTest): Promise<void>;
 }
 
 /** vitest and Jest read the third argument of `it`, Mocha takes the timeout from the running test, and node:test has none. */
-function registerTest(it: TestRunner['it'], suiteNumber: number, { name, seconds, run }: RunnerTest): void {
+function registerTest(it: TestRunner['it'], suiteNumber: number, { name, group, seconds, run }: RunnerTest): void {
   let markSkipped: (() => void) | undefined;
   function body(this: Context | undefined): Promise<void> {
     // biome-ignore lint/complexity/noArguments: Jest takes a declared parameter for a callback, and vitest for fixtures.
@@ -116,7 +119,7 @@ function registerTest(it: TestRunner['it'], suiteNumber: number, { name, seconds
     if (typeof context.timeout === 'function') context.timeout(1000 * seconds);
     const saySkipped = (why: string): void => show(`Skipped, though this runner shows a pass: ${name} (${why})`);
     return run({
-      place: placeOf(context, suiteNumber),
+      place: placeOf(context, suiteNumber, group !== undefined),
       skip: context.skip?.bind(context) ?? markSkipped ?? saySkipped,
       note: context.diagnostic?.bind(context) ?? show,
     });
@@ -137,9 +140,31 @@ export function registerSuite({ describe, it }: TestRunner, title: string, tests
     previous = done.catch(() => {});
     return done;
   }
-  function body(): void {
-    for (const test of tests)
-      registerTest(it, suiteNumber, { ...test, run: (running) => inTurn(() => test.run(running)) });
+  const register = (test: RunnerTest): void =>
+    registerTest(it, suiteNumber, { ...test, run: (running) => inTurn(() => test.run(running)) });
+  function registerGroup(group: string): void {
+    describeInOrder(describe, group, () => {
+      for (const test of tests) if (test.group === group) register(test);
+    });
+  }
+  /** Mocha would run a group after the last test, which concludes from the others. There the group is a prefix, so a filter sees the same name. */
+  describeInOrder(describe, title, (isMocha) => {
+    for (const [index, test] of tests.entries()) {
+      const { group, name } = test;
+      if (group === undefined) register(test);
+      else if (isMocha) register({ ...test, name: `${group} ${name}`, group: undefined });
+      else if (group !== tests[index - 1]?.group) registerGroup(group);
+    }
+  });
+}
+
+function describeInOrder(
+  describe: TestRunner['describe'],
+  title: string,
+  registerTests: (isMocha: boolean) => void,
+): void {
+  function body(this: { readonly suites?: unknown } | undefined): void {
+    registerTests(Array.isArray(this?.suites));
     keepOrderInJest(title);
   }
   const isVitest = 'shuffle' in describe;

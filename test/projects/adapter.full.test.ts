@@ -31,7 +31,7 @@ test('the adapter passes', () => {
   expect(namesOf(project.test(VITEST), 'passed')).toEqual(
     expect.arrayContaining([
       'hooks conformance hooks-time',
-      'hooks conformance the cases for hooks whose provider or books the test sees',
+      'hooks conformance the cases for hooks whose provider or books the test sees hooks-post-meets-faults',
       'survives the faults that fast-check draws',
     ]),
   );

@@ -43,7 +43,9 @@ function testWallet(project: Project, runner: string, wallet: { file: string; lo
       'hooks conformance random schedules',
     ];
     expect(namesOf(results, 'passed')).toEqual(expect.arrayContaining(passed));
-    expect(namesOf(results, wallet.skipped)).toContain('hooks conformance the cases for hooks with reverse');
+    expect(namesOf(results, wallet.skipped)).toContain(
+      'hooks conformance the cases for hooks with reverse hooks-reverse',
+    );
     expect(project.recorded('artifact')).toEqual(['src/hooks.spec.ts', 'src/hooks.ts']);
     expect(new Set(project.recorded('suiteId')).size).toBe(2);
   });

@@ -50,3 +50,33 @@ test('a runner that takes the timeout from the running test, as Mocha does, is g
   await bodies[0]?.call({ timeout });
   expect(timeout).toHaveBeenCalledWith(330_000);
 });
+
+/** The full names of the tests. `suite` is what the runner gives to the body of a group as `this`. */
+function fullNames(suite?: object): readonly string[] {
+  const [names, groups] = [[], []] as [string[], string[]];
+  describeConformance('hooks', createHooks, {
+    describe(name, body) {
+      groups.push(name);
+      body.call(suite);
+      groups.pop();
+    },
+    it: (name) => names.push([...groups, name.replace(/:.*/, '')].join(' > ')),
+  });
+  return names;
+}
+
+test('each case is a test of its own, in a group that a filter of release 0.9.0 selects', () => {
+  const names = fullNames();
+  const group = 'hooks conformance > the cases for hooks whose provider or books the test sees';
+  expect(names.filter((name) => name.startsWith(`${group} > hooks-`))).toHaveLength(15);
+  expect(names.filter((name) => name.includes('the cases for hooks with reverse'))).toHaveLength(2);
+  expect(names.at(-1)).toBe('hooks conformance > some case applies');
+});
+
+test('Mocha, which runs groups last, gets the same full names without groups', () => {
+  const inMocha = fullNames({ suites: [] });
+  expect(inMocha.map((name) => name.replaceAll(' >', ''))).toEqual(
+    fullNames().map((name) => name.replaceAll(' >', '')),
+  );
+  expect(inMocha.filter((name) => name.split(' > ').length > 2)).toEqual([]);
+});
