@@ -13,6 +13,7 @@ type Row = readonly [name: string, ...cells: string[]];
 const HEADS = {
   fields: ['Field', 'Meaning'],
   faults: ['Fault', 'What happens'],
+  interruptions: ['Name', 'What happens'],
   methods: ['Method', 'Required params', 'Meaning'],
   bugs: ['Bug', 'What is wrong', ...Object.values(ROUTE_NAMES)],
 } as const;
@@ -24,7 +25,7 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE = /^<!-- (fields|faults|methods|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE = /^<!-- (fields|faults|interruptions|methods|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
 
@@ -86,6 +87,12 @@ async function rowsOfSchema(file: string, pointer: string): Promise<readonly Row
   });
 }
 
+/** The constant has an object with a `text` for each name. */
+async function rowsOfTexts(file: string, constant: string): Promise<readonly Row[]> {
+  const entries: Record<string, { readonly text: string }> = Object(await exportsOf(file))[constant] ?? {};
+  return Object.entries(entries).map(([name, { text }]) => [name, text]);
+}
+
 /** A source may end in `only` or `without` and some names, so that fields which several objects share stand in one table. */
 function selected(rows: readonly Row[], [selection, ...names]: readonly string[]): readonly Row[] {
   const unknown = names.find((name) => !rows.some(([each]) => each === name));
@@ -98,7 +105,13 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
   const [file = '', place = ''] = path.split('#');
   const namesAnInterface = /^[A-Z][a-z]/.test(place);
   const rowsOfFields = namesAnInterface ? rowsOfInterface : rowsOfSchema;
-  const read = { fields: rowsOfFields, faults: rowsOfRegistry, methods: rowsOfMethods, bugs: rowsOfBugs }[kind];
+  const read = {
+    fields: rowsOfFields,
+    faults: rowsOfRegistry,
+    interruptions: rowsOfTexts,
+    methods: rowsOfMethods,
+    bugs: rowsOfBugs,
+  }[kind];
   return selected(await read(file, place), selection);
 }
 

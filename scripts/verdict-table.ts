@@ -6,6 +6,7 @@ export const ROUTE_NAMES = {
   postgres: 'PostgreSQL',
   sqlite: 'SQLite',
   service: 'Own service',
+  grpc: 'gRPC service',
   provider: 'Test provider',
   redis: 'Redis',
   mongodb: 'MongoDB',

@@ -16,6 +16,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['README.md', 'npm ci', 'installs everything anew; .ci/run does it, with the package in an empty folder'],
   ['README.md', 'npx finality init', 'needs the packed package; test/vendor-guide.full.test.ts runs it with that'],
   [VENDOR, '', 'needs the packed package; test/vendor-guide.full.test.ts runs all of it with that'],
+  ['docs/guides/your-store.md', '', 'goes on from the tutorial; test/vendor-guide.full.test.ts runs both'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [CI, '', 'needs the packed package; test/ci-guide.full.test.ts runs it with that'],
   [CI, 'export DATABASE_URL', 'needs PostgreSQL; test/runs/extras/campaigns has it'],

@@ -13,7 +13,7 @@ import { Postgres, serverFolder } from './runs/extras/campaigns/postgres.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const home = mkdtempSync(join(tmpdir(), 'finality-guide-'));
 const project = join(home, 'project');
-const blocks = blocksOf('docs/guides/vendor.md');
+const blocks = ['docs/guides/vendor.md', 'docs/guides/your-store.md'].flatMap((page) => blocksOf(page));
 const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|npm_config_local_prefix)/.test(name));
 const env: NodeJS.ProcessEnv = { ...Object.fromEntries(inherited), NO_COLOR: '1', npm_config_prefer_offline: 'true' };
 

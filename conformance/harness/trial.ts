@@ -109,6 +109,11 @@ export abstract class Trial {
     return this.made.splice(before).filter(({ ok }) => !ok);
   }
 
+  /** For failed checks that a control has shown to be no fault of the implementation. */
+  withdrawFailures(): void {
+    this.made.splice(0, this.made.length, ...this.made.filter(({ ok }) => ok));
+  }
+
   warn(what: string): void {
     if (this.warnings.length < MAX_WARNINGS) this.warnings.push(what);
   }

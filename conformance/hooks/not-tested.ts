@@ -1,12 +1,13 @@
-/** What a run cannot have shown, from the rows of the table that found no pause point. A short report shows only the first lines. */
+/** The gaps of one run, each with a remedy that its vendor can follow. The limits that every run has are in the manual. */
 
 import * as z from 'zod';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
-import { addressText } from '../io/address.ts';
+import { addressText, remoteHostOf } from '../io/address.ts';
 import type { Contact } from '../io/socket-watch.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
 import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
+import { addressOf } from './provider/vendor-service.ts';
 import { RECORDS, type Records } from './trial/history.ts';
 import type { HooksTarget, HooksTrial, Learnt } from './trial/trial.ts';
 
@@ -18,10 +19,13 @@ export const learntSchema: z.ZodType<Learnt> = z
     sight: z.enum(RECORDS).nullish(),
     records: z.enum(RECORDS).nullable().default(null),
     canReserve: z.boolean().default(false),
+    canReverse: z.boolean().default(false),
+    needsOwnHost: z.boolean().default(false),
     hasLedger: z.boolean().default(false),
     hasFiles: z.boolean().default(false),
     relayed: lines,
     wayToRelay: z.string().nullable().default(null),
+    ownLinks: lines,
     bypasses: lines,
     ofFile: lines,
     unmovedClocks: lines,
@@ -32,17 +36,22 @@ export const learntSchema: z.ZodType<Learnt> = z
 const FAULTS = 'lost requests, lost replies and errors';
 
 const ERRORS_OF_FILES =
-  'an error when the hooks read from the data folder, so a lookup that answers absent after an error would pass. Writes there meet an error only in SQLite with a journal file, only in a module or a command, and never in reverse';
+  'an error when the hooks read from the data folder, so a lookup that answers absent after an error would pass. Check yourself that lookup throws then';
+
+const GENERAL_LIMITS = 'what no run covers: see docs/limits.md';
 
 const ONE_INSTANCE =
   'several replicas of the hooks: concurrent calls went to one instance, so a lock within one process passes. A module or a command can have `replicas: 2`';
 
+const ONE_CONNECTION =
+  'a concurrent call that overtakes the held call, if both share one connection, as in gRPC. A module or a command with `replicas: 2` has two';
+
 const BEYOND_RECORDS: Readonly<Record<Records, readonly string[]>> = {
   'test provider': [
-    'what your real provider does with keys, expiry and late requests. The test provider took its place',
+    'what your real provider does with keys, expiry and late requests. The test provider took its place. Give the URL of a sandbox as `provider`',
   ],
   mock: [
-    'when the holds of your real provider expire, and without a preset whether it forgets keys. A mock took its place',
+    'when the holds of your real provider expire, and without a preset whether it forgets keys. A mock took its place. Give the URL of a sandbox as "upstream"',
   ],
   list: [],
   answers: [
@@ -50,21 +59,46 @@ const BEYOND_RECORDS: Readonly<Record<Records, readonly string[]>> = {
   ],
 };
 
+const OWN_LINKS =
+  'requests that follow a link: a response of the service links to its own address, which leads past the relay. If the hooks follow such links, let them take only the path, and send it to `providerUrl`';
+
+const WITHOUT_REVERSE = 'compensations by the hook reverse. The case hooks-reverse tests them, or says why it cannot';
+
 const NO_MONEY =
   'their own balances: none was checked, so a double debit would pass. The option `ledger` checks the money';
 
-function wayToRelay({ isElsewhere, runsInHarness }: HooksTarget): string {
+function wayToRelay({ isElsewhere, runsInHarness, vendorService }: HooksTarget): string {
+  if (vendorService !== undefined) return 'Let the hooks call `providerUrl`';
   if (isElsewhere === true) return 'Give the command of the hooks in an effects file, with their service or store';
   return runsInHarness === true
     ? 'Give the URL of an HTTP service as the option `provider`, or that of a store as `database`'
     : 'In an effects file, name an HTTP service by "upstream", or a store by "kind". A test has the options `provider` and `database`';
 }
 
-function bypassLine({ address, isHttp }: Contact): string {
-  const remedy = isHttp
-    ? 'If that service keeps money, give its URL as the option `provider`, and call `providerUrl`'
+function isAddressOf(url: string, { address }: Contact): boolean {
+  const own = addressOf(new URL(url));
+  return 'port' in address && address.port === own.port && remoteHostOf(address) === remoteHostOf(own);
+}
+
+/** An option that is set leads to one server already, so it is never the remedy for another address. */
+function remedyForBypass(contact: Contact, { driver: { fixture, hooked } }: HooksTrial): string {
+  const { service, stores } = fixture;
+  if (service !== undefined && isAddressOf(service.directUrl, contact))
+    return 'That is their service: let the hooks send every request to `providerUrl`';
+  if (stores.some(({ directUrl }) => URL.canParse(directUrl) && isAddressOf(directUrl, contact)))
+    return 'That is their store: let the hooks connect only to `databaseUrl`';
+  if (contact.isHttp)
+    return service === undefined
+      ? 'If that service keeps money, give its URL as the option `provider`, and call `providerUrl`'
+      : 'If that second service keeps money too, run the suite once more with the relay before that service';
+  return hooked.stores?.size
+    ? 'If that is a second store, name both stores in an effects file, or run the suite once more with the relay before that store'
     : 'If that is their store, give its URL as the option `database`, and connect to `databaseUrl`';
-  return `${addressText(address)}, which the hooks call directly: no request there has met a fault, such as a lost reply or an error of the ${isHttp ? 'service' : 'store'}. ${remedy}`;
+}
+
+function bypassLine(contact: Contact, trial: HooksTrial): string {
+  const server = contact.isHttp ? 'service' : 'store';
+  return `${addressText(contact.address)}, which the hooks call directly: no request there has met a fault, such as a lost reply or an error of the ${server}. ${remedyForBypass(contact, trial)}`;
 }
 
 function leftOutOfFile({ source: { file } }: HooksTarget): readonly string[] {
@@ -79,21 +113,29 @@ function leftOutOfFile({ source: { file } }: HooksTarget): readonly string[] {
 }
 
 export function learntIn(trial: HooksTrial): Partial<Learnt> {
-  const { records, accounts, fixture, hasSentRequests } = trial.driver;
+  const { records, accounts, fixture, hasSentRequests, canReverse } = trial.driver;
   const target = trial.options.target as HooksTarget;
   const isReplicated = (target.replicas ?? 1) > 1 || target.isElsewhere === true;
   const isOneOfPossiblyMany = !isReplicated && (fixture.stores.length > 0 || fixture.service !== undefined);
+  const mayShareConnection = !isReplicated && fixture.relay?.asStore !== undefined;
   return {
     records,
     canReserve: trial.canReserve,
+    canReverse,
+    needsOwnHost: trial.needsOwnHost,
     hasLedger: accounts !== undefined,
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
     wayToRelay: wayToRelay(target),
-    bypasses: fixture.bypasses.map(bypassLine),
+    ownLinks: fixture.relay?.http.ownLinks.wasSeen ? [OWN_LINKS] : [],
+    bypasses: fixture.bypasses.map((contact) => bypassLine(contact, trial)),
     ofFile: leftOutOfFile(target),
     unmovedClocks: [...trial.unmovedClocks],
-    unseen: [...trial.unseen, ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : [])],
+    unseen: [
+      ...trial.unseen,
+      ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : []),
+      ...(mayShareConnection ? [ONE_CONNECTION] : []),
+    ],
   };
 }
 
@@ -109,23 +151,26 @@ function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles }: Learnt): rea
 
 /** The largest gap comes first. `judged` has the ids of the cases with a verdict. */
 export function notTested(learnt: Learnt, judged: readonly string[]): readonly string[] {
-  const { records, hasLedger, hasFiles, bypasses, unmovedClocks, unseen } = learnt;
+  const { records, hasLedger, hasFiles, canReverse, ownLinks, bypasses, unmovedClocks, unseen } = learnt;
   const faults = faultsLeftOut(learnt);
   const money = [
     ...(records === null || (records === 'answers' && hasLedger) ? [] : BEYOND_RECORDS[records]),
     ...(hasLedger || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
   ];
-  const clocks =
-    unmovedClocks.length > 0 ? unmovedClocks : [`${WITHOUT_TIME}: no clock was moved. The case hooks-time does that`];
+  const hasTriedToSkip = unmovedClocks.length > 0 || judged.includes('hooks-time');
+  const clocks = hasTriedToSkip
+    ? unmovedClocks
+    : [`${WITHOUT_TIME}: no clock was moved. The case hooks-time does that`];
   /** Hooks with files in their data folder are likely to have nothing else. */
   const largest = hasFiles ? [...money, ...clocks, ...faults] : [...faults, ...money, ...clocks];
   return [
+    ...ownLinks,
     ...bypasses.toSorted(),
     ...largest.toSpliced(1, 0, ...learnt.ofFile),
     ...(hasFiles ? [ERRORS_OF_FILES] : []),
     ...unseen.toSorted(),
-    'the hooks without the sink kit or the sidecar, which runs the protocol for them',
-    ...(judged.includes('hooks-reverse') ? [] : ['compensations by the hook reverse']),
-    WITHOUT_POWER_LOSS,
+    ...(canReverse && !judged.includes('hooks-reverse') ? [WITHOUT_REVERSE] : []),
+    ...(hasFiles ? [WITHOUT_POWER_LOSS] : []),
+    GENERAL_LIMITS,
   ];
 }

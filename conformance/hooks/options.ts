@@ -14,7 +14,7 @@ import type { HooksTarget } from './trial/trial.ts';
 
 const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;
 const PROVIDER_FORMS =
-  "give the URL of your service, such as http://localhost:3000, or { run: 'COMMAND' } to have it started";
+  "give the URL of your service, such as http://localhost:3000 (also for gRPC), or { run: 'COMMAND' } to have it started";
 
 /** A ledger may be an object with further fields of its own. */
 function mistakeIn(ledger: Ledger): string | undefined {

@@ -11,6 +11,7 @@ import { canReserve, isFile, sourceOf, urlOf } from '../kit/hooks/open.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
 import { HOOKS_CASES, unmet } from './cases/cases.ts';
 import { explainViolation } from './causes/control-run.ts';
+import { ruleOutRelay } from './causes/relay-control.ts';
 import { boundText } from './file/binding-text.ts';
 import { HOOKS_FILE, type Source } from './file/file.ts';
 import { learntIn, learntSchema, notTested } from './not-tested.ts';
@@ -151,11 +152,12 @@ export const HOOKS = defineRole({
     typescript: { file: 'hooks/hooks.ts', run: 'hooks:"npx tsx FILE"' },
   },
   learnt: learntSchema,
-  open: (options, learnt, each) => new HooksTrial(options, learnt.records, each),
+  open: (options, learnt, each) => new HooksTrial(options, learnt, each),
   notApplicable: ({ needs }, trial) => unmet(needs, trial),
   async play(each, trial) {
     await trial.unlessHopeless(each.run(trial).then(() => trial.money.compareAll())).finally(async () => {
       await explainViolation(trial);
+      await ruleOutRelay(trial);
       /** A baseline may accept what `always` finds, and then needs the verdicts of the other cases. */
       const isOnlyInvariant = trial.driver.accounts === undefined && trial.failures.every(isWrongBalance);
       if (each === PLAIN && trial.failures.length > 0 && !isOnlyInvariant) trial.hopeless = `repair ${each.id} first`;
@@ -167,6 +169,7 @@ export const HOOKS = defineRole({
     await trial.start();
     note('start', true, `The hooks started. ${SEEN[trial.driver.records ?? 'answers']}`);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
+    await ruleOutRelay(trial);
     const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;
     /** Such an answer is no lie, and no success either. If a clear one never follows, that is a failed check of its own. */
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));

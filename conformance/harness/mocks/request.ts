@@ -127,8 +127,10 @@ export function keyOf(place: string | undefined, { raw, fields }: Request): stri
   return key?.replace(/^"(.*)"$/, '$1') || null;
 }
 
+/** A response that cannot have a body gets no length of ours (RFC 9110, 8.6). */
 export function send(response: ServerResponse, { status, headers, body }: RawReply): void {
-  response.writeHead(status, { ...headers, 'content-length': body.length }).end(body);
+  const hasBody = response.req.method !== 'HEAD' && status !== 204 && status !== 304;
+  response.writeHead(status, hasBody ? { ...headers, 'content-length': body.length } : headers).end(body);
 }
 
 export function cut(response: ServerResponse, { status, headers, body }: RawReply): void {

@@ -1,25 +1,33 @@
 /** A sandbox in place of the mock: requests are forwarded, and the ledger follows its answers. */
-import { request as plain } from 'node:http';
+import { type IncomingMessage, request as plain } from 'node:http';
 import { request as secure } from 'node:https';
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { asText, pointedAt } from '../../io/values.ts';
 import { isFirst, isInverse, isRead, routeText, type Service } from '../effects-file/spec.ts';
 import type { Dialect } from './dialect.ts';
+import { isHopByHop, MAX_BODY_BYTES, noAnswerFrom, refuseIfLive, tooLarge } from './forwarding.ts';
 import type { Ledger, Thing } from './ledger.ts';
 import type { Carried } from './mock.ts';
-import { isLiveHost, PRESETS } from './presets/index.ts';
 import type { Call, RawReply, RawRequest, Reply } from './request.ts';
 
-/** They concern one connection, or would hide the body from the ledger. */
-const NOT_FORWARDED = /^(host|connection|keep-alive|proxy-.*|transfer-encoding|content-length|accept-encoding|expect)$/;
+/** The ledger must be able to read the whole body, so the body is neither compressed nor followed by trailers. */
+const NOT_FORWARDED = /^(host|accept-encoding|trailer)$/;
 
 const forwardable = (headers: RawReply['headers']): RawReply['headers'] =>
-  Object.fromEntries(Object.entries(headers).filter(([name]) => !NOT_FORWARDED.test(name)));
+  Object.fromEntries(
+    Object.entries(headers).filter(([name]) => !NOT_FORWARDED.test(name) && !isHopByHop(name, headers.connection)),
+  );
 
-function hasLiveKey({ headers: { authorization = '' }, url }: RawRequest): boolean {
-  const basic = Buffer.from(/^basic (.*)/i.exec(authorization)?.[1] ?? '', 'base64').toString();
-  return [authorization, basic, url].some((text) => Object.values(PRESETS).some(({ liveKey }) => liveKey?.test(text)));
+async function replyIn(response: IncomingMessage): Promise<RawReply> {
+  const parts: Buffer[] = [];
+  let length = 0;
+  for await (const part of response as AsyncIterable<Buffer>) {
+    length += part.length;
+    if (length > MAX_BODY_BYTES) throw tooLarge('a response of the upstream', 'the harness reads');
+    parts.push(part);
+  }
+  return { status: response.statusCode ?? 0, headers: forwardable(response.headers), body: Buffer.concat(parts) };
 }
 
 export async function forwarded(
@@ -28,32 +36,22 @@ export async function forwarded(
   signal: AbortSignal,
   connect?: () => Promise<Socket>,
 ): Promise<RawReply> {
-  if (hasLiveKey(raw)) throw new CouldNotRun('target', 'a request carried a live key, and was not forwarded');
   const base = new URL(upstream);
-  const live = [base.hostname, raw.headers.host ?? ''].find(isLiveHost);
-  if (live !== undefined)
-    throw new CouldNotRun('target', `${live} takes only live keys, so the request was not forwarded`);
+  refuseIfLive(base, raw);
   const path = `${base.pathname.replace(/\/$/, '')}${raw.url}`;
   const headers = { ...forwardable(raw.headers), 'content-length': raw.body.length };
   const send = base.protocol === 'https:' ? secure : plain;
   const socket = await connect?.();
   const way = socket === undefined ? { agent: false } : { createConnection: () => socket };
-  return new Promise<RawReply>((resolve, reject) => {
-    const sent = send(base, { method: raw.method, path, headers, ...way, signal }, (response) => {
-      const parts: Buffer[] = [];
-      response.on('data', (part: Buffer) => parts.push(part)).on('error', reject);
-      response.on('end', () =>
-        resolve({
-          status: response.statusCode ?? 0,
-          headers: forwardable(response.headers),
-          body: Buffer.concat(parts),
-        }),
-      );
+  return new Promise<IncomingMessage>((resolve, reject) => {
+    send(base, { method: raw.method, path, headers, ...way, signal }, resolve)
+      .on('error', reject)
+      .end(raw.body);
+  })
+    .then(replyIn)
+    .catch((error: Error) => {
+      throw error instanceof CouldNotRun ? error : noAnswerFrom(base, error);
     });
-    sent.on('error', reject).end(raw.body);
-  }).catch((error: Error) => {
-    throw new CouldNotRun('target', `the upstream ${base.origin} did not answer: ${error.message}`);
-  });
 }
 
 function idIn({ route }: Call, { json, text = '' }: Reply): string | undefined {

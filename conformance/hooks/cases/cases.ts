@@ -16,7 +16,7 @@ import { otherActs } from './other-acts.ts';
 import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
 import { expectServiceInUse, meetFaults, meetOutage, meetSilence, unconfirmed } from './request-faults.ts';
 import { reversals } from './reversals.ts';
-import { meetStoreFaults } from './store-faults.ts';
+import { meetStoreFaults, NO_STORE } from './store-faults.ts';
 import { letTimePass } from './time.ts';
 
 type Need = (trial: HooksTrial) => string | null;
@@ -29,7 +29,11 @@ const NEEDS_OF_TARGET = {
     driver.sendsRequests ? null : 'only for hooks that call a `provider`, the test provider or a mock',
   'provider records': ({ driver }) =>
     driver.hasProviderRecords ? null : 'only for hooks that call a provider which the harness mocks',
-  database: (trial) => (targetOf(trial).stores?.size ? null : 'only for hooks with a `database`'),
+  database(trial) {
+    const { stores, vendorService } = targetOf(trial);
+    const mayWriteToService = vendorService !== undefined && !trial.speaksOnlyHttp;
+    return stores?.size || mayWriteToService ? null : NO_STORE;
+  },
   ledger: (trial) =>
     (targetOf(trial).ledger ?? trial.source.file?.spec.ledger) ? null : 'only for hooks with a `ledger`',
 } as const satisfies Record<string, Need>;

@@ -3,6 +3,7 @@
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { movedBy } from '../money/due.ts';
+import { lookUpInEmptyFolder } from '../trial/empty-folder.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import { answered } from '../trial/steps.ts';
 import type { FreeFunds, HooksTrial } from '../trial/trial.ts';
@@ -28,8 +29,14 @@ export class Funds implements FreeFunds {
   async calibrate(): Promise<void> {
     const { trial, account } = this;
     /** Funds that others share must not be held. */
-    if ((await trial.driver.lookUpElsewhere(await account.plain('post'))) !== 'absent')
-      throw new NotApplicable('the books are not in FINALITY_DATA_DIR, and no `ledger` shows their balances');
+    const elsewhere = await lookUpInEmptyFolder(trial.driver, await account.plain('post'));
+    if (elsewhere !== 'absent') {
+      const seen =
+        elsewhere === 'done'
+          ? 'the books are not in FINALITY_DATA_DIR'
+          : 'lookup gave no definite response in an empty FINALITY_DATA_DIR, so others may share the books';
+      throw new NotApplicable(`${seen}, and no \`ledger\` shows their balances`);
+    }
     const free = await this.measure();
     this.opening = free + account.spent;
     if (await this.cover(free + 1)) await this.failIfGrowing(free);

@@ -9,8 +9,6 @@ import { acrossRestarts } from './request-faults.ts';
 /** For each hook. Each call that is killed uses up an order, and a vendor's stock or funds may cover no more. */
 const MOST_KILLED_CALLS = 24;
 
-const RARE_WORK = 'work that a store does more rarely than once in about twenty orders, such as a rare checkpoint';
-
 /** Repeats a call that may have been killed, and takes its order to the end. */
 async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: Called): Promise<void> {
   /** The kit does not repeat a release that is done. */
@@ -55,7 +53,6 @@ export async function killAtWork(trial: HooksTrial): Promise<void> {
   }
   /** A post that only sends requests has no store of its own. */
   if (killedPosts === 0) return;
-  trial.unseen.add(RARE_WORK);
   /** The killed calls may have been many writes already. */
   const ordersLeft = MOST_KILLED_CALLS - killedPosts;
   if (ordersLeft > 1) await killAfterMany(trial, ordersLeft);

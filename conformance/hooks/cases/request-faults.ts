@@ -23,13 +23,21 @@ import type { HooksTrial } from '../trial/trial.ts';
 
 const MOST_REQUESTS = 6;
 const TRIES_OF_OPEN_ORDER = 3;
-const NO_REQUEST = 'the hook sends no request to the provider';
 const BYPASSED =
   'no request of the hooks has passed the relay to your service, so none has met a fault. Take the URL inside createHooks, as in `createHooks = ({ providerUrl }) => { const client = new Client(providerUrl); … }`. A module or a command also gets that URL in FINALITY_PROVIDER_URL, or in the variable that its file names';
 
 /** Call this after an order was posted. */
 export function expectServiceInUse({ driver }: HooksTrial): void {
-  if (driver.fixture.service !== undefined && !driver.hasSentRequests) throw new NotJudged(BYPASSED);
+  if (driver.fixture.service !== undefined && !driver.hasUsedProviderUrl) throw new NotJudged(BYPASSED);
+}
+
+function withoutRequest({ driver }: HooksTrial): NotApplicable {
+  const usesOtherProtocol = driver.fixture.relay?.asStore !== undefined;
+  return new NotApplicable(
+    usesOtherProtocol
+      ? 'the hook sends no request of HTTP/1.1. The cases hooks-…-statements inject faults into its other traffic'
+      : 'the hook sends no request to the provider',
+  );
 }
 
 const faultsOf = (trial: HooksTrial, hook: HookName, rows: readonly FaultRow[]): readonly Fault[] =>
@@ -118,13 +126,13 @@ export async function meetFaults(trial: HooksTrial, hook: HookName, states = STA
   if (hook === 'reserve') await tryRows(trial, hook, fresh, REQUEST_FAULTS, repeatReserve);
   const quirks = applicable(PROVIDER_QUIRKS, trial, hook);
   if (quirks.length > 0) attempts += await tryRows(trial, hook, firstOf(hook), quirks, concludeAfterQuirk);
-  if (attempts === 0) throw new NotApplicable(NO_REQUEST);
+  if (attempts === 0) throw withoutRequest(trial);
 }
 
 /** A silence takes seconds, so it meets the requests of one state only. */
 export async function meetSilence(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
   if (applicable([SILENCE], trial, hook).length === 0) throw new NotApplicable('the file leaves out the fault "late"');
-  if ((await tryRows(trial, hook, ready, [SILENCE])) === 0) throw new NotApplicable(NO_REQUEST);
+  if ((await tryRows(trial, hook, ready, [SILENCE])) === 0) throw withoutRequest(trial);
 }
 
 /** What the first try has left in memory is gone at the second. */
@@ -152,7 +160,7 @@ export async function meetOutage(trial: HooksTrial, hook: HookName, ready = firs
     for (let [calls, began] = [0, preciseTime()]; !isLongEnough(calls, preciseTime() - began); calls++) {
       const plan: Plan = (_, isWrite) => (isWrite || failsReads ? fault : undefined);
       const { sent } = await trial.blaming(calls > 1 ? givesUp : undefined, () => trial.call(hook, order, plan));
-      if (requests.push(...sent) === 0) throw new NotApplicable(NO_REQUEST);
+      if (requests.push(...sent) === 0) throw withoutRequest(trial);
     }
     if (hook === 'lookUp' || requests.every(({ isWrite }) => isWrite)) break;
   }

@@ -17,6 +17,8 @@ import type { Order } from '../trial/history.ts';
 import { ended, expectReleased, fresh, held, posted, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
+export const NO_STORE = 'only for hooks with a `database`, or with a `provider` that they reach without HTTP/1.1';
+
 /** Without a ledger the orders come out of the vendor's stock, which need cover only about 70. */
 const MOST_POINTS = { withLedger: 40, without: 8 } as const;
 
@@ -69,6 +71,7 @@ export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Pro
   /** A driver that bypasses the relay may still use it for its first contact. */
   await trial.finish('lookUp', trial.driver.order());
   await expectStoresInUse(trial, posted(trial));
+  if (trial.driver.fixture.stores.length === 0) throw new NotApplicable(NO_STORE);
   const most = trial.driver.accounts === undefined ? MOST_POINTS.without : MOST_POINTS.withLedger;
   let attempts = 0;
   for (const [ready, rows] of PATHS[hook]) {

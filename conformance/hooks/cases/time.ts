@@ -2,9 +2,9 @@
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
+import { whyJobsMustNotRunEarly, whyTimeStands } from '../time/may-skip.ts';
 import { isClear, type Order } from '../trial/history.ts';
 import type { Suspect } from '../trial/judge.ts';
-import { whyJobsMustNotRunEarly, whyTimeStands } from '../trial/parts.ts';
 import { answered, ended, expectReleased, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -22,8 +22,6 @@ const LONG_HOLD_MS = 2 * 24 * 3_600_000 + 600_000;
 const LATE_TRIES = 3;
 
 const KILLED_IN_SKIP = `${WITHOUT_TIME}, by a timer: an uncaught error ended the hooks while time was skipped`;
-const LONGER_LIMITS =
-  'a fixed limit of more than an hour on the life of a reservation, which matters if a coordinator asks for a longer TTL';
 const CLOCKS_DISAGREE =
   'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
 
@@ -94,8 +92,10 @@ export async function almostExpire(
   since: number,
   holdMs = order.call.holdMs,
 ): Promise<void> {
-  const passed = `${Math.round((holdMs - LEFT_MS) / 1000)} s of the ${Math.ceil(order.call.holdMs / 1000)} s that reserve was given`;
-  await skip(trial, clock, since + holdMs - LEFT_MS, `${passed} pass`);
+  const [skipped, asked] = [Math.round((holdMs - LEFT_MS) / 1000), Math.ceil(order.call.holdMs / 1000)];
+  const passed = `${skipped} s of a reservation for ${asked} s`;
+  const step = `the clock moves on by ${skipped} s. The reservation was asked for ${asked} s`;
+  await skip(trial, clock, since + holdMs - LEFT_MS, step);
   const expectHeld = async (when: string): Promise<void> => {
     for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
     await anotherOrderComesAndGoes(trial, order);
@@ -154,7 +154,6 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   const order = await held(trial, { holdMs: HOLD_MS });
   const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
-  if (trial.canReserve && !trial.driver.hasProviderRecords) trial.unseen.add(LONGER_LIMITS);
   await expectKnown(trial, await ended(trial, order, 'post'));
   /** A restart ends the timers that a post or a release has started. So orders of both kinds end after the last restart before the day. */
   const laterOrders = [

@@ -5,7 +5,7 @@
 import { sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
-import { type Called, isClear, isProbe, type Order } from '../trial/history.ts';
+import { type Called, type History, isClear, isProbe, type Order } from '../trial/history.ts';
 import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../trial/retries.ts';
 import { answered, expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial, Violation } from '../trial/trial.ts';
@@ -14,7 +14,7 @@ import type { HooksTrial, Violation } from '../trial/trial.ts';
 const MOST_REPEATS = 2;
 
 /** The orders of the control, each of which stands for an order of the failed run. */
-class Twins {
+export class Twins {
   readonly byOriginal = new Map<Order, Order>();
   private readonly accounts = new Map<TestAccount, TestAccount>();
   private readonly accountNames = new Map<unknown, unknown>();
@@ -56,7 +56,7 @@ class Twins {
 }
 
 /** The calls for all orders of the story that has failed. */
-function callsToRepeat({ driver: { history } }: HooksTrial, { order }: Violation): readonly Called[] {
+export function callsToRepeat(history: History, order: Order | undefined): readonly Called[] {
   const ofStory = history.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
   const orders = new Set([order, ...ofStory].flatMap((each) => [each, each?.parent]));
   const calls = history.calls.filter((called) => orders.has(called.order));
@@ -78,7 +78,7 @@ async function expectFreeFunds(trial: HooksTrial, { hook }: Called, twin: Order)
     );
 }
 
-async function repeat(trial: HooksTrial, called: Called, twin: Order): Promise<void> {
+export async function repeat(trial: HooksTrial, called: Called, twin: Order): Promise<void> {
   const { hook } = called;
   if (isProbe(called)) {
     const wasHeld = trial.driver.history.calls.some(
@@ -113,12 +113,17 @@ async function startAnew(trial: HooksTrial): Promise<void> {
   throw new Error('the hooks give no definite response');
 }
 
-async function control(trial: HooksTrial, violation: Violation, twins: Twins): Promise<void> {
-  const { driver } = trial;
-  const calls = callsToRepeat(trial, violation);
+/** Leaves the failed run behind: its open calls, its late requests and its balances. */
+export async function prepareControl({ driver, money }: HooksTrial): Promise<void> {
   await waitUntil(async () => driver.openCalls === 0, TIMEOUT_MS);
   driver.provider.dropLate();
-  trial.money.startOver();
+  money.startOver();
+}
+
+async function control(trial: HooksTrial, violation: Violation, twins: Twins): Promise<void> {
+  const { driver } = trial;
+  const calls = callsToRepeat(driver.history, violation.order);
+  await prepareControl(trial);
   await startAnew(trial);
   driver.beginStory();
   for (const called of calls) await repeat(trial, called, twins.of(called.order));

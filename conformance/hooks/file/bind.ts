@@ -1,5 +1,18 @@
 /**
- * Compiles the routes of an effects file into a binding for the kit and, apart from it, a sample act for tests.
+ * Turns the routes of an effects file into a *binding*, which says where each value of a request comes from. The file has one example
+ * payment, and the kit must send the payment of any act. For these routes
+ *
+ *     prepare: { call: POST /payments, body: { order: "{order}", amount: 900 } }
+ *     commit:  { call: POST /payments/:id/capture, body: { amount: 900, final: true } }
+ *
+ * the result is
+ *
+ *     binding  prepare  POST /payments               order: the hook's key, amount: act.amount
+ *              commit   POST /payments/{id}/capture  amount: act.amount, final: the constant true
+ *     sample   { amount: 900 }
+ *
+ * So a literal of the first request is a *sample*: it stands for the field of the act at the same place. The tests use the samples as
+ * their act. A literal of a later request is that field again if it has the same place, and otherwise a constant.
  *
  * No sample may remain in a binding, since it would be paid in production. So a file is refused if a literal may be a sample and has no
  * place in the act: a number, or the name or value of a sample, in a later body, `where`, a path, a query, a header, or beside a
@@ -28,11 +41,16 @@ export interface Bound {
   readonly sample: Readonly<Record<string, unknown>>;
 }
 
-/** The source of a literal that `bind` does not name. Undefined: that is told of each of its members. */
+/**
+ * Decides where the value for a literal at this path of a body comes from, unless `bind` says so. With `in doubt`, the file is refused.
+ * Undefined is for an object whose fields are decided one by one.
+ */
 type Rule = (literal: unknown, path: Path) => Term | 'in doubt' | undefined;
 
 const namesIn = (template: unknown): readonly string[] => placeholdersIn(JSON.stringify(template ?? null));
+/** Whether it has no placeholder. */
 const isPlain = (template: unknown): boolean => namesIn(template).length === 0;
+/** Whether it has a placeholder for a field of the act, such as {amount}. */
 const namesAct = (template: unknown): boolean =>
   namesIn(template).some((name) => !/^(order|key|id|env\..*)$/.test(name));
 const literalsIn = (template: unknown): readonly unknown[] =>
@@ -43,7 +61,7 @@ const isNumeric = (value: unknown): boolean =>
   typeof value === 'number' || /^([A-Z]{3} ?|\p{Sc})?-?\d[\d.,]*( ?[A-Z]{3})?$/u.test(String(value));
 const isFlag = (value: unknown): boolean => value === null || typeof value === 'boolean';
 const isNote = (path: Path): boolean => path.slice(0, -1).includes('metadata');
-/** It stands by itself, unlike those of "{amount}.00" and "2026-{order}". */
+/** A number that stands by itself in a text, unlike those of "{amount}.00" and "2026-{order}". */
 const FREE_NUMBER = /(^|[\s:=>"'(\p{Sc}])\d[\d.]*($|[\s,;&<"')}])/u;
 const wordsIn = (text: unknown): string => ` ${`${text}`.replace(/[^\p{L}\d_]+/gu, ' ').trim()} `;
 const constant = (value: unknown): Term => ({ from: 'constant', value });
@@ -133,6 +151,7 @@ class Binder {
     };
   }
 
+  /** A literal is a field of the act if the first request has a sample at its place. Any other must not look like a sample. */
   private laterRule({ verb }: Route): Rule {
     return (literal, path) => {
       if (this.sampled.some((each) => beginsWith(path, each))) return { from: 'act', path };
@@ -149,7 +168,7 @@ class Binder {
     return (same ?? leaves.find(([each]) => !isNumeric(name) && each.split('.').at(-1) === name))?.[0];
   }
 
-  /** `place`: in the route, such as body, payment, amount. */
+  /** Binds the value that the file has at `place` of the route, such as body, payment, amount. */
   private term(route: Route, place: Path, template: unknown, rule: Rule): Term {
     const [pointer, path] = [pointerOf(place), place.slice(1)];
     const isSplit = isObject(template) && Object.keys(route.bind ?? {}).some((each) => each.startsWith(`${pointer}/`));
@@ -183,7 +202,7 @@ class Binder {
     return source === 'constant' ? constant(literal) : { from: 'act', path: source.split('.').slice(1) };
   }
 
-  /** The sample act has a list where the body has one. */
+  /** Adds a literal to the sample act, which has a list where the body has one. */
   private keep(path: Path, literal: unknown, body: unknown): void {
     this.sampled.push(path);
     let holder = this.sample;

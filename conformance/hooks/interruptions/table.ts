@@ -297,6 +297,11 @@ export const SCHEDULED_IN_STORES: readonly Interruption[] = [
   ...STORE_FAULTS,
 ];
 
+/** The same rows by name, as a schedule and the manual describe them. */
+export const FAULTS_IN_STORES: Readonly<Record<string, { readonly text: string }>> = Object.fromEntries(
+  SCHEDULED_IN_STORES.map(({ name, text }) => [name, { text: `the call is stopped, and ${text}` }]),
+);
+
 /** The rows that a call of this hook can meet in this trial. */
 export function applicable<Row extends Interruption>(
   rows: readonly Row[],

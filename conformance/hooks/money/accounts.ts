@@ -106,6 +106,14 @@ export class Accounts {
     return this.read(await this.idOf(account));
   }
 
+  /** Opens the account of this order in other books too, and returns the act that the order has there. */
+  async openAlsoIn(ledger: BoundLedger, order: Order): Promise<Order['call']['act']> {
+    const charge = this.of(order);
+    if (charge === undefined) return order.call.act;
+    const id = await this.idOf(charge.account);
+    return this.actOf(idIn(await ledger.open(String(id), charge.account.funds)) ?? id, charge.amount);
+  }
+
   private chargeWith(act: object): Charge | undefined {
     return [...this.charges].find(([order]) => order.call.act === act)?.[1];
   }

@@ -108,6 +108,23 @@ export class MoneyComparison {
     return paidBefore !== undefined && (await accounts.balanceOf(charge.account)).paid === paidBefore + charge.amount;
   }
 
+  /** Whether the ledger still has the balance from before the post of this order, although that post was done. */
+  async lacksPayment(order: Order): Promise<boolean> {
+    const { accounts } = this.driver;
+    const account = accounts?.of(order)?.account;
+    const position = this.positions.get(order);
+    if (accounts === undefined || account === undefined || accounts.hasForeignAct || position?.state !== 'paid')
+      return false;
+    if (!this.uncompared.has(account) || !this.isCertain(account.orders.keys())) return false;
+    const wasHeld = this.driver.fixture.canReserve && order.parent === undefined;
+    const others = [...account.orders.keys()].flatMap((each) =>
+      each === order ? [] : (this.positions.get(each) ?? []),
+    );
+    const before = dueOf(account.funds, [...others, { ...position, state: wasHeld ? 'held' : 'none' }]);
+    const found = await accounts.balanceOf(account);
+    return differenceOf(found, before) === undefined && differenceOf(found, this.dueIn(account)) !== undefined;
+  }
+
   /** The account of this order is not compared, unless it gets a further call. */
   forget(order: Order): void {
     const account = this.driver.accounts?.of(order)?.account;

@@ -24,8 +24,6 @@ export interface Books {
   canHave?(request: Request, quirk: Quirk): boolean;
   /** Called between two calls of the hooks. */
   decidePending?(): void;
-  /** What a report may show of the request's URL, if not all of it. Only the vendor's own service has this. */
-  shownUrl?(request: Request): string;
   /** Keys are forgotten, short holds expire, and the search catches up, as far as the provider has these. */
   passDay(): void;
 }

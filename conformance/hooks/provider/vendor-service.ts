@@ -1,12 +1,11 @@
-/** The vendor's own HTTP service as the provider. It runs already, or the harness starts it. Nothing is known of its routes. */
-import { forwarded } from '../../harness/mocks/upstream.ts';
+/** The vendor's own service as the provider. It runs already, or the harness starts it. Nothing is known of its routes. */
 import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import type { Launch } from '../../io/launch/process.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { Program } from '../../kit/hooks/program.ts';
-import type { Books } from './books.ts';
+import { secretsHider } from './url-secrets.ts';
 
 export interface VendorService {
   /** For the test's own functions and commands. No fault is injected there. */
@@ -27,15 +26,17 @@ export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
   readonly turnName: string;
   /** The host of a service that is not on this machine. */
   readonly remoteHost?: string | undefined;
+  /** Hides the parts of the service's URL that may be a secret. */
+  readonly withoutSecrets?: (text: string) => string;
   open(request: ServiceRequest): Promise<VendorService>;
 }
 
 const CONNECT_MS = 10_000;
-const HOW_TO_LISTEN = 'it must serve HTTP on 127.0.0.1, at the port in the variable PORT';
+const HOW_TO_LISTEN = 'it must listen on 127.0.0.1, at the port in the variable PORT';
 /** The next test or schedule usually begins within so long, and then needs no new start. */
 const LINGER_MS = 300;
 
-function addressOf({ protocol, hostname, port }: URL): TcpAddress {
+export function addressOf({ protocol, hostname, port }: URL): TcpAddress {
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (protocol === 'https:' ? 443 : 80) };
 }
 
@@ -46,6 +47,7 @@ export function runningService(directUrl: string): ServiceSource {
   return {
     isStarted: false,
     remoteHost,
+    withoutSecrets: secretsHider(directUrl),
     turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
     async open() {
       if (await isListening(address, CONNECT_MS)) return { directUrl, isStarted: false };
@@ -116,29 +118,3 @@ export const sharedService = (command: string): ServiceSource => ({
     return service.open(command, request);
   },
 });
-
-/** The URL of the service with the relay in the place of its scheme, host and port. Its login and its path stay as they were written. */
-export const throughRelay = (directUrl: string, relayUrl: string): string =>
-  directUrl.replace(/^https?:\/\/([^/?#]*@)?[^/?#]*/i, (_, login = '') => `http://${login}${new URL(relayUrl).host}`);
-
-/** Passes each request on. The service keeps its own books, so there are no records here. */
-export function forwardingTo({ directUrl }: VendorService, signal: AbortSignal): Books {
-  const { origin, pathname } = new URL(directUrl);
-  const prefix = pathname.replace(/\/$/, '');
-  return {
-    entries: [],
-    hasHolds: false,
-    compared: [],
-    async carryOut({ raw }) {
-      const reply = await forwarded(origin, raw, signal);
-      const { location } = reply.headers;
-      if (location?.startsWith(`${origin}/`) !== true) return reply;
-      /** A client that follows the header must not leave the relay. */
-      const relayed = `http://${raw.headers.host}${location.slice(origin.length)}`;
-      return { ...reply, headers: { ...reply.headers, location: relayed } };
-    },
-    /** The prefix and the query may hold a credential. */
-    shownUrl: ({ path }) => (path.startsWith(prefix) ? path.slice(prefix.length) : path) || '/',
-    passDay: () => {},
-  };
-}

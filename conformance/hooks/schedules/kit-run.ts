@@ -13,7 +13,7 @@ import { ReferenceSink } from '../../kit/sink/reference-sink.ts';
 import { define, type HooksCase } from '../cases/cases.ts';
 import { expectServiceInUse } from '../cases/request-faults.ts';
 import { expectStoresInUse } from '../cases/store-faults.ts';
-import { applicable, SCHEDULED_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../interruptions/table.ts';
+import { applicable, FAULTS_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../interruptions/table.ts';
 import type { Order } from '../trial/history.ts';
 import { PAUSES_MS } from '../trial/retries.ts';
 import { ended, expectReleased } from '../trial/steps.ts';
@@ -127,9 +127,7 @@ export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
     ...WIRE_FAULTS,
   },
   givenFaults: {
-    ...Object.fromEntries(
-      SCHEDULED_IN_STORES.map(({ name, text }) => [name, { text: `the call is stopped, and ${text}` }]),
-    ),
+    ...FAULTS_IN_STORES,
     [WAIT.fault]: { text: 'almost all the time of the reservation passed' },
   },
   defaultRuns: () => 24,

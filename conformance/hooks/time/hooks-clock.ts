@@ -31,7 +31,6 @@ const REST_MS = 3_000;
 
 const OUTSIDE_FUNCTION =
   'timers that the hooks start outside createHooks and their calls, as at import, other threads or processes, and SQLite: their clocks were not moved. hooks:module:FILE moves all clocks of a module';
-const OUTSIDE_PROCESS = 'jobs and servers that the hooks do not start themselves: their clocks were not moved';
 const UNFINISHED =
   'what a job does in the end, since it was still sending statements when the test went on. Begin with empty tables';
 const OF_SERVICE = "expiry by the service's own clock, which stood still";
@@ -96,11 +95,11 @@ export class HooksClock {
   /** Lines for `Not tested`. */
   get unmoved(): readonly string[] {
     const { whyNotOfHooks } = this;
-    const outside = this.setting.isOfFunction ? OUTSIDE_FUNCTION : OUTSIDE_PROCESS;
+    const outside = this.setting.isOfFunction ? [OUTSIDE_FUNCTION] : [];
     return [
       ...(this.isJobUnfinished ? [UNFINISHED] : []),
       ...this.unmovedOfServers,
-      whyNotOfHooks === undefined ? outside : `the clock and the timers of the hooks, since ${whyNotOfHooks}`,
+      ...(whyNotOfHooks === undefined ? outside : [`the clock and the timers of the hooks, since ${whyNotOfHooks}`]),
     ];
   }
 

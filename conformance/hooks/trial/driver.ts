@@ -4,10 +4,10 @@ import { createHash } from 'node:crypto';
 import type { TrialOptions } from '../../harness/trial.ts';
 import { preciseTime, wallTime } from '../../io/clock.ts';
 import { Unanswered } from '../../io/could-not-run.ts';
-import { formOf, hear, type Transport } from '../../kit/hooks/wire.ts';
-import { type HookCall, type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
+import { formOf, type Heard, hear, type Transport } from '../../kit/hooks/wire.ts';
+import { type HookCall, type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
-import { Fixture, type Hooked, inOtherFixture } from '../fixture/fixture.ts';
+import { Fixture, type FixtureNeeds, type Hooked } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
 import { Accounts, type Charge, CURRENCY, newAccount } from '../money/accounts.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
@@ -26,12 +26,23 @@ import { isMute, TIMEOUT_MS } from './retries.ts';
 const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
 
 /** The call of one hook, with the keys that the kit would give it. */
-function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
+export function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
   const { idempotencyKey, reservationId: key, handleId } = call;
   if (idempotencyKey !== '') return call;
   if (!canReserve || call.parent !== undefined) return { ...call, idempotencyKey: key, reservationId: '' };
   if (hook === 'reserve') return { ...call, idempotencyKey: key, reservationReference: '' };
   return { ...call, idempotencyKey: hook === 'release' ? `release ${key}` : handleId };
+}
+
+/** The response with each text that the hooks have made up changed. The reference stays, since later calls need it. */
+function mapTexts(heard: Heard, change: (text: string) => string): Heard {
+  const { why, response, thrown } = heard;
+  return {
+    ...heard,
+    ...(why !== undefined && { why: change(why) }),
+    ...(response !== undefined && { response: change(response) }),
+    ...(thrown !== undefined && { thrown: { ...thrown, message: change(thrown.message) } }),
+  };
 }
 
 /** No situation has more orders at once. */
@@ -46,6 +57,7 @@ const namesOf = ({ call }: Order): readonly string[] =>
 
 export class HooksDriver {
   readonly history: History = { orders: [], calls: [], events: [], kills: 0 };
+  readonly hooked: Hooked;
   readonly fixture: Fixture;
   readonly provider: ProviderServer;
   /** Null until the first start of a run. */
@@ -58,19 +70,16 @@ export class HooksDriver {
   private readonly unanswered = new Set<Called>();
   /** A function goes on after an uncaught error or `process.exit`. A process would not, so nobody hears what these calls return. */
   private readonly openAtDeath = new WeakSet<Called>();
-  private readonly hooked: Hooked;
   private readonly options: TrialOptions;
   /** Nothing may start the hooks again before their folder is rolled back. */
   private killing: Promise<void> | undefined;
 
   /** `options.name` begins the ids of its orders. */
-  constructor(hooked: Hooked, options: TrialOptions, records: Records | null, skipsTime: boolean) {
+  constructor(hooked: Hooked, options: TrialOptions, records: Records | null, needs: FixtureNeeds) {
     this.hooked = hooked;
     this.options = options;
     this.records = records;
-    this.fixture =
-      (skipsTime ? undefined : options.spare?.take(Fixture)) ??
-      new Fixture(hooked, options, { skipsTime, watchesSockets: records === null });
+    this.fixture = (needs.skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(hooked, options, needs);
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
     this.fixture.onDriverError = () => {
       for (const called of this.unanswered) this.openAtDeath.add(called);
@@ -81,7 +90,7 @@ export class HooksDriver {
   }
 
   async start(): Promise<void> {
-    this.options.transcript?.keepLog(() => this.fixture.log);
+    this.options.transcript?.keepLog(() => this.fixture.withoutSecrets(this.fixture.log));
     await this.fixture.start();
     this.canReverse = await this.fixture.connection.canReverse();
     this.accounts ??= this.fixture.ledger && new Accounts(this.fixture.ledger);
@@ -132,6 +141,11 @@ export class HooksDriver {
 
   get hasSentRequests(): boolean {
     return this.history.calls.some(({ sent }) => sent.length > 0);
+  }
+
+  /** Whether anything has come to `providerUrl`, in whichever protocol. */
+  get hasUsedProviderUrl(): boolean {
+    return this.hasSentRequests || this.fixture.relay?.asStore !== undefined;
   }
 
   /** A store, or a row in it, may keep the lock of a lost connection until its lease is over. */
@@ -227,7 +241,7 @@ export class HooksDriver {
     history.calls.push(called);
     history.events.push({ type: 'call', called });
     const returned = await ended.finally(() => this.unanswered.delete(called));
-    const heard = this.openAtDeath.has(called) ? KILLED : returned;
+    const heard = this.openAtDeath.has(called) ? KILLED : mapTexts(returned, fixture.withoutSecrets);
     called.endedAt = preciseTime();
     if (hook !== 'lookUp' && isClear(heard.outcome))
       power?.committed(fixture.dataDir, `${name} answered ${heard.outcome}`);
@@ -240,15 +254,6 @@ export class HooksDriver {
     const { file, where } = this.hooked.source;
     if ((file?.spec.run ?? where).startsWith('stdio:') && isMute(history)) throw new Unanswered(MUTE);
     return answered;
-  }
-
-  /** What hooks that start in another folder say of this effect. It ends those of this trial, which may have a fixed port. */
-  async lookUpElsewhere({ call }: Order): Promise<Outcome> {
-    if (this.fixture.sharesStore || this.fixture.service !== undefined) return 'done';
-    await this.fixture.connection.kill();
-    const lookUp = callFor('lookUp', call, this.fixture.canReserve);
-    const ask = ({ connection }: Fixture) => hear(connection.send, 'lookUp', lookUp, TIMEOUT_MS);
-    return (await inOtherFixture(this.hooked, this.fixture.dataDir, ask)).outcome;
   }
 
   /** By the provider, else by the program's list, else by what the hooks have said so far. */

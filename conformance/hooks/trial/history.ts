@@ -54,6 +54,14 @@ export function kindOfFault({ kills, effect, reply }: Fault): FaultKind {
 /** The fault that a call's request with this index meets. */
 export type Plan = (index: number, isWrite: boolean) => Fault | undefined;
 
+/** What a request has done to an entry of the provider. */
+export interface Change {
+  readonly entry: Entry;
+  readonly to: Entry['state'];
+  /** The entry belongs to the order of the request. */
+  readonly isOwn: boolean;
+}
+
 export interface Sent {
   readonly path: string;
   fault: Fault | undefined;
@@ -62,9 +70,11 @@ export interface Sent {
   /** The request was late, and has arrived by now. */
   hasArrivedLate?: true;
   readonly isWrite: boolean;
-  readonly changes: { readonly entry: Entry; readonly to: Entry['state']; readonly isOwn: boolean }[];
+  readonly changes: Change[];
   /** A call for another order has sent the same path and key. */
   readonly isShared: boolean;
+  /** The other calls of the same key that were open. Nothing shows which of the calls has sent the request. */
+  readonly otherSenders: readonly Called[];
 }
 
 export interface Called extends Partial<Heard> {
@@ -145,6 +155,8 @@ export interface Count {
   readonly gone?: number | undefined;
   /** No books were read: it follows from the responses so far. */
   readonly isInferred?: boolean;
+  /** A post was done, and the ledger does not show its payment yet. */
+  readonly isMissingInLedger?: boolean;
   /** What `list` shows of them. */
   readonly items?: readonly unknown[];
 }

@@ -10,8 +10,8 @@ import type { Circumstances } from '../../../properties/results/reasons/hooks.ts
 import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Thrown, thrownText } from '../../io/thrown.ts';
 import { asText } from '../../io/values.ts';
-import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
-import { type Answered, type Called, type Count, type History, nameOf, type Order } from './history.ts';
+import { type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
+import { type Answered, type Called, type Change, type Count, type History, nameOf, type Order } from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
 
@@ -56,35 +56,42 @@ function counted({ held, posted }: Count): string {
   return `the books have ${[...some(held, 'hold'), ...some(posted, 'effect')].join(' and ')} for that key`;
 }
 
-/** What a call has done at the provider. `compared`: the members of the act that the provider keeps. */
+/**
+ * What a call has done at the provider. If several calls of its key were open, a request is wrong only if none of them may send it.
+ * `compared`: the members of the act that the provider keeps.
+ */
 export function judgeChanges(called: Called, compared: readonly string[]): Breach | undefined {
-  const { hook, order, sent } = called;
-  const { call, phase } = order;
-  for (const { entry, to, isOwn } of sent.flatMap(({ changes }) => changes)) {
-    if (!isOwn)
-      return { hook, code: 'hooks/wrong-thing', saw: `${callText(called)} changed what belongs to another key` };
-    /** A post that has answered unknown may go on in the background. */
-    if (hook === 'lookUp' && phase === 'posting') continue;
-    if (hook === 'lookUp' || (to === 'stands' && hook !== 'post'))
-      return {
-        hook,
-        code: 'hooks/wrong-step',
-        saw: `${callText(called)} ${to === 'stands' ? 'made the effect' : 'changed a hold'}`,
-      };
-    if (hook === 'release' || to === 'gone') continue;
-    if (order.parent !== undefined && entry.reverses === undefined)
-      return { hook, code: 'hooks/wrong-step', saw: 'reverse made a hold or a charge, and no refund' };
-    for (const name of compared) {
-      const [is, wanted] = [asText(entry.fields[name]), asText(call.act[name])];
-      if (is !== wanted && !(name === 'currency' && is?.toUpperCase() === wanted))
-        return { hook, code: 'hooks/other-act', saw: `${name} is "${is}" at the provider, and "${wanted}" in the act` };
-    }
-    if (hook === 'reserve' && (entry.lastsMs ?? call.holdMs) < call.holdMs) {
-      const saw = `the hold lasts ${(entry.lastsMs ?? 0) / 1000} s, and ${call.holdMs / 1000} s were asked for`;
-      return { hook, code: 'hooks/hold-ends-early', saw };
-    }
+  for (const request of called.sent) {
+    const breachBy = (sender: Called): Breach | undefined =>
+      request.changes.map((change) => judgeChange(sender, change, compared)).find((breach) => breach !== undefined);
+    const breach = breachBy(called);
+    if (breach !== undefined && request.otherSenders.every(breachBy)) return breach;
   }
   return undefined;
+}
+
+function judgeChange(called: Called, { entry, to, isOwn }: Change, compared: readonly string[]): Breach | undefined {
+  const { hook, order } = called;
+  const { call, phase } = order;
+  if (!isOwn)
+    return { hook, code: 'hooks/wrong-thing', saw: `${callText(called)} changed what belongs to another key` };
+  /** A post that has answered unknown may go on in the background. */
+  if (hook === 'lookUp' && phase === 'posting') return undefined;
+  if (hook === 'lookUp' || (to === 'stands' && hook !== 'post')) {
+    const saw = `${callText(called)} ${to === 'stands' ? 'made the effect' : 'changed a hold'}`;
+    return { hook, code: 'hooks/wrong-step', saw };
+  }
+  if (hook === 'release' || to === 'gone') return undefined;
+  if (order.parent !== undefined && entry.reverses === undefined)
+    return { hook, code: 'hooks/wrong-step', saw: 'reverse made a hold or a charge, and no refund' };
+  for (const name of compared) {
+    const [is, wanted] = [asText(entry.fields[name]), asText(call.act[name])];
+    if (is !== wanted && !(name === 'currency' && is?.toUpperCase() === wanted))
+      return { hook, code: 'hooks/other-act', saw: `${name} is "${is}" at the provider, and "${wanted}" in the act` };
+  }
+  if (hook !== 'reserve' || (entry.lastsMs ?? call.holdMs) >= call.holdMs) return undefined;
+  const saw = `the hold lasts ${(entry.lastsMs ?? 0) / 1000} s, and ${call.holdMs / 1000} s were asked for`;
+  return { hook, code: 'hooks/hold-ends-early', saw };
 }
 
 /** `mayLag`: a service is not blamed for what its own provider has not told it. */
@@ -92,6 +99,11 @@ export function judgeAnswer(called: Called, before: Count, after: Count, mayLag:
   const { hook, outcome, sent } = called;
   const code = untruthOf(called, before, after, mayLag);
   if (code === undefined) return undefined;
+  if (code === 'hooks/look-up-lags' && before.isMissingInLedger === true) {
+    const post = `${hookFor('post', called.order.call)}(${called.order.name})`;
+    const saw = `${post} returned "done", and afterwards neither the ledger nor lookup showed its effect. Expected "done" only with an effect.`;
+    return { hook: 'post', code: 'hooks/done-without-effect', saw };
+  }
   const isShared = code !== 'hooks/twice' && sent.some((each) => each.isShared && each.fault === undefined);
   const isRepeat = called.phaseBefore === PHASE_AFTER[hook] && hook !== 'lookUp';
   const got = `${isRepeat ? 'A repeated ' : ''}${callText(called)} returned "${outcome}"`;
@@ -123,6 +135,10 @@ function expectedFor(code: Code, { hook, storeFault }: Called): string {
       return `"unknown", since ${storeFault ? 'a statement' : 'a request to the provider'} had failed`;
   }
 }
+
+/** Whether the call has not done its work at all, as opposed to doing something wrong. A request that does not get through looks so. */
+export const isFailureOfCall = ({ code }: Breach): boolean =>
+  ['hooks/throws', 'hooks/never-clear', 'hooks/key-shared', 'hooks/refused-without-reason'].includes(code);
 
 /** Of a hook that has given no definite response in all its tries. */
 export function judgeLastTry(called: Answered, count: Count): Breach {

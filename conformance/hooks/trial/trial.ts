@@ -13,7 +13,10 @@ import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '
 import type { Hooked } from '../fixture/fixture.ts';
 import { takeTurn } from '../fixture/turns.ts';
 import { BROKEN_BEFORE, MoneyComparison } from '../money/comparison.ts';
+import { PausePointChoice } from '../pause-points/choice.ts';
+import { whyTimeStands } from '../time/may-skip.ts';
 import { HooksDriver } from './driver.ts';
+import { findRecords } from './find-records.ts';
 import {
   type Answered,
   type Called,
@@ -29,6 +32,7 @@ import {
 import {
   attributed,
   type Breach,
+  isFailureOfCall,
   judgeAnswer,
   judgeBooks,
   judgeChanges,
@@ -40,7 +44,6 @@ import {
 } from './judge.ts';
 import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
 import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
-import { findRecords, PausePointChoice, whyTimeStands } from './parts.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from './retries.ts';
 
 export type HooksTarget = Target & Hooked;
@@ -48,20 +51,25 @@ export type HooksTarget = Target & Hooked;
 export interface Learnt {
   readonly records: Records | null;
   readonly canReserve: boolean;
+  readonly canReverse: boolean;
   readonly hasLedger: boolean;
+  /** The vendor's service refuses the relay's address in `Host`. */
+  readonly needsOwnHost: boolean;
   /** The hooks have written to their data folder. */
   readonly hasFiles: boolean;
   /** The kinds of pause points at which a relay can inject faults. */
   readonly relayed: readonly string[];
   /** How these hooks could be led through a relay. */
   readonly wayToRelay: string | null;
+  /** A line if a response of the service has linked to its own address. */
+  readonly ownLinks: readonly string[];
   /** A line for each address that the hooks were seen to call directly. */
   readonly bypasses: readonly string[];
   /** A line for what their effects file asks for in vain. */
   readonly ofFile: readonly string[];
   /** What the cases could not look for, as lines under `Not tested`. */
   readonly unseen: readonly string[];
-  /** The same for time. A case that has tried to skip some always leaves a line. */
+  /** The same for time. */
   readonly unmovedClocks: readonly string[];
 }
 
@@ -81,6 +89,12 @@ export interface Violation {
   readonly events: readonly number[];
 }
 
+/** A call that has not done its work, although nothing has interrupted it. */
+export interface FailedCall extends Pick<Violation, 'order' | 'history'> {
+  /** A whole sentence. */
+  readonly saw: string;
+}
+
 /** What a trial must know of its case before the hooks start. */
 export interface Demands {
   /** Why the case does not apply, as far as that is known without a start. */
@@ -89,6 +103,8 @@ export interface Demands {
 }
 
 type Call = readonly [HookName, Order, (Plan | undefined)?];
+
+const snapshotOf = (live: History): History => ({ ...live, calls: [...live.calls], events: [...live.events] });
 
 const withStop = (breach: Breach, order: Order | undefined): Breach =>
   order?.stop === undefined ? breach : { ...breach, saw: `${order.stop}. ${breach.saw}` };
@@ -118,6 +134,12 @@ export class HooksTrial extends Trial {
   lockedOutMs = 0;
   /** The first violation, if only a control run can show its cause. */
   unexplained: Violation | undefined;
+  /** The first such call, of which a control must show that the relay is not to blame. */
+  failedWithoutFault: FailedCall | undefined;
+  /** See `Learnt.needsOwnHost`. */
+  needsOwnHost: boolean;
+  /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing to a relay of bytes. */
+  readonly speaksOnlyHttp: boolean;
   private readonly demands: Demands;
   private readonly stopWebhooks: () => void;
   private readonly zero = preciseTime();
@@ -129,10 +151,15 @@ export class HooksTrial extends Trial {
   private violationsOfControl: Violation[] | undefined;
   private isOver = false;
 
-  constructor(options: TrialOptions, records: Records | null, demands: Demands = {}) {
+  constructor(options: TrialOptions, learnt: Learnt, demands: Demands = {}) {
     super(options);
+    const { records, needsOwnHost, relayed } = learnt;
     const hasClock = demands.skipsTime === true && whyTimeStands(options, this.source) === undefined;
-    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, hasClock);
+    /** The case that has learnt of `Host` has ended before it could see every connection. */
+    const needs = { skipsTime: hasClock, watchesSockets: records === null || needsOwnHost, needsOwnHost };
+    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, needs);
+    this.needsOwnHost = needsOwnHost;
+    this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
     this.demands = demands;
@@ -187,6 +214,7 @@ export class HooksTrial extends Trial {
   unlessHopeless<T>(work: Promise<T>): Promise<T> {
     return work.catch((error: unknown) => {
       const { accounts, fixture } = this.driver;
+      if (error instanceof Error) error.message = fixture.withoutSecrets(error.message);
       const isOfSetUp =
         error instanceof CouldNotRun &&
         (error.fault === 'adapter' || accounts?.isOpeningChecked === false || fixture.problem !== undefined);
@@ -234,9 +262,14 @@ export class HooksTrial extends Trial {
     return all;
   }
 
-  /** A service shows no records of its keys, so its ledger tells whether a lookup must find a payment. */
+  /**
+   * A service shows no records of its keys, so its ledger tells whether a lookup must find a payment. And if a lookup misses the payment of
+   * a post that was done, the ledger tells which of the two hooks is wrong.
+   */
   private async countBefore([hook, order]: Call): Promise<Count> {
     const count = await this.review(order);
+    if (hook === 'lookUp' && count.isInferred === true && count.posted === 1)
+      return { ...count, isMissingInLedger: await this.money.lacksPayment(order) };
     const asksLedger = hook === 'lookUp' && count.posted === undefined && this.driver.fixture.service !== undefined;
     return asksLedger && (await this.money.showsPayment(order)) ? { ...count, posted: 1 } : count;
   }
@@ -293,6 +326,16 @@ export class HooksTrial extends Trial {
     if (this.violationsOfControl === undefined) super.check(check);
   }
 
+  /** Whether the work ends without a violation or an error. From now on, no check counts for the verdict. */
+  passesAsControl(work: () => Promise<void>, violations: Violation[] = []): Promise<boolean> {
+    this.violationsOfControl = violations;
+    this.suspect = undefined;
+    return work().then(
+      () => true,
+      () => false,
+    );
+  }
+
   /** Runs the control of the first violation, and lets that violation say what the control has shown. */
   async controlled(
     violation: Violation,
@@ -302,12 +345,7 @@ export class HooksTrial extends Trial {
     const { hook, code } = violation.breach;
     const [check = {}] = this.failures;
     const violations: Violation[] = [];
-    this.violationsOfControl = violations;
-    this.suspect = undefined;
-    const hasPassed = await control().then(
-      () => true,
-      () => false,
-    );
+    const hasPassed = await this.passesAsControl(control, violations);
     if (hasPassed) Object.assign(check, checkOf(violation, interruptedBy(violation.history, hook, violation.order)));
     const simpler = hasPassed ? undefined : violations.find(({ order }) => isTwin(order));
     if (simpler === undefined) return;
@@ -315,12 +353,17 @@ export class HooksTrial extends Trial {
     const circumstances = withoutInterruption(simpler.history, simpler.breach.hook, simpler.order);
     Object.assign(check, checkOf(simpler, { ...circumstances, ...(!isSameBug && { foundAs: `${hook} ${code}` }) }));
     this.shown = simpler.history;
+    this.noteIfCallHasFailed(simpler);
+  }
+
+  private noteIfCallHasFailed({ breach, order, history }: Violation): void {
+    if (isFailureOfCall(breach)) this.failedWithoutFault ??= { saw: breach.saw, order, history };
   }
 
   /** Only the first violation of a case counts, since calls that were open beside it may fail for its sake. */
-  private fail(breach: Breach, order: Order | undefined, failed?: Called | Order, mayBeLate = false): never {
-    const live = this.driver.history;
-    const history = { ...live, calls: [...live.calls], events: [...live.events] };
+  private fail(found: Breach, order: Order | undefined, failed?: Called | Order, mayBeLate = false): never {
+    const breach = { ...found, saw: this.driver.fixture.withoutSecrets(found.saw) };
+    const history = snapshotOf(this.driver.history);
     const violation = { breach, order, history, events: eventsShowing(history, breach.hook, failed) };
     this.violationsOfControl?.push(violation);
     if (this.shown === undefined) {
@@ -334,7 +377,10 @@ export class HooksTrial extends Trial {
   private firstCircumstances(violation: Violation): Circumstances {
     const { breach, history, order } = violation;
     if (hasWaited(history)) return { after: 'wait' };
-    if (!hasInterruption(history)) return withoutInterruption(history, breach.hook, order);
+    if (!hasInterruption(history)) {
+      this.noteIfCallHasFailed(violation);
+      return withoutInterruption(history, breach.hook, order);
+    }
     if (this.options.power !== undefined) return interruptedBy(history, breach.hook, order);
     if (breach.isOfInvariant !== true) this.unexplained = violation;
     return { after: 'unknown' };
@@ -364,7 +410,12 @@ export class HooksTrial extends Trial {
     const hasLedger = driver.accounts !== undefined;
     const control = driver.order(isActUnique && !hasLedger ? { act } : {});
     const { outcome } = await driver.aside(() => driver.ask(refused.hook, control));
-    if (outcome === 'refused') throw lackOfFunds(refused, accepted, hasLedger);
+    if (outcome !== 'refused') return;
+    const { order } = refused;
+    const saw = `${nameOf(refused)}(${order.name}) returned "refused".`;
+    if (!hasInterruption(driver.history))
+      this.failedWithoutFault ??= { saw, order, history: snapshotOf(driver.history) };
+    throw lackOfFunds(refused, accepted, hasLedger);
   }
 
   override interruption = () => (this.driver.isInCall ? () => void this.driver.kill() : undefined);

@@ -34,7 +34,6 @@ describe('a post that stores a mark just before its booking', () => {
     const run = await runConformance('sink', journal(), KILLS);
     expect(run.exitCode, run.text).toBe(0);
     expect(unseenIn(run)).not.toContain(TIMED);
-    expect(unseenIn(run)).toContain('a rare checkpoint');
   });
 
   test.each([

@@ -19,11 +19,11 @@ test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', KNOWN, async (_, 
   );
 });
 
-test('a post that fails after a kill, where no books are seen, names reserve too; and reverse is not seen', async () => {
+test('a post that fails after a kill, where no books are seen, names reserve too; and no gap is about a reverse that is not there', async () => {
   const [, , , design] = MUTANTS.ownHoldInMemory ?? expect.unreachable();
   const { result, text } = await testDesign(design, { cases: ['hooks-restarts'] });
   expect(text).toContain('FAIL  the hook post fails for a hold that reserve has promised');
-  expect(result.unseen).toContainEqual(expect.stringContaining('compensations by the hook reverse'));
+  expect(result.unseen.join()).not.toContain('reverse');
 });
 
 test('a post that changes the amount is blamed itself, also just after a release', async () => {

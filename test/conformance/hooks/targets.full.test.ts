@@ -114,7 +114,7 @@ describe('a service, by its routes', () => {
     const sources = ['--sources', at('programs/service.mjs'), '--runs', '8'];
     expect(run('test', 'sink', file(withBank('')), ...sources, '--verbose')).toMatchObject({
       code: 0,
-      text: expect.stringContaining('the hooks without the sink kit'),
+      text: expect.stringContaining('what no run covers'),
     });
     expect(run('gate', 'latest', '--write-policy', 'policy.json').code).toBe(0);
     expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);

@@ -14,6 +14,8 @@ export type Answered = ((response: ServerResponse) => void) | null;
 /** Turns of the event loop: a call on a new connection takes a few to arrive. What is left behind may never be quiet. */
 const [QUIET_TURNS, MAX_TURNS] = [8, 200];
 
+export const MAX_HEADER_BYTES: number = 2 ** 20;
+
 export abstract class OutlivingServer {
   private readonly server: Server;
   /** On which a call waits for its answer. */
@@ -24,7 +26,10 @@ export abstract class OutlivingServer {
   protected base = '';
 
   constructor() {
-    this.server = createServer((request, response) => void this.called(request, response));
+    this.server = createServer(
+      { maxHeaderSize: MAX_HEADER_BYTES },
+      (request, response) => void this.called(request, response),
+    );
     this.server.on('connection', () => this.arrivals++);
     /** To close an idle connection could cut off a call that has just been sent: a fault that no trace would show. */
     this.server.keepAliveTimeout = 0;
@@ -33,10 +38,20 @@ export abstract class OutlivingServer {
   /** `body`: undefined if it is too long, or was cut off. `bytes` is the same body before it is decoded. */
   protected abstract answer(request: IncomingMessage, body: string | undefined, bytes?: Buffer): Promise<Answered>;
 
+  /** What `answer` gets of the body. */
+  protected read(request: IncomingMessage): Promise<Buffer | undefined> {
+    return bodyOf(request);
+  }
+
   async open(): Promise<void> {
     if (this.base !== '') return;
     await new Promise<void>((resolve) => this.server.listen(0, '127.0.0.1', resolve));
     this.base = `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
+  }
+
+  /** Serves a connection that was made to another port. */
+  take(socket: Socket): void {
+    this.server.emit('connection', socket);
   }
 
   /** The implementation starts, and may call before it can be asked. */
@@ -80,7 +95,7 @@ export abstract class OutlivingServer {
     this.arrivals++;
     this.waiting.add(socket);
     response.once('close', () => this.waiting.delete(socket));
-    const bytes = await bodyOf(request);
+    const bytes = await this.read(request);
     const answered = this.state === 'answers' ? await this.answer(request, bytes?.toString('utf8'), bytes) : null;
     if (this.isSilent) return;
     if (answered === null || socket.destroyed) socket.destroy();

@@ -11,6 +11,8 @@ export interface RelayedStore {
   readonly relay: WriteRelay;
   readonly directUrl: string;
   readonly followers?: Followers | undefined;
+  /** What a report calls the server. The default is `store`. */
+  readonly noun?: 'store' | 'service';
   /** Only of a server that was started for one case. */
   close?(): Promise<void>;
 }
@@ -36,11 +38,13 @@ export class OpaqueStore implements Store {
   private readonly relayed: RelayedStore;
   private readonly relay: WriteRelay;
   private readonly user: StoreUser;
+  private readonly noun: string;
 
   constructor(relayed: RelayedStore, user: StoreUser) {
     this.relayed = relayed;
     this.relay = relayed.relay;
     this.user = user;
+    this.noun = relayed.noun ?? 'store';
     this.directUrl = relayed.directUrl;
     this.followers = relayed.followers;
     this.url = throughRelay(relayed.directUrl, relayed.relay.port);
@@ -56,8 +60,9 @@ export class OpaqueStore implements Store {
 
   get problem(): CouldNotRun | undefined {
     const { error, isDown } = this.relay;
-    if (error !== undefined) return new CouldNotRun('harness', `the relay to the store has failed: ${error.message}`);
-    return isDown ? unreachable(this.directUrl) : undefined;
+    if (error !== undefined)
+      return new CouldNotRun('harness', `the relay to the ${this.noun} has failed: ${error.message}`);
+    return isDown ? unreachable(this.directUrl, this.noun) : undefined;
   }
 
   get traffic(): number {
@@ -79,7 +84,7 @@ export class OpaqueStore implements Store {
     const line = user.lineOfLastWrite(held.step.port);
     let retries: RetryWatch | undefined;
     return {
-      text: `is stopped before its write ${point.nth} to the store${line === undefined ? '' : ` (${line})`}`,
+      text: `is stopped before its write ${point.nth} to the ${this.noun}${line === undefined ? '' : ` (${line})`}`,
       async untilOthersWait(haveEnded) {
         await untilQuiet(relay, quietTimeFor(point.usualMs), user.watchProcesses(), haveEnded);
       },
@@ -108,5 +113,5 @@ export class OpaqueStore implements Store {
   }
 }
 
-export const unreachable = (url: string): CouldNotRun =>
-  new CouldNotRun('adapter', `the store at ${new URL(url).host} cannot be reached: start it, or correct its URL`);
+export const unreachable = (url: string, noun = 'store'): CouldNotRun =>
+  new CouldNotRun('adapter', `the ${noun} at ${new URL(url).host} cannot be reached: start it, or correct its URL`);

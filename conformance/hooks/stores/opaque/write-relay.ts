@@ -52,8 +52,14 @@ export class WriteRelay implements Traffic {
   private namesOfOrders: () => readonly string[] = () => [];
 
   static async to(store: TcpAddress): Promise<WriteRelay> {
+    const relay: WriteRelay = await WriteRelay.listening((near) => relay.pass(near, connect(store)));
+    return relay;
+  }
+
+  /** `accept` gets each connection, and may give it to `pass`. */
+  static async listening(accept: (near: Socket) => void): Promise<WriteRelay> {
     const relay = new WriteRelay();
-    relay.listener.on('connection', (near) => relay.pass(near, connect(store))).listen(0, '127.0.0.1');
+    relay.listener.on('connection', accept).listen(0, '127.0.0.1');
     await once(relay.listener, 'listening');
     relay.port = (relay.listener.address() as AddressInfo).port;
     relay.listener.on('error', (error) => {
@@ -93,7 +99,7 @@ export class WriteRelay implements Traffic {
   }
 
   /** `near` leads to the hooks, and `far` to the store. */
-  private pass(near: Socket, far: Socket): void {
+  pass(near: Socket, far: Socket): void {
     const hangUp = (): void => {
       near.destroy();
       far.destroy();

@@ -19,6 +19,7 @@ const BACKENDS: Readonly<Record<Route, () => Promise<Backend>>> = {
   },
   sqlite: async () => ({ options: {} }),
   service: async () => ({ options: { provider: { run: `node '${inWallet('server.mjs')}'` } } }),
+  grpc: async () => ({ options: { provider: { run: `node '${inWallet('grpc-server.mjs')}'` } } }),
   provider: async () => ({ options: { ledger: undefined } }),
   redis: async () => ({ options: { database: { kind: 'redis' } } }),
   async mongodb() {

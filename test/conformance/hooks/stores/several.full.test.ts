@@ -18,7 +18,7 @@ const fileWith = (TTL: string) => ({
 test('right hooks pass', async () => {
   const { text, result } = await testFile(fileWith('4000'), { cases: ['hooks-post-statements', 'hooks-time'] });
   expect(text).toContain('held: 2 passed');
-  expect(result.unseen.join()).toMatch(/outside the database.*errors that the store itself responds with/);
+  expect(result.unseen.join()).not.toMatch(/stood still|not moved|option `database`/);
 });
 
 test('a TTL of 15 minutes fails', async () => {

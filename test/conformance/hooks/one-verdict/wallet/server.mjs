@@ -1,30 +1,7 @@
-/** The wallet's own HTTP service, which has no bug. It keeps the books in memory, and listens at PORT. */
+/** The wallet's own HTTP service, which has no bug. It listens at PORT. */
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
-
-const accounts = new Map();
-const orders = new Map();
-
-function stateOf(key) {
-  const order = orders.get(key);
-  return order?.expires > Date.now() ? order.state : 'new';
-}
-
-function change(key, { account, from, to, needs = -Infinity, ttl = Infinity, free, held, paid, newFree }) {
-  const state = stateOf(key);
-  const balance = accounts.get(account);
-  if ((from ?? state) !== state || balance.free < needs) return state;
-  orders.set(key, { state: to, expires: Date.now() + 1000 * ttl });
-  accounts.set(account, { free: newFree ?? balance.free + free, held: balance.held + held, paid: balance.paid + paid });
-  return to;
-}
-
-const ROUTES = {
-  'PUT accounts': (account, { funds }) => accounts.set(account, { free: funds, held: 0, paid: 0 }).get(account),
-  'GET accounts': (account) => accounts.get(account),
-  'GET orders': stateOf,
-  'POST orders': change,
-};
+import { ROUTES } from './memory.mjs';
 
 createServer(async (request, response) => {
   const [, collection, id] = request.url.split('/');

@@ -1,0 +1,145 @@
+/**
+ * Passes requests of HTTP/1.1 on to the vendor's service. It streams both bodies, and changes only the fields of
+ * `relayed-fields.ts`. Which request meets which fault is decided in `provider-server.ts`.
+ */
+import { type ClientRequest, type IncomingMessage, request as plain, type ServerResponse } from 'node:http';
+import { request as secure } from 'node:https';
+import { noAnswerFrom, refuseIfLive } from '../../harness/mocks/forwarding.ts';
+import type { RawReply } from '../../harness/mocks/request.ts';
+import { MAX_HEADER_BYTES } from '../../harness/process/wire/outliving-server.ts';
+import { beginningOf } from './bodies.ts';
+import { OwnLinks } from './own-links.ts';
+import { type Field, fieldsIn, fieldsOfRequest, fieldsOfResponse, without } from './relayed-fields.ts';
+import { secretsHider } from './url-secrets.ts';
+
+/** A service may send its header first, and do the work before the end of the body. A body that takes longer is a stream. */
+const REPLY_MS = 1_000;
+
+export interface StreamedReply {
+  readonly status: number;
+  pipeTo(response: ServerResponse): void;
+}
+
+/**
+ * What becomes of the reply. The hooks get a `streamed` reply as it is. A `spoilt` reply meets a fault, so only its beginning is read.
+ * The same holds for the reply to a `late` request, whose caller has gone on.
+ */
+export type Delivery = 'streamed' | 'spoilt' | 'late';
+
+const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
+
+/** Writes the rest of a message and its trailers. The sender is read no faster than the receiver takes the bytes. */
+function passRest(from: IncomingMessage, to: ClientRequest | ServerResponse): void {
+  const end = (): void => {
+    if (from.rawTrailers.length > 0) to.addTrailers(fieldsIn(from.rawTrailers));
+    to.end();
+  };
+  if (from.readableEnded) end();
+  else from.once('end', end).pipe(to, { end: false });
+}
+
+function headersOf(fields: readonly Field[]): RawReply['headers'] {
+  const headers: Record<string, string[]> = {};
+  for (const [name, value] of fields) headers[name.toLowerCase()] = [...(headers[name.toLowerCase()] ?? []), value];
+  return headers;
+}
+
+export class HttpRelay {
+  /**
+   * With the `Host` of the hooks, the service's links and the hooks' signatures name the relay, and so fit each other. Any other
+   * service may be a virtual host, which needs its own name.
+   */
+  keepsHost: boolean;
+  readonly ownLinks: OwnLinks;
+  /** The replies whose header the hooks have, and whose body still flows. */
+  openStreams = 0;
+  private readonly service: URL;
+  private readonly relay: URL;
+  private readonly signal: AbortSignal;
+  private readonly withoutSecrets: (text: string) => string;
+
+  /** `signal` ends all requests. */
+  constructor(directUrl: string, relayUrl: string, signal: AbortSignal) {
+    this.service = new URL(directUrl);
+    this.relay = new URL(relayUrl);
+    this.signal = signal;
+    this.keepsHost = this.service.protocol === 'http:' && isLoopback(this.service.hostname);
+    this.ownLinks = new OwnLinks(this.service);
+    this.withoutSecrets = secretsHider(directUrl);
+  }
+
+  /** What a report may show of a path. The path of the service's URL may hold a credential. */
+  shown(path: string): string {
+    const prefix = this.service.pathname.replace(/\/$/, '');
+    return this.withoutSecrets(path.startsWith(prefix) ? path.slice(prefix.length) : path) || '/';
+  }
+
+  /** `beginning` is what was read of the request's body. Undefined if the caller leaves before the reply. */
+  async forward(
+    request: IncomingMessage,
+    beginning: Buffer,
+    delivery: Delivery,
+  ): Promise<RawReply | StreamedReply | undefined> {
+    const hasLeft = request.socket.destroyed;
+    const isHalfRequest = hasLeft && !request.readableEnded;
+    const reply = isHalfRequest ? undefined : await this.send(request, beginning, delivery !== 'late' && !hasLeft);
+    if (reply === undefined) return undefined;
+    const status = reply.statusCode ?? 0;
+    const fields = fieldsOfResponse(reply, this.service, this.relay);
+    if (delivery === 'streamed' && !hasLeft)
+      return { status, pipeTo: (response) => this.pipe(reply, fields, response) };
+    const body = (await beginningOf(reply, REPLY_MS)) ?? Buffer.alloc(0);
+    reply.destroy();
+    return { status, headers: headersOf(without(fields, /^trailer$/i)), body };
+  }
+
+  private send(request: IncomingMessage, beginning: Buffer, endsWithCaller: boolean) {
+    const { service, signal } = this;
+    const { method, url: path = '', headers: given, socket: caller } = request;
+    refuseIfLive(service, { headers: given, url: path });
+    const host = this.keepsHost ? (given.host ?? this.relay.host) : service.host;
+    const headers = fieldsOfRequest(request, beginning, host).flat();
+    const options = { method, path, headers, agent: false, signal, maxHeaderSize: MAX_HEADER_BYTES };
+    return new Promise<IncomingMessage | undefined>((resolve, reject) => {
+      const sent = (service.protocol === 'https:' ? secure : plain)(service.origin, options, resolve);
+      const stop = (): void => {
+        resolve(undefined);
+        sent.destroy();
+      };
+      /** A whole request arrives even if its caller leaves at once, as it would without the relay. */
+      const onLeave = (): void =>
+        void (sent.writableEnded && !sent.writableFinished ? sent.once('finish', stop) : stop());
+      if (endsWithCaller) caller.once('close', onLeave);
+      sent.on('error', (error) => reject(noAnswerFrom(service, error)));
+      sent.once('close', () => {
+        caller.off('close', onLeave);
+        /** The service may respond without reading the whole request. */
+        request.unpipe(sent).resume();
+      });
+      if (beginning.length > 0) sent.write(beginning);
+      else if (!request.readableEnded) sent.flushHeaders();
+      passRest(request, sent);
+    });
+  }
+
+  private pipe(reply: IncomingMessage, fields: readonly Field[], response: ServerResponse): void {
+    const { statusCode: status = 0, statusMessage } = reply;
+    const { method, httpVersion } = response.req;
+    const hasBody = method !== 'HEAD' && status !== 204 && status !== 304;
+    const isChunked = hasBody && reply.headers['content-length'] === undefined && httpVersion === '1.1';
+    response.sendDate = false;
+    response.writeHead(status, statusMessage, (isChunked ? fields : without(fields, /^trailer$/i)).flat());
+    if (!reply.complete && reply.readableLength === 0) response.flushHeaders();
+    this.openStreams++;
+    response.once('close', () => this.openStreams--);
+    /** The hooks must see that the service has broken off. */
+    const breakOff = (): void => void (reply.readableEnded || response.socket?.destroySoon());
+    if (reply.destroyed) breakOff();
+    else reply.once('close', breakOff);
+    this.ownLinks.watch(
+      reply,
+      fields.map(([, value]) => value),
+    );
+    passRest(reply, response);
+  }
+}

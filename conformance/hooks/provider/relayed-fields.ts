@@ -1,0 +1,61 @@
+/** The header fields of a message as they leave the relay. All other fields keep their spelling and their order. */
+import type { IncomingMessage } from 'node:http';
+import { isHopByHop } from '../../harness/mocks/forwarding.ts';
+
+export type Field = [name: string, value: string];
+
+/** Node lists names and values in turn. */
+export const fieldsIn = (list: readonly string[]): Field[] =>
+  list.flatMap((name, index): Field[] => (index % 2 === 0 ? [[name, list[index + 1] ?? '']] : []));
+
+export const without = (fields: readonly Field[], names: RegExp): Field[] =>
+  fields.filter(([name]) => !names.test(name));
+
+const endToEnd = ({ rawHeaders, headers }: IncomingMessage): Field[] =>
+  fieldsIn(rawHeaders).filter(([name]) => !isHopByHop(name, headers.connection));
+
+/** Node sends any other method in chunks, unless the request has a length. */
+const USUALLY_WITHOUT_BODY = /^(GET|HEAD|DELETE|OPTIONS|TRACE)$/;
+
+/** A body that has arrived as a whole gets a length, since some servers cannot read chunks. Only chunks can have trailers. */
+function framingOf(request: IncomingMessage, beginning: Buffer): Field[] {
+  const { headers, method = '', readableEnded, rawTrailers } = request;
+  if (headers['content-length'] !== undefined) return [['Content-Length', headers['content-length']]];
+  if (!readableEnded || rawTrailers.length > 0) {
+    const announced: Field[] = headers.trailer === undefined ? [] : [['Trailer', headers.trailer]];
+    return [['Transfer-Encoding', 'chunked'], ...announced];
+  }
+  const needsLength = beginning.length > 0 || !USUALLY_WITHOUT_BODY.test(method);
+  return needsLength ? [['Content-Length', String(beginning.length)]] : [];
+}
+
+export function fieldsOfRequest(request: IncomingMessage, beginning: Buffer, host: string): Field[] {
+  const others = without(endToEnd(request), /^(host|content-length|trailer)$/i);
+  return [['Host', host], ...others, ...framingOf(request, beginning)];
+}
+
+const isWithin = (hostname: string, domain: string): boolean => `.${hostname}`.endsWith(`.${domain}`);
+
+/** A cookie jar would drop a cookie for the service's domain, and would not send a secure cookie to the relay, which has no TLS. */
+function cookieForRelay(cookie: string, service: URL, relay: URL): string {
+  function excludesRelay(attribute: string): boolean {
+    const domain = /^\s*domain\s*=\s*\.?(\S+)/i.exec(attribute)?.[1]?.toLowerCase();
+    if (domain !== undefined) return isWithin(service.hostname, domain) && !isWithin(relay.hostname, domain);
+    return service.protocol === 'https:' && /^\s*secure\s*$/i.test(attribute);
+  }
+  const [nameAndValue, ...attributes] = cookie.split(';');
+  return [nameAndValue, ...attributes.filter((attribute) => !excludesRelay(attribute))].join(';');
+}
+
+/** A client that follows `Location` must not leave the relay. */
+function locationAtRelay(location: string, service: URL, relay: URL): string {
+  const path = location.slice(service.origin.length);
+  return location.startsWith(service.origin) && /^([/?#]|$)/.test(path) ? `${relay.origin}${path}` : location;
+}
+
+export function fieldsOfResponse(response: IncomingMessage, service: URL, relay: URL): Field[] {
+  return endToEnd(response).map(([name, value]): Field => {
+    if (/^set-cookie$/i.test(name)) return [name, cookieForRelay(value, service, relay)];
+    return [name, /^location$/i.test(name) ? locationAtRelay(value, service, relay) : value];
+  });
+}

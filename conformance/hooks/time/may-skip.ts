@@ -1,0 +1,33 @@
+/** Whether the suite may skip time for these hooks. Each function returns the reason if it may not. */
+
+import type { TrialOptions } from '../../harness/trial.ts';
+import type { Source } from '../file/file.ts';
+import type { HooksDriver } from '../trial/driver.ts';
+import { lookUpInEmptyFolder } from '../trial/empty-folder.ts';
+import type { Order } from '../trial/history.ts';
+
+/** Why these hooks get no clock. */
+export function whyTimeStands({ target, power }: TrialOptions, { file }: Source): string | undefined {
+  if (file?.urlIn !== undefined) return 'the file has no program';
+  if (target.isElsewhere === true) return 'the hooks run already';
+  return power === undefined ? undefined : 'the run has --power-loss';
+}
+
+/**
+ * Jobs that run early must not meet books that others may use. So the books must be behind a relay, which the vendor has asked for or
+ * which leads to the harness's provider, or else in the data folder. `paying` has just begun to post an order. The hooks may be started anew.
+ */
+export async function whyJobsMustNotRunEarly(driver: HooksDriver, paying: Promise<Order>): Promise<string | undefined> {
+  const { stores, service } = driver.fixture;
+  const [order, ...steps] = await Promise.all([paying, ...stores.map((store) => store.stepsOf(paying))]);
+  const bypassesStore = driver.fixture.bypassedStore(steps) !== undefined;
+  const isRelayed = !bypassesStore && (driver.hasUsedProviderUrl || steps.flat().length > 0);
+  if (isRelayed) return undefined;
+  const elsewhere = await lookUpInEmptyFolder(driver, order);
+  if (elsewhere === 'absent') return undefined;
+  if (bypassesStore) return 'the hooks do not connect to `databaseUrl`, so their books may be in any database';
+  if (service !== undefined) return 'the hooks do not call `providerUrl`, so their books may be at any service';
+  if (elsewhere !== 'done')
+    return 'lookup gave no definite response in an empty `dataDir`, so it is not known whether others share the books. Let lookup return absent for an account that does not exist';
+  return 'the books are not in `dataDir` (FINALITY_DATA_DIR), and the hooks reach them through no relay of the test';
+}

@@ -1,0 +1,46 @@
+/** Shows whether the books are in the data folder: if they are, hooks that start in an empty folder do not know a payment. */
+
+import { sleep } from '../../io/clock.ts';
+import { hear } from '../../kit/hooks/wire.ts';
+import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
+import { type Fixture, inOtherFixture } from '../fixture/fixture.ts';
+import { callFor, type HooksDriver } from './driver.ts';
+import { isClear, type Order } from './history.ts';
+import { PAUSES_MS, TIMEOUT_MS } from './retries.ts';
+
+async function outcomeIn({ connection, canReserve }: Fixture, hook: HookName, call: HookCall): Promise<Outcome> {
+  return (await hear(connection.send, hook, callFor(hook, call, canReserve), TIMEOUT_MS)).outcome;
+}
+
+/** Hooks that have just started may turn a call away. */
+async function lookUpIn(fixture: Fixture, call: HookCall): Promise<Outcome> {
+  for (const pause of PAUSES_MS.slice(0, 5)) {
+    const outcome = await outcomeIn(fixture, 'lookUp', call);
+    if (isClear(outcome)) return outcome;
+    await sleep(pause);
+  }
+  return 'unknown';
+}
+
+/** Makes the account of the order known in that folder, by the ledger or else by another order. Returns the call for that account. */
+async function withAccountIn(fixture: Fixture, driver: HooksDriver, order: Order): Promise<HookCall> {
+  const { call } = order;
+  if (driver.accounts !== undefined && fixture.ledger !== undefined)
+    return { ...call, act: await driver.accounts.openAlsoIn(fixture.ledger, order).catch(() => call.act) };
+  const other = driver.order({ act: call.act });
+  if (fixture.canReserve)
+    for (const hook of ['reserve', 'release'] as const) await outcomeIn(fixture, hook, other.call);
+  return call;
+}
+
+/** What such hooks say of this payment. It ends the hooks of the trial, which may have a fixed port. */
+export async function lookUpInEmptyFolder(driver: HooksDriver, posted: Order): Promise<Outcome> {
+  const { fixture, hooked } = driver;
+  if (fixture.sharesStore || fixture.service !== undefined) return 'done';
+  await fixture.connection.kill();
+  return inOtherFixture(hooked, fixture.dataDir, async (other) => {
+    const outcome = await lookUpIn(other, posted.call);
+    /** A lookup may throw for an account that does not exist. */
+    return isClear(outcome) ? outcome : lookUpIn(other, await withAccountIn(other, driver, posted));
+  });
+}

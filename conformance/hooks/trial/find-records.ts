@@ -1,0 +1,42 @@
+/** Finds out, at the first start of a run, what shows the reservations and the effects of these hooks. */
+
+import { preciseTime, sleep } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Source } from '../file/file.ts';
+import { NO_SUCH_ROUTE } from '../provider/test-provider.ts';
+import type { HooksDriver } from './driver.ts';
+import { isClear, type Order, type Records, type Sent } from './history.ts';
+import { MAX_TRYING_MS, PAUSES_MS } from './retries.ts';
+
+const meantForOtherProvider = ([first]: readonly Sent[]): CouldNotRun =>
+  new CouldNotRun(
+    'adapter',
+    `the test provider has no route ${first?.path} for this request. To let \`providerUrl\` lead to your own service, give its URL as the option \`provider\`, or as "upstream" in an effects file`,
+  );
+
+/**
+ * What shows the reservations and the effects of each key. Balances are shown apart from that, by a `ledger` or an invariant. Hooks
+ * with neither a file nor a service may call the test provider or keep their own books, and one order shows which they do.
+ */
+export async function findRecords(
+  driver: HooksDriver,
+  { file }: Source,
+  afterCall: (order: Order) => Promise<void>,
+): Promise<Records> {
+  if (file?.provided !== undefined) return 'mock';
+  if (file?.own !== undefined) return 'list';
+  if (file !== undefined || driver.fixture.service !== undefined) return 'answers';
+  const order = driver.order();
+  const deadline = preciseTime() + MAX_TRYING_MS;
+  for (const hook of driver.fixture.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
+    for (const pause of PAUSES_MS) {
+      const { outcome, sent } = await driver.ask(hook, order);
+      const knowsNoRoute = sent.length > 0 && sent.every(({ status }) => status === NO_SUCH_ROUTE);
+      if (knowsNoRoute && outcome !== 'done') throw meantForOtherProvider(sent);
+      if (driver.hasSentRequests) return 'test provider';
+      await afterCall(order);
+      if (isClear(outcome) || preciseTime() > deadline) break;
+      await sleep(pause);
+    }
+  return 'answers';
+}
