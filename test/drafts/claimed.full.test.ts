@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packaged } from '../../runs/inputs/examples.ts';
-import { folder } from '../bin/folder.ts';
+import { example, folder } from '../bin/folder.ts';
 import { KNOWN } from '../known.ts';
 
 const { finality, written, path, remove } = folder();
@@ -27,7 +27,7 @@ const wordsOfPage = (page: string): string =>
 
 describe('a child that only another child can free', KNOWN, () => {
   test('breaks closure in compare, with a lost message and a crash', () => {
-    const { code, out } = compare(input('one-aborter'), '--accept TB --max-states 20000');
+    const { code, out } = run(`compare reference ${input('one-aborter')} --accept TB --workers 1`);
     expect([code, out]).toEqual([1, expect.stringMatching(/^broken +Closure .*loss \+ coordinator-crash/m)]);
   });
 
@@ -81,7 +81,7 @@ describe('the messages that a draft adds', () => {
   });
 
   test('are the cause of what they lead to, and a failure file without them replays', () => {
-    const { out } = run(`sim --draft ${input('withdraw')} --runs 2000 --workers 1`);
+    const { out } = run(`sim ${example('strict')} --draft ${input('withdraw')} --runs 2000 --workers 1`);
     expect(out).toMatch(/Cause +\S+ released after the message WITHDRAWN/);
     const failures = join(path, '.finality', 'failures');
     const file = join(failures, readdirSync(failures).find((name) => name.endsWith('.json')) ?? '');

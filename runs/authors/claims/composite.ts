@@ -7,6 +7,7 @@ import { property } from '../../../properties/registry.ts';
 import type { ClaimAnswer } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
+import { allowedNames } from '../../../sims/systems/composite/model-checked/allowances.ts';
 import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
 import { eachUpTo, USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
@@ -88,7 +89,8 @@ export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provab
 
 /** As `finality prove --allow usual`. With a dishonest coordinator, accesses in three steps would take ten times as long. */
 function proofFor(draft: Draft, options: ComparisonOptions): ClaimPlan['proof'] {
-  const covers = `for any number of children, under ${faultWords(options)}`;
+  const names = options.allowed === undefined ? '' : ` (${allowedNames(options.allowed).join(', ') || 'none'})`;
+  const covers = `for any number of children, under ${faultWords(options)}${names}`;
   if (draft.rules.coordinator === 'rogue')
     return { provable: provableIn(draft, options), covers: () => `${covers}, with an atomic log` };
   const faults = withBothAccesses(eachUpTo(faultsOf(draft, options.allowed), 1), draft);

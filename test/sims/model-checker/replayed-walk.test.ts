@@ -1,6 +1,9 @@
 /** A schedule that was found by hand and kept: it must fail again, and be fixed by the right rule. */
+
 import { describe, expect, it } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
+import { mainEvents } from '../../../properties/results/timeline-steps.ts';
+import { layoutOf } from '../../../reports/html/figure/layout.ts';
 import { Places } from '../../../sims/model-checker/place.ts';
 import { replayedWalk } from '../../../sims/model-checker/replayed-walk.ts';
 import { type SavedWalk, savedWalk, savedWalkSchema } from '../../../sims/model-checker/saved-walk.ts';
@@ -35,6 +38,24 @@ function found(): { readonly places: Places; readonly saved: SavedWalk; readonly
 
 describe('a schedule that was found by hand', () => {
   const { places, saved, taken } = found();
+
+  it('has a name for each arrow of its diagram', () => {
+    const withoutFaults: number[] = [];
+    const seen = new Set<string>();
+    while (withoutFaults.length < 14) {
+      const { next } = places.at(withoutFaults) ?? expect.unreachable();
+      const number = next.findIndex(
+        ({ step, isMishap }) => !isMishap && !seen.has(step) && !step.includes(' fires at '),
+      );
+      if (number < 0) break;
+      seen.add(next[number]?.step ?? '');
+      withoutFaults.push(number);
+    }
+    const { timeline } = places.at(withoutFaults) ?? expect.unreachable();
+    const names = layoutOf(timeline, mainEvents(timeline)).arrows.map(({ message }) => message);
+    expect(names).toContain('VOTE.PREPARED');
+    expect(names).not.toContain(undefined);
+  });
 
   it('says at each place what a step violates, and where the last chance is lost', () => {
     const before = places.at(taken.slice(0, -1));
