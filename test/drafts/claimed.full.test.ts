@@ -1,13 +1,12 @@
 /** `compare` claims no more than it has checked, and shows the change. The drafts in `author/` are model-written. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packaged } from '../../runs/inputs/examples.ts';
-import { example, folder } from '../bin/folder.ts';
+import { folder } from '../bin/folder.ts';
 import { KNOWN } from '../known.ts';
 
-const { finality, written, path, remove } = folder();
+const { finality, written, remove } = folder();
 afterAll(remove);
 
 const input = (name: string): string => fileURLToPath(new URL(`author/${name}.ts`, import.meta.url));
@@ -80,16 +79,11 @@ describe('the messages that a draft adds', () => {
     }
   });
 
-  test('are the cause of what they lead to, and a failure file without them replays', () => {
-    const { out } = run(`sim ${example('strict')} --draft ${input('withdraw')} --runs 2000 --workers 1`);
-    expect(out).toMatch(/Cause +\S+ released after the message WITHDRAWN/);
-    const failures = join(path, '.finality', 'failures');
-    const file = join(failures, readdirSync(failures).find((name) => name.endsWith('.json')) ?? '');
-    const failure = JSON.parse(readFileSync(file, 'utf8'));
-    for (const step of failure.recorded)
-      step.showed = step.showed.filter((line: string) => !line.includes('"message.'));
-    writeFileSync(file, JSON.stringify(failure));
-    expect(run(`replay ${file} --draft ${input('withdraw')}`).out).toContain('STILL FAILS');
+  test('are the cause of what they lead to, also in a failure file of 0.9.0, which lacks them', () => {
+    const failure = input('withdraw').replace(/ts$/, 'failure.json');
+    expect(run(`replay ${failure} --draft ${input('withdraw')}`).out).toMatch(
+      /^STILL FAILS.*Cause +notify released after the message WITHDRAWN/s,
+    );
   });
 });
 
