@@ -74,6 +74,8 @@ class IdleSleeps {
 export class SleepLoops {
   /** Set if the steps were used up: the time after the fault for which the sleeps were followed. */
   coveredMs: number | undefined;
+  /** Set once the run has failed in a way that no wait can mend: the ids of those cases. No further sleep is followed then. */
+  lostCases: readonly string[] | undefined;
   private readonly run: Sleeping;
   private readonly idle = new IdleSleeps();
   /** For each thread that is being followed, how many more of its remnants are. */
@@ -137,7 +139,7 @@ export class SleepLoops {
     const { spec, faults, grain, root } = this.run;
     const horizonMs = nearHorizonOf(spec);
     const hasBegun = grain === 'exact' ? faults.firstTriedAt < Infinity : faults.injectedCount > 0;
-    if (!hasBegun || this.sinceFaultMs >= horizonMs) return false;
+    if (!hasBegun || this.lostCases !== undefined || this.sinceFaultMs >= horizonMs) return false;
     const isIdle = root?.idleSleepsMs?.some((idleMs) => areAlike(lengthMs, idleMs)) ?? true;
     if (!isIdle) return lengthMs >= SHORTEST_NEW_MS;
     return lengthMs >= (grain === 'exact' ? SHORTEST_IDLE_MS : horizonMs / FEW_ROUNDS);

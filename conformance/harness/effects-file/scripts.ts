@@ -1,5 +1,21 @@
 /** Small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
 
+/**
+ * The parser of `fetch` is WebAssembly. At its first response V8 begins to optimize it, which takes a third of a short program's time.
+ * A module keeps the budget that was set when it was compiled, so the program's own modules get the usual budget of Node 20 again.
+ */
+const UNOPTIMIZED_FETCH = `
+if (typeof WebAssembly === 'object') {
+  const { compile } = WebAssembly;
+  const setBudget = (budget) => require('node:v8').setFlagsFromString('--wasm-tiering-budget=' + budget);
+  WebAssembly.compile = function (...given) {
+    if (!String(new Error().stack).includes('node:internal/deps/undici')) return compile.apply(this, given);
+    setBudget(2000000000);
+    return compile.apply(this, given).finally(() => setBudget(1800000));
+  };
+}
+`;
+
 /** Preloaded into Node programs: a connection to any other machine goes to the harness, whatever agent makes it. */
 export const PRELOAD = String.raw`
 const { Socket } = require('node:net');
@@ -15,27 +31,92 @@ Socket.prototype.connect = function (...given) {
   } else if (typeof second === 'string' && !isLocal(second)) args.splice(0, 2, port, '127.0.0.1');
   return connect.apply(this, given);
 };
-`;
+${UNOPTIMIZED_FETCH}`;
 
 /**
- * Python's `sitecustomize`: an SDK that loads a CA bundle of its own trusts the harness's authority too. It then makes way
- * for the module of this name that the installation may have.
+ * Python's `sitecustomize`. It patches two modules when the program imports them, and then makes way for the `sitecustomize` that the
+ * installation may have.
+ * - `ssl`: an SDK that loads a CA bundle of its own trusts the harness's authority too.
+ * - `socketserver`: the standard server wakes twice a second to see whether `shutdown()` was called, and each wake costs a step of the
+ *   clock. Here `shutdown()` wakes it instead. A server with its own `service_actions` keeps its poll.
  */
 export const PYTHON_PRELOAD = `
 import os, sys
 folder = os.path.dirname(__file__)
 sys.path[:] = [path for path in sys.path if path != folder]
-def trust(context, authority):
-    load = context.load_verify_locations
+authority = os.path.join(folder, 'ca.pem')
+
+def trust_authority(ssl):
+    load = ssl.SSLContext.load_verify_locations
     def load_both(self, *given, **named):
         load(self, *given, **named)
         load(self, authority)
-    context.load_verify_locations = load_both
-try:
-    import ssl
-    trust(ssl.SSLContext, os.path.join(folder, 'ca.pem'))
-except ImportError:
-    pass
+    ssl.SSLContext.load_verify_locations = load_both
+
+def stop_polling(socketserver):
+    if not hasattr(socketserver, '_ServerSelector'):
+        return
+    base, shut_down = socketserver.BaseServer, socketserver.BaseServer.shutdown
+    wakers, stopping = {}, set()
+    class Selector(socketserver._ServerSelector):
+        server = None
+        def register(self, server, events, data=None):
+            is_serving_forever = sys._getframe(1).f_code.co_name == 'serve_forever'
+            if is_serving_forever and getattr(server.service_actions, '__func__', None) is base.service_actions:
+                self.server = id(server)
+                self.woken, wakers[self.server] = socketserver.socket.socketpair()
+                super().register(self.woken, events)
+            return super().register(server, events, data)
+        def select(self, timeout=None):
+            if self.server is None:
+                return super().select(timeout)
+            ready = super().select(timeout if self.server in stopping else None)
+            return [each for each in ready if each[0].fileobj is not self.woken]
+        def close(self):
+            super().close()
+            if self.server in wakers:
+                wakers.pop(self.server).close()
+                self.woken.close()
+    def shutdown(self):
+        stopping.add(id(self))
+        try:
+            wakers[id(self)].send(b'.')
+        except (KeyError, OSError):
+            pass
+        shut_down(self)
+        stopping.discard(id(self))
+    socketserver._ServerSelector, base.shutdown = Selector, shutdown
+
+patches = {}
+if os.path.exists(authority):
+    patches['ssl'] = trust_authority
+if 'FINALITY_CLOCK' in os.environ:
+    patches['socketserver'] = stop_polling
+
+class PatchAfterImport:
+    searching = set()
+    def find_spec(self, name, path=None, target=None):
+        if name not in patches or name in self.searching:
+            return None
+        from importlib.util import find_spec
+        self.searching.add(name)
+        try:
+            spec = find_spec(name)
+        finally:
+            self.searching.discard(name)
+        if spec is None:
+            return None
+        execute = spec.loader.exec_module
+        def execute_and_patch(module):
+            execute(module)
+            if module.__name__ == name and name in patches:
+                patches.pop(name)(module)
+        spec.loader.exec_module = execute_and_patch
+        return spec
+
+for name in [name for name in patches if name in sys.modules]:
+    patches.pop(name)(sys.modules[name])
+sys.meta_path.insert(0, PatchAfterImport())
 own = sys.modules.pop('sitecustomize')
 try:
     import sitecustomize

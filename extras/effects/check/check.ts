@@ -28,7 +28,7 @@ export function check(spec: Spec, history: History): Verdict {
   const input: RuleInput = { spec, history, accounts: accountsOf(spec, history) };
   const all = RULES.flatMap((rule) => RULE[rule].check(input).map((violation) => ({ ...violation, rule })));
   const { kept, excuses } = withoutExcused(worstFirst(all, input), history);
-  const violations = firstOfEachCause(kept, spec);
+  const violations = firstOfEachCause(withoutUnawaited(kept, history), spec);
   return {
     violations,
     consequences: kept.filter((violation) => !violations.includes(violation)),
@@ -42,6 +42,19 @@ export function check(spec: Spec, history: History): Verdict {
 
 /** Whether the violation says that a response is untrue. A write after that response can still mend it. */
 export const mayResolveLater = ({ rule }: Violation): boolean => RULE[rule].mayResolveLater === true;
+
+/** Work that is still under way may look like these violations. */
+export const isUnfinished = (violation: Violation): boolean =>
+  mayResolveLater(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
+
+export const isUnmended = (violation: Violation): boolean =>
+  isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
+
+/** A run that was lost early has not waited for all the program's work. So it reports nothing else that such work could have mended. */
+function withoutUnawaited(violations: readonly Violation[], { lostCases = [] }: History): readonly Violation[] {
+  const isLost = ({ rule, name }: Violation) => lostCases.includes(caseId(rule, name));
+  return violations.some(isLost) ? violations.filter((each) => isLost(each) || !isUnmended(each)) : violations;
+}
 
 /**
  * Wrong counts come first, in the order of their accounts. Then come wrong responses, and then the rest. Within each of these

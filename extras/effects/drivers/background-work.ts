@@ -11,24 +11,19 @@ import { type Grain, lengthText } from '../../../conformance/harness/effects-fil
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { mayResolveLater, type Violation } from '../check/check.ts';
+import { isUnfinished, isUnmended, type Violation } from '../check/check.ts';
 import { isQueued } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import type { Stretch, Wait } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
+import { EarlyLoss } from './early-loss.ts';
 import { type Observer, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
 import { RecordWatch } from './record-watch.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls } from './settling.ts';
 import { settle } from './short-waits.ts';
-
-/** Work that is still under way may look like these violations. */
-const isUnfinished = (violation: Violation): boolean =>
-  mayResolveLater(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
-
-const isUnmended = (violation: Violation): boolean => isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
 
 /** No wait can make a run pass that has one of these. */
 const isFinal = ({ rule }: Violation): boolean => rule === 'EFFECT-WORKS' || rule === 'SAGA-DOUBLE';
@@ -39,10 +34,12 @@ export class BackgroundWork {
   /** How far the run had got at the end of the latest wait for promises. */
   private awaitedProgress = -1;
   private hasWaitedInVain = false;
+  private readonly loss: EarlyLoss;
 
   constructor(context: RunContext, observer: Observer) {
     this.context = context;
     this.observer = observer;
+    this.loss = new EarlyLoss(context, observer);
   }
 
   /** Waits until the effects that were promised are there, and the program has settled. Its calls get faults meanwhile. */
@@ -147,6 +144,7 @@ export class BackgroundWork {
       atRest: async (stretch) => {
         await this.observer.tend();
         await watch.atRest(stretch);
+        await this.loss.atRest();
       },
     };
   }

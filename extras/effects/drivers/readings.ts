@@ -6,7 +6,7 @@
 import { isLocal, queriesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { isSql } from '../../../conformance/harness/events/records.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { check, type Violation } from '../check/check.ts';
+import { check, type Verdict, type Violation } from '../check/check.ts';
 import type { Operation, Snapshot } from '../history/history.ts';
 import { countedEffectsOf } from '../history/writers.ts';
 import type { ClientHistory } from './driver.ts';
@@ -56,17 +56,21 @@ const asSuccess = (operation: Operation): Operation =>
   operation.isPending === true ? { ...operation, outcome: 'ok', isPending: false } : operation;
 
 /** With `countsPendingAsDone`, a `pending` response is taken to promise its effects. */
-export function violationsAt(
+export function verdictAt(
   reading: Snapshot,
   context: RunParts,
   observer: Observer,
   { countsPendingAsDone = false, hasPrepared = false } = {},
-): readonly Violation[] {
+): Verdict {
   const soFar = observer.recorded();
   const operations = countsPendingAsDone ? soFar.operations.map(asSuccess) : soFar.operations;
   const snapshots = [...soFar.snapshots, { ...reading, moment: 'end' } as const];
-  const history = context.history({ ...soFar, operations, snapshots }, hasPrepared);
-  const { violations, consequences } = check(context.spec, history);
+  return check(context.spec, context.history({ ...soFar, operations, snapshots }, hasPrepared));
+}
+
+/** All violations of that verdict, also those that only follow from another. */
+export function violationsAt(...moment: Parameters<typeof verdictAt>): readonly Violation[] {
+  const { violations, consequences } = verdictAt(...moment);
   return [...violations, ...consequences];
 }
 

@@ -14,6 +14,7 @@ import type { Stretch } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
 import type { Snapshot } from '../history/history.ts';
 import { hasPolledInVain } from '../history/jobs.ts';
+import { stopFollowingIfLost } from './early-loss.ts';
 import { type Observer, readMidway, recordsOf, violationsAt } from './readings.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls, recover } from './settling.ts';
@@ -102,6 +103,7 @@ export class RecordWatch {
     const isStillWrong = (violation: Violation) => isDoubleInRecord(violation) || isBrokenInvariant(violation);
     if (!violationsAt(counted, context, observer).some(isStillWrong)) return;
     observer.keep(counted);
+    stopFollowingIfLost(counted, context, observer, isStillWrong);
     this.stop();
   }
 

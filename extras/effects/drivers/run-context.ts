@@ -235,6 +235,7 @@ export class RunContext {
       hasClockJumped: this.time?.jumpMs !== undefined || this.isClientLate,
       ...(this.isOutageLong && { hasLongOutage: true }),
       ...(!this.scheduler.isVirtual && { isInRealTime: true }),
+      ...(this.scheduler.loops.lostCases && { lostCases: this.scheduler.loops.lostCases }),
       hasRecovered: this.phase === 'recover',
       hasPreparedTransaction,
       limit: this.watchdog.limit,

@@ -51,8 +51,8 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly mayReuse?: boolean;
   /** The transactions of SQLite are fault points, if the program turns out to use it. */
   readonly watchesSqlite?: boolean;
-  /** It plays saved failures. */
-  readonly isReplay?: boolean;
+  /** Set if it plays saved failures: the ids of their points. */
+  readonly replayedPoints?: readonly string[] | undefined;
   /** Set if the clock must not be used. */
   readonly whyRealTime?: string | undefined;
   /** How many runs may go on at the same time. */
@@ -180,8 +180,8 @@ export class EffectsPlayer {
     options: Partial<Part>,
     onFailureUnderClock?: (suspect: Suspect) => void,
   ): Promise<Run | undefined> {
-    const { spec, jobs = 1 } = this.options;
-    const playRootBy = (play: Play) => playRoot(spec, jobs, play);
+    const { spec, jobs = 1, replayedPoints } = this.options;
+    const playRootBy = (play: Play) => playRoot(spec, jobs, play, { replayedPoints });
     const play: Play = async (part) => {
       const run = await this.playOnJob({ ...part, ...options, grain }, grain === 'exact');
       if (run?.time !== undefined && run.broken.length > 0) onFailureUnderClock?.({ part, run });
@@ -209,7 +209,7 @@ export class EffectsPlayer {
 
   /** A confirmation begins with the run that has failed. The other runs of the schedule follow only if that does not fail again. */
   private async playSchedule(whole: Part, purpose: Purpose): Promise<Run | undefined> {
-    const { spec, isReplay = false } = this.options;
+    const { spec } = this.options;
     const { scope } = parsePoint(whole.schedule[0]?.at ?? '');
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
     const mayHaveSuspect = purpose === 'confirm' && whole.isRealTime !== true;
@@ -224,7 +224,7 @@ export class EffectsPlayer {
       return run;
     };
     const playWithOutages: Play = (part) => playOutlastingRetries(part, spec, playPart);
-    return playAtItsGaps({ ...whole, action }, isReplay, (part) => playWithSequels(part, playWithOutages));
+    return playAtItsGaps({ ...whole, action }, this.isReplay, (part) => playWithSequels(part, playWithOutages));
   }
 
   private search(part: Part, needsNewStart = false): Promise<Run | undefined> {
@@ -243,6 +243,10 @@ export class EffectsPlayer {
     if (failingMs === undefined) return playExactly(part.schedule);
     const play = (schedule: FaultSchedule) => this.playOnJob({ ...part, schedule }, false);
     return confirmShortestJump(part.schedule, failingMs, play, playExactly);
+  }
+
+  private get isReplay(): boolean {
+    return this.options.replayedPoints !== undefined;
   }
 
   private whyRealTime(): string | undefined {
@@ -279,7 +283,7 @@ export class EffectsPlayer {
     let run =
       this.reuse === undefined || part.root === undefined || part.isRealTime === true
         ? await job.playFresh(part)
-        : await this.reuse.play(job, part, part.root, needsNewStart || this.options.isReplay === true);
+        : await this.reuse.play(job, part, part.root, needsNewStart || this.isReplay);
     /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
     if (this.installed.lackingRights !== lackingRights) run = await job.playFresh(part);
     return run && (await withMissingSync(run, job, part, this.culprits));
@@ -287,8 +291,8 @@ export class EffectsPlayer {
 
   /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */
   private startSpareJobs(): Promise<Job>[] {
-    const { jobs = 1, mayReuse = false, isReplay = false } = this.options;
-    const count = mayReuse && !isReplay ? Math.min(jobs, this.usefulJobs) - this.sites.length : 0;
+    const { jobs = 1, mayReuse = false } = this.options;
+    const count = mayReuse && !this.isReplay ? Math.min(jobs, this.usefulJobs) - this.sites.length : 0;
     const spare = Array.from({ length: count }, () => this.newJob({ startsServers: true }));
     /** This only prevents an unhandled rejection. The schedule that gets the job reports its error. */
     void Promise.allSettled(spare);

@@ -17,8 +17,15 @@ import { unseen } from '../history/unseen.ts';
 import { doesNotWork, type Play, playAtBaseGaps, testedActionsOf, withLaterGaps } from './gap-search.ts';
 import { hasPassed, type Run } from './run.ts';
 
+interface RootOptions {
+  readonly gaps?: Gaps;
+  /** Only in a replay: the ids of the points of the saved failures. */
+  readonly replayedPoints?: readonly string[] | undefined;
+}
+
 /** Undefined if the search was ended first. */
-export async function playRoot(spec: Spec, jobs: number, play: Play, gaps: Gaps = {}): Promise<Run | undefined> {
+export async function playRoot(spec: Spec, jobs: number, play: Play, options: RootOptions = {}): Promise<Run | undefined> {
+  const { gaps = {} } = options;
   /** A file without actions has one run. */
   const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
   const playAll = (pollingTransactions: readonly string[]) =>
@@ -38,27 +45,27 @@ export async function playRoot(spec: Spec, jobs: number, play: Play, gaps: Gaps 
 
   const failed = runs.find((run) => !hasPassed(run));
   if (failed !== undefined)
-    return (await withCancelAsRival(failed, spec, jobs, play)) ?? excusedIfMisspelt(failed, runs, spec);
+    return (await withCancelAsRival(failed, spec, jobs, play, options)) ?? excusedIfMisspelt(failed, runs, spec);
   const atBaseGaps = joined(runs);
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
   const root = atBaseGaps && (await withLaterGaps(atBaseGaps, runs, spec, startedJobs, play));
   if (root === undefined || !hasPassed(root)) return root;
-  return withPreparedRequests(root, spec, startedJobs, play);
+  return withPreparedRequests(root, spec, startedJobs, play, options);
 }
 
 /**
  * A workflow can be canceled only while it runs. So if a cancel was refused at every gap, it is sent during the action that it
  * undoes. If it is accepted there, the root is made anew, with the cancel only as a rival.
  */
-async function withCancelAsRival(failed: Run, spec: Spec, jobs: number, play: Play): Promise<Run | undefined> {
+async function withCancelAsRival(failed: Run, spec: Spec, jobs: number, play: Play, options: RootOptions): Promise<Run | undefined> {
   const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
   if (!spec.isSystem || !doesNotWork(failed) || cancel === undefined) return undefined;
   const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
   for (const action of spec.actions.filter((each) => undoesAction(cancel, each))) {
     const trial = await play({ schedule: [], root: undefined, action, beside: cancel.name, gaps });
     if (trial?.acceptedActions?.includes(cancel.name) !== true) continue;
-    const root = await playRoot(spec, jobs, play, gaps);
+    const root = await playRoot(spec, jobs, play, { ...options, gaps });
     const answers = trial.answers.filter((signature) => signature.startsWith(`${cancel.name}.`));
     const limit = unseen('cancel-as-rival', { cancel: cancel.name, action: action.name });
     return root && { ...root, answers: [...root.answers, ...answers], unseen: [...(root.unseen ?? []), limit] };
@@ -107,7 +114,7 @@ interface Pair {
 /** What the run for a pair has shown. */
 type Prepared = { readonly pair: Pair } & Pick<Run, 'points' | 'tables' | 'warnings'>;
 
-function isPointOf({ action, request }: Pair, { id }: Point): boolean {
+function isPointOf({ action, request }: Pair, id: string): boolean {
   const { scope, companion } = parsePoint(id);
   return scope === action.name && companion === request.name;
 }
@@ -115,15 +122,17 @@ function isPointOf({ action, request }: Pair, { id }: Point): boolean {
 /**
  * A concurrent request may need preparation: steps of `given`, or earlier actions. These may make the tested action send other
  * statements than it does alone. So each such pair gets a run without faults of its own, whose points replace those in the root.
+ * A replay needs only the pairs that its own faults name.
  */
-async function withPreparedRequests(root: Run, spec: Spec, jobs: number, play: Play): Promise<Run> {
+async function withPreparedRequests(root: Run, spec: Spec, jobs: number, play: Play, { replayedPoints }: RootOptions): Promise<Run> {
+  const isNeeded = (pair: Pair) => replayedPoints?.some((id) => isPointOf(pair, id)) ?? true;
   const pairs = testedActionsOf(spec, root.gaps).flatMap((action) =>
     concurrentRequestsFor(action, spec)
       .filter((request) => request.faults.length > 0 && needsPreparation(request, action, spec))
       .map((request): Pair => ({ action, request })),
   );
-  const prepared = await pooled(pairs, jobs, (pair) => playPrepared(pair, root, spec, play));
-  const isReplaced = (point: Point) => prepared.some(({ pair }) => isPointOf(pair, point));
+  const prepared = await pooled(pairs.filter(isNeeded), jobs, (pair) => playPrepared(pair, root, spec, play));
+  const isReplaced = (point: Point) => prepared.some(({ pair }) => isPointOf(pair, point.id));
   return {
     ...root,
     points: [...root.points.filter((point) => !isReplaced(point)), ...prepared.flatMap(({ points }) => points)],
@@ -141,7 +150,7 @@ async function playPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Prom
 
   const run = await play({ schedule: [], root, action, beside: request.name });
   if (run === undefined || run.unjudged !== null) return undefined;
-  const points = run.points.filter((point) => isPointOf(pair, point));
+  const points = run.points.filter(({ id }) => isPointOf(pair, id));
   const neverMet = `${request.name} never met ${action.name}: beside it,`;
   const warnings: string[] = [];
   if (run.points.length === 0) warnings.push(`${neverMet} a step or an action before ${action.name} is refused`);

@@ -193,7 +193,7 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
     supervisor: supervisor !== undefined && 'path' in supervisor ? supervisor.path : undefined,
     /** A process can have only one supervisor, and that of `--power-loss` makes each sync a fault point. */
     watchesSqlite: supervisor === undefined && hasFaultsForSqlite(spec),
-    isReplay: plan.only !== null,
+    replayedPoints: plan.only?.flatMap(({ steps }) => steps.map(({ at }) => at)),
     whyRealTime: whyRealTimeFor(plan, spec),
     jobs,
     signal,
