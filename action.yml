@@ -86,7 +86,8 @@ runs:
         done
         # GitHub does not insist on required inputs: with `run` misspelt nothing would run, and nothing would fail.
         if [ "${#runs[@]}" -eq 0 ]; then
-          echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $code). A suite in a test runner needs the option store: true"
+          asked=$(node -p 'JSON.parse(fs.readFileSync(process.argv[1])).evidence.map(({ name }) => JSON.stringify(name)).join(", ")' "$FINALITY_POLICY" 2> /dev/null || true)
+          echo "::error title=composite-finality::no run was kept in .finality/runs, so nothing was judged (the lines of run ended with exit code $code).${asked:+ The policy asks for $asked.} Either no test ran, as when a suite is skipped, or a suite in a test runner lacks the option store: true"
           exit "$(( code == 0 ? 2 : code ))"
         fi
         export FINALITY_PROJECT="$PWD/${runs[0]%/*}"

@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import {
   baselineSchema,
-  checksOfRun,
   decided,
   decisionJson,
   decisionText,
@@ -12,13 +11,16 @@ import {
   type NamedRecord,
   policyOf,
   policySchema,
+  type RunRecord,
   standingOf,
   updated,
 } from '../../reports/index.ts';
+import { placedChecksOf, splitByFolder } from '../../reports/policy/baseline.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
-import type { Policy } from '../../reports/policy/policy.ts';
+import { isMeant, type Policy, withWarningLimitsOf } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { STDIN } from '../../runs/files.ts';
+import { isFile } from '../../runs/fingerprints/target-files.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { GivenRuns } from '../../runs/store/given-runs.ts';
@@ -113,14 +115,11 @@ function gate(given: GivenRuns, options: GateOptions): number {
     }
     const records = judging.map(({ record }) => record);
     const elsewhere = judging.filter(({ otherFiles }) => otherFiles?.here.length !== 0).map(({ record }) => record);
-    writeOrSay(
-      writePolicy,
-      policyOf(
-        records,
-        elsewhere.filter(({ header }) => header.folder !== undefined),
-      ),
-      dryRun,
+    const derived = policyOf(
+      records,
+      elsewhere.filter(({ header }) => header.folder !== undefined),
     );
+    writeOrSay(writePolicy, withOldWarningLimits(writePolicy, derived, records), dryRun);
     return 0;
   }
   const policy = policyFrom(options.policy);
@@ -137,6 +136,22 @@ function gate(given: GivenRuns, options: GateOptions): number {
   tellCiOfDecision(decision, judged, options.summary);
   given.settle(decision);
   return exitCodeOfDecision(decision);
+}
+
+/** `path` is the file that the new policy replaces. */
+function withOldWarningLimits(path: string, policy: Policy, records: readonly RunRecord[]): Policy {
+  if (!isFile(path)) return policy;
+  try {
+    const old = jsonFrom(path, policySchema);
+    for (const entry of old.evidence.filter(({ maxWarnings }) => maxWarnings !== undefined))
+      if (!records.some((record) => isMeant(entry, record)))
+        note(`none of these runs is one of "${entry.name}", so its maxWarnings is not kept`);
+    return withWarningLimitsOf(old, policy, records);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    note(`${path} is no valid policy, so no maxWarnings of it is kept`);
+    return policy;
+  }
 }
 
 /** Of a run that was killed a policy would ask for nothing, and be content with anything. */
@@ -170,14 +185,11 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   }
   if (updateBaseline !== true) return jsonFrom(path, baselineSchema);
   const { reason, owner, expires } = options;
-  const before = jsonFrom(path, baselineSchema, EMPTY_BASELINE);
-  const checks = runs.flatMap(({ record }) => checksOfRun(record));
+  const records = runs.map(({ record }) => record);
+  const checks = placedChecksOf(records);
+  const before = splitByFolder(jsonFrom(path, baselineSchema, EMPTY_BASELINE), checks);
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
-  const after = withBugs(
-    updated(before, checks, words),
-    before,
-    runs.map(({ record }) => record),
-  );
+  const after = withBugs(updated(before, checks, words), before, records);
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));
   if (isNew && (!reason || !owner || !expires))
     throw usageError(

@@ -4,7 +4,9 @@
  */
 import * as z from 'zod';
 import type { Check } from '../check.ts';
+import { checksOfRun, type RunRecord } from '../run/index.ts';
 import { noneTwice } from './none-twice.ts';
+import { folderOf } from './policy.ts';
 
 const text = z.string().min(1).max(4_096);
 
@@ -15,6 +17,7 @@ const acceptedSchema = z.strictObject({
   /** The draft, document or sink, as the check names it. */
   subject: text.describe('the draft, document or sink, as the check names it'),
   check: text,
+  folder: text.optional().describe('the folder of the run, from the root of the repository; any folder by default'),
   bugs: z
     .record(text, z.array(text).max(1_000))
     .optional()
@@ -33,7 +36,10 @@ export const baselineSchema = z.strictObject({
     .array(acceptedSchema)
     .max(10_000)
     .superRefine(
-      noneTwice(({ suite, subject, check }) => [suite, subject, check], 'Keep one of them: a check has one excuse.'),
+      noneTwice(
+        ({ suite, subject, check, folder = '' }) => [suite, subject, check, folder],
+        'Keep one of them: a check has one excuse.',
+      ),
     ),
 });
 export type Baseline = z.infer<typeof baselineSchema>;
@@ -44,6 +50,48 @@ export function isOf(accepted: Accepted, { suite, subject, name }: Pick<Check, '
   return accepted.suite === suite && accepted.subject === subject && accepted.check === name;
 }
 
+/** An entry of an earlier release names no folder, and excuses its check in all of them. */
+export const isForFolder = (accepted: Accepted, folder: string): boolean => (accepted.folder ?? folder) === folder;
+
+/** The entries that may excuse a run in this folder. Those that name the folder come first. */
+export function baselineIn(folder: string, baseline: Baseline): Baseline {
+  const entriesOf = (named: string | undefined) => baseline.accepted.filter((entry) => entry.folder === named);
+  return { ...baseline, accepted: [...entriesOf(folder), ...entriesOf(undefined)] };
+}
+
+/** A check with the folder of its run. */
+export type PlacedCheck = Check & { readonly folder: string };
+
+export const placedChecksOf = (records: readonly RunRecord[]): readonly PlacedCheck[] =>
+  records.flatMap((record) => checksOfRun(record).map((check) => ({ ...check, folder: folderOf(record.header) })));
+
+const isEntryOf = (accepted: Accepted, check: PlacedCheck): boolean =>
+  isOf(accepted, check) && isForFolder(accepted, check.folder);
+
+const isFailing = ({ required, verdict }: Check): boolean => required && verdict === 'violated';
+
+/** The folders in which only this entry excuses a failure. */
+export function foldersExcusedBy(
+  entry: Accepted,
+  { accepted }: Baseline,
+  checks: readonly PlacedCheck[],
+): readonly string[] {
+  const hasOwnEntry = (check: PlacedCheck) =>
+    accepted.some((each) => each !== entry && each.folder === check.folder && isOf(each, check));
+  const excused = checks.filter((check) => isEntryOf(entry, check) && isFailing(check) && !hasOwnEntry(check));
+  return [...new Set(excused.map(({ folder }) => folder))].sort();
+}
+
+/** Replaces each entry without a folder by one for each folder in which it excuses a failure. */
+export function splitByFolder(baseline: Baseline, checks: readonly PlacedCheck[]): Baseline {
+  const accepted = baseline.accepted.flatMap((entry) => {
+    const folders = entry.folder === undefined ? foldersExcusedBy(entry, baseline, checks) : [];
+    const { suite, subject, check, ...terms } = entry;
+    return folders.length === 0 ? entry : folders.map((folder) => ({ suite, subject, check, folder, ...terms }));
+  });
+  return { ...baseline, accepted };
+}
+
 /** ISO dates can be compared as text. */
 export function isExpired({ expires }: Accepted, today: string): boolean {
   return expires < today;
@@ -52,17 +100,19 @@ export function isExpired({ expires }: Accepted, today: string): boolean {
 /** The baseline without stale entries and with all current violations. Existing entries keep their text. */
 export function updated(
   { accepted }: Baseline,
-  checks: readonly Check[],
+  checks: readonly PlacedCheck[],
   words: Pick<Accepted, 'reason' | 'owner' | 'expires'>,
 ): Baseline {
-  const failing = checks.filter(({ required, verdict }) => required && verdict === 'violated');
+  const failing = checks.filter(isFailing);
   const kept = accepted.filter(
-    (each) => !checks.some((check) => isOf(each, check)) || failing.some((check) => isOf(each, check)),
+    (each) => !checks.some((check) => isEntryOf(each, check)) || failing.some((check) => isEntryOf(each, check)),
   );
-  /** Two runs may have the same check, and one entry accepts both. */
+  /** Two runs in one folder may have the same check, and one entry accepts both. */
   const entries = [...kept];
-  for (const { suite, subject, name } of failing)
-    if (!entries.some((each) => isOf(each, { suite, subject, name })))
-      entries.push({ suite, subject, check: name, ...words });
+  for (const check of failing) {
+    const { suite, subject, name, folder } = check;
+    if (!entries.some((each) => isEntryOf(each, check)))
+      entries.push({ suite, subject, check: name, folder, ...words });
+  }
   return { ...EMPTY_BASELINE, accepted: entries };
 }

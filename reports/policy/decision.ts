@@ -12,10 +12,18 @@ import { conclusionOf } from '../checks.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { isWarningFact, RANDOM_FACT } from '../run/about.ts';
 import { checksOfRun, isOfSameCode, type Job, type NamedRecord, questionOf, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
+import {
+  type Accepted,
+  type Baseline,
+  foldersExcusedBy,
+  isExpired,
+  isForFolder,
+  isOf,
+  placedChecksOf,
+} from './baseline.ts';
 import { effortOf, leftOpen, weaknesses } from './effort.ts';
 import { entryFor, unknownBugs } from './known-bugs.ts';
-import { boundText, type Evidence, factsOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
+import { boundText, type Evidence, factsOf, folderOf, isLess, isMeant, isOfTheSame, type Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { isCommand, refusedCommands } from './refused-commands.ts';
 import { repeatsTest } from './same-test.ts';
@@ -76,6 +84,7 @@ export function decided(
       runs.filter(({ record }) => record.end?.conclusion !== 'part'),
       today,
     ),
+    ...entriesOfSeveralFolders(baseline, runs),
   ];
   const answers = new Set(reasons.map(({ answer }) => answer));
   return { answer: answers.has('no') ? 'no' : answers.has('missing') ? 'missing' : 'yes', reasons };
@@ -337,11 +346,7 @@ function ofCheck(
       return [];
     case 'violated':
       if (accepted === undefined) {
-        /** The excuses name another sink, because this one has changed its name. */
-        const elsewhere = baseline.accepted.find((each) => isOf(each, { suite, name, subject: each.subject }));
-        const of =
-          elsewhere === undefined ? '' : ` by ${subject} (the baseline accepts it only of ${elsewhere.subject})`;
-        return [reason('no', `${name} is violated${of}: ${why}`)];
+        return [reason('no', `${name} is violated${acceptedElsewhere({ suite, subject, name }, baseline)}: ${why}`)];
       }
       return isExpired(accepted, today)
         ? [reason('no', `${name} is violated, and was accepted only until ${accepted.expires} (${accepted.owner})`)]
@@ -352,13 +357,35 @@ function ofCheck(
   }
 }
 
+/** For a check without an entry: the baseline may have one for another folder, or for a sink that has since changed its name. */
+function acceptedElsewhere(check: Pick<Check, 'suite' | 'subject' | 'name'>, { accepted }: Baseline): string {
+  const folders = accepted.filter((each) => isOf(each, check)).map(({ folder }) => folder);
+  if (folders.length > 0) return ` (the baseline accepts it only in the folder ${folders.join(', ')})`;
+  const renamed = accepted.find((each) => isOf(each, { ...check, subject: each.subject }));
+  return renamed === undefined ? '' : ` by ${check.subject} (the baseline accepts it only of ${renamed.subject})`;
+}
+
+/** An entry without a folder may have been written for one package, and hide the same new failure of another. */
+function entriesOfSeveralFolders(baseline: Baseline, runs: readonly NamedRecord[]): readonly Reason[] {
+  const withoutFolder = baseline.accepted.filter(({ folder }) => folder === undefined);
+  const checks = withoutFolder.length === 0 ? [] : placedChecksOf(runs.map(({ record }) => record));
+  return withoutFolder.flatMap((entry): readonly Reason[] => {
+    const folders = foldersExcusedBy(entry, baseline, checks);
+    const why = `warning: the entry for ${entry.check} names no folder, and excuses it in ${folders.join(', ')}. --update-baseline splits the entry by folder; then remove each part that you do not accept`;
+    return folders.length > 1 ? [{ about: 'baseline', run: null, answer: 'yes', why }] : [];
+  });
+}
+
 /**
  * Excuses for checks that do not fail any more. Only a run that has the check, or another one of the same subject, can
  * show this.
  */
 function stale({ accepted }: Baseline, runs: readonly NamedRecord[], today: string): readonly Reason[] {
-  const checks = runs.flatMap(({ path, record }) => record.checks.map((check) => ({ path, check })));
+  const allChecks = runs.flatMap(({ path, record }) =>
+    record.checks.map((check) => ({ path, check, folder: folderOf(record.header) })),
+  );
   return accepted.flatMap((each): readonly Reason[] => {
+    const checks = allChecks.filter(({ folder }) => isForFolder(each, folder));
     const there = checks.filter(({ check }) => isOf(each, check));
     const related = checks.find(({ check }) => check.suite === each.suite && check.subject === each.subject);
     const reason = (run: string | null, why: string): readonly Reason[] => [
@@ -374,6 +401,10 @@ function stale({ accepted }: Baseline, runs: readonly NamedRecord[], today: stri
       /** The subject is in no run, or is misspelt. No other check would report this entry. */
       if (isExpired(each, today))
         return reason(null, `${each.check} of ${each.subject} was accepted only until ${each.expires} (${each.owner})`);
+      if (checks.length === 0 && allChecks.length > 0) {
+        const why = `${each.check} excuses nothing: no run is of the folder ${each.folder} (${nearestText(each.folder ?? '', new Set(allChecks.map(({ folder }) => folder)))})`;
+        return [{ about: 'baseline', run: null, answer: 'yes', why }];
+      }
       const place = `${each.suite} of ${each.subject}`;
       const places = new Set(checks.map(({ check }) => `${check.suite} of ${check.subject}`));
       const why = `${each.check} excuses nothing: no run has ${place} (${nearestText(place, places)})`;
@@ -381,6 +412,9 @@ function stale({ accepted }: Baseline, runs: readonly NamedRecord[], today: stri
     }
     return there.some(({ check }) => check.verdict !== 'held')
       ? []
-      : reason(first.path, `${each.check} holds again: take it out of the baseline (${each.owner})`);
+      : reason(
+          first.path,
+          `${each.check} holds again${(each.folder ?? '.') === '.' ? '' : ` in ${each.folder}`}: take it out of the baseline (${each.owner})`,
+        );
   });
 }

@@ -5,13 +5,16 @@
 
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, isOf } from './baseline.ts';
+import { type Accepted, type Baseline, baselineIn, isForFolder, isOf } from './baseline.ts';
+import { folderOf } from './policy.ts';
 
 const violationsIn = (record: RunRecord): RunRecord['checks'] =>
   checksOfRun(record).filter(({ verdict }) => verdict === 'violated');
 const targetOf = ({ header }: Pick<RunRecord, 'header'>): string => String(Object(header.plan).target);
 const concerns = (entry: Accepted, record: RunRecord): boolean =>
-  Object(record.header.plan).role === 'hooks' && violationsIn(record).some((check) => isOf(entry, check));
+  Object(record.header.plan).role === 'hooks' &&
+  isForFolder(entry, folderOf(record.header)) &&
+  violationsIn(record).some((check) => isOf(entry, check));
 
 /** A bug is a hook with a reason code, such as `post hooks/twice`. A control run that shows it otherwise does not rename it. */
 function bugsOf(checks: readonly Check[]): readonly string[] {
@@ -28,7 +31,8 @@ function bugsKnownTo(entry: Accepted, record: RunRecord): readonly string[] {
 }
 
 /** The check's own entry. A release may add a case in which a known bug shows too, so an entry that has all its bugs also counts. */
-export function entryFor({ accepted }: Baseline, check: Check, record: RunRecord): Accepted | undefined {
+export function entryFor(baseline: Baseline, check: Check, record: RunRecord): Accepted | undefined {
+  const { accepted } = baselineIn(folderOf(record.header), baseline);
   const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
   const hasItsBugs = (entry: Accepted): boolean =>
     bugs.length > 0 && concerns(entry, record) && bugs.every((bug) => bugsKnownTo(entry, record).includes(bug));

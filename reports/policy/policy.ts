@@ -126,7 +126,8 @@ function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
 
 const isRole = ({ name }: Named): boolean => name === 'role';
 
-const folderOf = ({ folder }: RunRecord['header']): string => folder ?? '.';
+/** From the root of the repository. */
+export const folderOf = ({ folder }: RunRecord['header']): string => folder ?? '.';
 
 /** The strictest policy that these runs satisfy. `elsewhere`: runs that only their folder identifies. */
 export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunRecord[] = []): Policy {
@@ -138,6 +139,16 @@ export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunReco
     evidence.set(question, before === undefined ? asked : both(before, asked));
   }
   return { format: POLICY_FORMAT, version: 1, evidence: [...evidence.values()] };
+}
+
+/** `--write-policy` derives no `maxWarnings` from runs. So each entry keeps the lowest limit that the old policy has for its runs. */
+export function withWarningLimitsOf(old: Policy, policy: Policy, runs: readonly RunRecord[]): Policy {
+  const evidence = policy.evidence.map((entry) => {
+    const isOfSameRun = (before: Evidence) => runs.some((run) => isMeant(entry, run) && isMeant(before, run));
+    const limits = old.evidence.filter(isOfSameRun).flatMap(({ maxWarnings }) => maxWarnings ?? []);
+    return limits.length === 0 ? entry : { ...entry, maxWarnings: Math.min(...limits) };
+  });
+  return { ...policy, evidence };
 }
 
 const questionIn = ({ kind, facts }: Evidence): string => JSON.stringify([kind, facts]);

@@ -4,10 +4,10 @@
  */
 import type { Check } from '../check.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
-import { type Baseline, isExpired, isOf } from './baseline.ts';
+import { type Baseline, baselineIn, isExpired, isOf } from './baseline.ts';
 import { nothingAsked, ofRun, shortfalls } from './decision.ts';
 import { hasOnlyKnownBugs } from './known-bugs.ts';
-import { type Evidence, isMeant } from './policy.ts';
+import { type Evidence, folderOf, isMeant } from './policy.ts';
 
 export interface Terms {
   /** The entries of the policy that may be about this test. */
@@ -28,7 +28,7 @@ export function objectionsToRun(record: RunRecord, terms: Terms): readonly strin
 
 /** The same for a shard, or for one test of a suite. A failure that the whole run may still excuse is no objection yet. */
 export function objectionsToPart(header: RunHeader, checks: readonly Check[], terms: Terms): readonly string[] {
-  const valid = terms.baseline.accepted.filter((entry) => !isExpired(entry, terms.today));
+  const valid = baselineIn(folderOf(header), terms.baseline).accepted.filter((entry) => !isExpired(entry, terms.today));
   function mayBeAccepted(check: Check): boolean {
     const entries = valid.filter(({ subject }) => subject === check.subject);
     if (check.verdict !== 'violated' || entries.length === 0) return false;

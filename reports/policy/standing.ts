@@ -110,6 +110,9 @@ function ownerAdvice({ isRefusedByGit }: GivenRun): string {
     : `If git has refused the checkout of another owner, as in a container, ${remedy}`;
 }
 
+export const NAMES_NO_PROGRAM =
+  'the run names no file of its program, so a change of the program within a job goes unnoticed (name the files with --sources, or the option sources)';
+
 /** What a yes does not cover. */
 export function caveatsOf(run: GivenRun): readonly string[] {
   const { absent, record } = run;
@@ -118,11 +121,7 @@ export function caveatsOf(run: GivenRun): readonly string[] {
   return [
     ...(absent.length === 0 ? [] : [`not here to be compared: ${absent.join(', ')}`]),
     ...caveatsOfRepository(run),
-    ...(namesNoProgram
-      ? [
-          'the run names no file of its program, so a change of the program within a job goes unnoticed (name the files with --sources, or the option sources)',
-        ]
-      : []),
+    ...(namesNoProgram ? [NAMES_NO_PROGRAM] : []),
   ];
 }
 

@@ -17,6 +17,7 @@ import {
   type RunRecord,
   updated,
 } from '../../reports/index.ts';
+import { placedChecksOf } from '../../reports/policy/baseline.ts';
 import { storedFiles } from '../released/stored.ts';
 import { SAMPLES } from '../reports/formats/runs.ts';
 import { sizeOf } from '../search.ts';
@@ -74,7 +75,7 @@ test('no gate says yes to a weaker run, or to a violation whose excuse has expir
   };
   const excused = (expires: string) => ({
     policy: policyOf([violated]),
-    baseline: updated(EMPTY_BASELINE, violated.checks, { reason: 'known', owner: 'payments', expires }),
+    baseline: updated(EMPTY_BASELINE, placedChecksOf([violated]), { reason: 'known', owner: 'payments', expires }),
   });
   const asking = { policy: policyOf([tried(4)]), baseline: EMPTY_BASELINE };
   expect([isYes(asking, tried(4)), isYes(excused('2027-01-01'), violated)]).toEqual([true, true]);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Check } from '../../../reports/check.ts';
 import { conclusionOf } from '../../../reports/checks.ts';
+import { placedChecksOf } from '../../../reports/policy/baseline.ts';
 import {
   type Baseline,
   baselineSchema,
@@ -343,7 +344,9 @@ describe('a gate', () => {
     const checks = [check('CEF-TIM-06', 'violated'), check('CEF-TIM-07', 'violated'), check('CEF-TIM-08')];
     const stale = { ...accepted, check: 'CEF-TIM-08', expires: TODAY };
     const before = { ...EMPTY_BASELINE, accepted: [...baseline(TODAY).accepted, stale] };
-    expect(updated(before, checks, words).accepted.map((each) => [each.check, each.owner])).toEqual([
+    expect(
+      updated(before, placedChecksOf([run(checks)]), words).accepted.map((each) => [each.check, each.owner]),
+    ).toEqual([
       ['CEF-TIM-06', 'me'],
       ['CEF-TIM-07', 'you'],
     ]);
