@@ -18,6 +18,7 @@ import { note } from './output/terminal.ts';
  * exit code and a sentence, never as a stack trace.
  */
 import { watchSignals } from './output/watchdog.ts';
+import { endIfFolderIsGone, watchWorkingFolder } from './output/working-folder.ts';
 
 /** An error may quote an argument, and so a password or the value of a header. */
 const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
@@ -42,6 +43,7 @@ async function program(asked: string | undefined): Promise<Command> {
     .version(VERSION)
     .addOption(new Option('--ci <name>', 'CI to annotate (or FINALITY_CI)').choices(CI_NAMES))
     .hook('preAction', (self, action) => {
+      endIfFolderIsGone();
       acting = action;
       const { ci } = self.opts<{ readonly ci?: string }>();
       if (ci !== undefined) process.env.FINALITY_CI = ci;
@@ -68,6 +70,7 @@ async function program(asked: string | undefined): Promise<Command> {
 }
 
 function exitCodeOf(error: unknown): number {
+  if (!(error instanceof CommanderError)) endIfFolderIsGone();
   if (error instanceof InputError) {
     complain(error.message);
     return error.exitCode;
@@ -115,6 +118,7 @@ watchSignals();
 const { before, command } = commandLine(process.argv.slice(2));
 /** Loaded only for the commands that need it. */
 const record = judges(command) ? await import('../runs/store/started-command.ts') : undefined;
+if (record !== undefined) watchWorkingFolder();
 try {
   record?.startCommand(command);
   const root = await program(command[0]);
@@ -122,7 +126,10 @@ try {
 } catch (error) {
   process.exitCode = await concluded(error).catch(exitCodeOf);
 }
-if (record !== undefined) process.exitCode = record.endCommand(Number(process.exitCode ?? 0));
+if (record !== undefined) {
+  endIfFolderIsGone();
+  process.exitCode = record.endCommand(Number(process.exitCode ?? 0));
+}
 
 /** The command is over. A sink that was loaded into this process (`module:FILE`) may have timers or servers left, which would keep it alive. */
 await new Promise((resolve) => process.stdout.write('', resolve));

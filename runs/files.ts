@@ -9,8 +9,10 @@ import {
   openSync,
   readdirSync,
   readSync,
+  realpathSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -89,12 +91,36 @@ function readWaiting(descriptor: number, chunk: Uint8Array): number {
   }
 }
 
+export const WORKING_FOLDER_GONE = 'the working folder has been removed';
+
+/** `process.cwd()` would not tell, since Node.js remembers its result. */
+export function isWorkingFolderGone(): boolean {
+  try {
+    realpathSync.native('.');
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'ENOENT';
+  }
+}
+
+/** Makes the folder with those above it. With `recursive`, Node.js 20 never returns for a relative path in a working folder that is gone. */
+export function makeFolder(path: string, mode?: number): void {
+  if (existsSync(path) && statSync(path).isDirectory()) return;
+  if (dirname(path) !== path && !existsSync(dirname(path))) makeFolder(dirname(path), mode);
+  try {
+    mkdirSync(path, mode);
+  } catch (error) {
+    const isMadeMeanwhile = existsSync(path) && statSync(path).isDirectory();
+    if (!isMadeMeanwhile) throw isWorkingFolderGone() ? new Error(WORKING_FOLDER_GONE) : error;
+  }
+}
+
 /** Writes beside the target and renames, so that a reader never sees half a file. */
 export function writeWhole(path: string, text: string): Parsed<string> {
   /** Containers that share a folder may share process numbers. */
   const temporary = `${path}.${randomUUID()}.partial`;
   try {
-    mkdirSync(dirname(path), { recursive: true });
+    makeFolder(dirname(path));
     /** A device, pipe or link is written through, not replaced by a file. */
     if (existsSync(path) && !lstatSync(path).isFile()) {
       writeFileSync(path, text);

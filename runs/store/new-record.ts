@@ -1,10 +1,11 @@
 /** A new file for the record of a run. Two runs never share one, also if the same command starts twice at once. */
-import { mkdirSync, openSync } from 'node:fs';
+import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { RunHeader } from '../../reports/index.ts';
 /** Not by way of its index, which loads every report. */
 import { questionOf } from '../../reports/run/lines.ts';
+import { makeFolder } from '../files.ts';
 import { EVENTS, RUNS, RUNS_ELSEWHERE, RUNS_OF_THIS_USER } from './run-folders.ts';
 
 export interface NewRecord {
@@ -33,7 +34,7 @@ export function newRecord(name: string, folder = RUNS, [next, ...others]: readon
 }
 
 function newRecordIn(folder: string, name: string): NewRecord {
-  mkdirSync(folder, { recursive: true });
+  makeFolder(folder);
   for (let count = 1; ; count++) {
     const path = join(folder, `${count === 1 ? name : `${name}.${count}`}${EVENTS}`);
     try {

@@ -2,7 +2,7 @@
  * A RUN while it goes on. Its file gets a line for every piece of work that is done, at once, so that a kill costs at most the line that
  * was being written. Once the run has ended, the file is replaced by the whole record.
  */
-import { closeSync, existsSync, ftruncateSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, ftruncateSync, lstatSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
 import { wallTime } from '../../conformance/io/clock.ts';
@@ -25,7 +25,7 @@ import {
 } from '../../reports/index.ts';
 import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
 import type { Journal } from '../../sims/run/journal.ts';
-import { readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
+import { makeFolder, readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';
 import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
@@ -245,7 +245,7 @@ export class OpenRun implements Journal {
 
   private begin(): void {
     if (this.isNamed) {
-      mkdirSync(dirname(this.file), { recursive: true });
+      makeFolder(dirname(this.file));
       keepDisplaced(this.file);
       /** Not into the same file: the process that began it may still be writing. */
       rmSync(this.file, { force: true });

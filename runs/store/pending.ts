@@ -5,11 +5,11 @@
  * - into `.finality/pending` at the root, which containers share and artifacts carry to a later job;
  * - into the folder for temporary files, which outlasts a `rm -rf .finality` between the test and the gate.
  */
-import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, parse, relative } from 'node:path';
 import { attempt } from '../../conformance/io/launch/tree.ts';
-import { namesIn, writeWhole } from '../files.ts';
+import { makeFolder, namesIn, writeWhole } from '../files.ts';
 import { repositoryRoot, workspaceOfJob } from '../fingerprints/repository.ts';
 import { currentJob } from './job.ts';
 import { EVENTS, PENDING, PENDING_OF_THIS_USER, storesIn } from './run-folders.ts';
@@ -29,7 +29,7 @@ function spareFolder(root: string | undefined): string {
 export type Entry = { readonly text: string } | { readonly linkTo: string };
 
 function put(folder: string, mode: number, name: string, entry: Entry): boolean {
-  mkdirSync(folder, { recursive: true, mode });
+  makeFolder(folder, mode);
   /** A monorepo may ignore `.finality` only in the folders of its services. */
   writeFileSync(join(folder, '.gitignore'), '*\n');
   if ('text' in entry) return writeWhole(join(folder, `${name}${EVENTS}`), entry.text).ok;
