@@ -55,58 +55,110 @@ const OPTIONS: Readonly<Record<keyof ConformanceOptions, true>> = {
   shard: true,
 };
 
-/** The further options of the library's other functions. A test keeps this list complete, since those functions import this file. */
-export const OTHER_OPTIONS = [
-  'draft',
-  'document',
-  'faults',
-  'despiteLint',
-  'set',
-  'minimum',
-  'workers',
-  'onFirstFailure',
-  'children',
-  'allow',
-  'composites',
-  'logAccess',
-  'maxStates',
-  'maxViews',
-  'memory',
-  'symmetry',
-  'deadMessages',
-  'packing',
-  'closure',
-  'proofs',
-  'liveness',
-  'deadlock',
-  'without',
-  'trust',
-  'require',
-  'rogueCoordinator',
-  'full',
-  'only',
-  'all',
-  'realTime',
-  'contain',
-  'system',
-  'as',
-  'complete',
-] as const;
+const REPORT = ['junit', 'html', 'paint', 'verbose', 'events', 'store'] as const;
+const CONTROL = ['signal', 'onStart', 'onProgress'] as const;
+const RUN = [...REPORT, ...CONTROL, 'resume'] as const;
+const MODEL = ['draft', 'despiteLint'] as const;
 
-const ALL_OPTIONS = [...Object.keys(OPTIONS), ...OTHER_OPTIONS];
+/** The options of the library's other functions. A test keeps these lists complete, since those functions import this file. */
+export const OPTIONS_OF = {
+  simulate: [
+    ...RUN,
+    ...MODEL,
+    'set',
+    'faults',
+    'seed',
+    'runs',
+    'minimum',
+    'corpus',
+    'workers',
+    'timeBudget',
+    'onFirstFailure',
+    'shard',
+  ],
+  verify: [
+    ...RUN,
+    ...MODEL,
+    'set',
+    'children',
+    'allow',
+    'composites',
+    'logAccess',
+    'order',
+    'maxStates',
+    'memory',
+    'symmetry',
+    'deadMessages',
+    'packing',
+    'closure',
+    'proofs',
+    'liveness',
+    'deadlock',
+    'without',
+    'runs',
+  ],
+  prove: [...RUN, ...MODEL, 'document', 'allow', 'logAccess', 'maxViews', 'runs'],
+  replay: [...REPORT, 'draft', 'full'],
+  check: [...REPORT, 'draft', 'trust', 'require', 'rogueCoordinator', 'name'],
+  checkPartyLog: [...REPORT, 'name', 'system', 'set', 'complete'],
+  testParty: [
+    ...REPORT,
+    ...CONTROL,
+    'set',
+    'system',
+    'as',
+    'maxStates',
+    'seed',
+    'jobs',
+    'timeout',
+    'callTimeout',
+    'sources',
+    'powerLoss',
+    'schedule',
+    'runs',
+  ],
+  testEffects: [
+    ...RUN,
+    'jobs',
+    'timeout',
+    'timeBudget',
+    'seed',
+    'shard',
+    'sources',
+    'corpus',
+    'powerLoss',
+    'failFast',
+    'maxFailures',
+    'contain',
+    'yesSandbox',
+    'schedule',
+    'depth',
+    'only',
+    'all',
+    'realTime',
+    'runs',
+  ],
+  'an arbitrary of schedules': [...MODEL, 'faults'],
+} as const;
 
-/** Refuses only a name that is close to a known one, since a caller may share its options with other code. */
-export function refuseMisspeltOptions(caller: string, options: object, known: readonly string[] = ALL_OPTIONS): void {
-  for (const name of Object.keys(options).filter((each) => !known.includes(each))) {
-    const meant = misspeltName(name, known);
+const ALL_OPTIONS: readonly string[] = [...Object.keys(OPTIONS), ...Object.values(OPTIONS_OF).flat()];
+
+/** A caller may share its options with other code. So only a name that is close to one of `own` is refused, and no option of another function. */
+function refuseMisspellingsOf(own: readonly string[], caller: string, options: object): void {
+  for (const name of Object.keys(options).filter((each) => !own.includes(each) && !ALL_OPTIONS.includes(each))) {
+    const meant = misspeltName(name, own);
     if (meant !== undefined) throw usageError(`${caller} has no option "${name}"`, `Write "${meant}".`);
   }
+}
+
+export function refuseMisspeltOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
+  refuseMisspellingsOf(OPTIONS_OF[caller], caller, options);
 }
 
 /** For the options of a suite. An unknown name that is no misspelling gets a warning. */
 export function checkOptionNames(caller: string, options: object, further: readonly string[] = []): void {
   const known = [...Object.keys(OPTIONS), ...further];
-  refuseMisspeltOptions(caller, options, known);
+  refuseMisspellingsOf(known, caller, options);
   for (const name of Object.keys(options).filter((each) => !known.includes(each)))
     process.emitWarning(`${caller} has no option "${name}", so it has no effect.`);
 }

@@ -2,24 +2,22 @@ import { readFileSync } from 'node:fs';
 import { expect, expectTypeOf, test } from 'vitest';
 import type * as library from '../../../index.ts';
 import { check, checkPartyLog, prove, replay, simulate, testEffects, testParty, verify } from '../../../index.ts';
-import { compositeSchedules, systemSchedules } from '../../../runs/fast-check/index.ts';
+import { compositeSchedules, type ScheduleOptions, systemSchedules } from '../../../runs/fast-check/index.ts';
 import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
-import { type OTHER_OPTIONS, refuseMisspeltOptions } from '../../../runs/library/option-names.ts';
+import { OPTIONS_OF, refuseMisspeltOptions } from '../../../runs/library/option-names.ts';
+import { KNOWN } from '../../known.ts';
 
-type Options =
-  | library.SimulateOptions
-  | library.VerifyOptions
-  | library.ProveOptions
-  | library.CheckOptions
-  | library.ReplayOptions
-  | library.EffectsOptions
-  | library.PartyOptions
-  | library.PartyLogOptions;
-type NamesOf<Each> = Each extends object ? keyof Each : never;
+type NamesOf<Caller extends keyof typeof OPTIONS_OF> = (typeof OPTIONS_OF)[Caller][number];
 
-expectTypeOf<Exclude<NamesOf<Options>, keyof library.ConformanceOptions>>().toEqualTypeOf<
-  (typeof OTHER_OPTIONS)[number]
->();
+expectTypeOf<NamesOf<'simulate'>>().toEqualTypeOf<keyof library.SimulateOptions>();
+expectTypeOf<NamesOf<'verify'>>().toEqualTypeOf<keyof library.VerifyOptions>();
+expectTypeOf<NamesOf<'prove'>>().toEqualTypeOf<keyof library.ProveOptions>();
+expectTypeOf<NamesOf<'check'>>().toEqualTypeOf<keyof library.CheckOptions>();
+expectTypeOf<NamesOf<'replay'>>().toEqualTypeOf<keyof library.ReplayOptions>();
+expectTypeOf<NamesOf<'testEffects'>>().toEqualTypeOf<keyof library.EffectsOptions>();
+expectTypeOf<NamesOf<'testParty'>>().toEqualTypeOf<keyof library.PartyOptions>();
+expectTypeOf<NamesOf<'checkPartyLog'>>().toEqualTypeOf<keyof library.PartyLogOptions>();
+expectTypeOf<NamesOf<'an arbitrary of schedules'>>().toEqualTypeOf<keyof ScheduleOptions>();
 
 const RENAMED_BY_COMMAND = ['case', 'header'];
 const misspelt = Object({ drafts: 'reference+M-20' });
@@ -27,7 +25,7 @@ const misspelt = Object({ drafts: 'reference+M-20' });
 test.each(Object.entries({ simulate, verify, check, replay, testEffects, testParty, checkPartyLog }))(
   '%s refuses a misspelt option',
   async (name, run) => {
-    await expect(run(STRICT_EXAMPLE, misspelt)).rejects.toThrow(`${name} has no option "drafts"`);
+    await expect(run(STRICT_EXAMPLE, Object({ verbos: true }))).rejects.toThrow(`${name} has no option "verbos"`);
   },
 );
 
@@ -37,9 +35,30 @@ test('so do prove and the arbitraries of schedules', async () => {
   expect(() => compositeSchedules(STRICT_EXAMPLE, misspelt)).toThrow('has no option "drafts"');
 });
 
-test.each(['sim', 'verify', 'prove', 'check', 'replay', 'test'])(
-  'no flag of the command %s looks misspelt, since the command passes its flags on',
-  (command) => {
+test('a function takes shared options that only look like those of another function', KNOWN, async () => {
+  const shared = Object({ timeoutMs: 5_000, job: 'nightly', replica: 2, runs: 5, workers: 1 });
+  expect((await simulate(STRICT_EXAMPLE, shared)).kind).toBe('campaign');
+  await expect(testEffects('none.yaml', shared)).rejects.toThrow('testEffects has no option "timeoutMs"');
+});
+
+test('no function takes an option of another one for a misspelling', () => {
+  const all = Object.fromEntries(Object.values(OPTIONS_OF).flatMap((names) => names.map((name) => [name, true])));
+  for (const caller of Object.keys(OPTIONS_OF))
+    expect(() => refuseMisspeltOptions(caller as 'verify', all)).not.toThrow();
+});
+
+test.each([
+  ['sim', 'simulate'],
+  ['verify', 'verify'],
+  ['prove', 'prove'],
+  ['check', 'check'],
+  ['check', 'checkPartyLog'],
+  ['replay', 'replay'],
+  ['test', 'testEffects'],
+  ['test', 'testParty'],
+] as const)(
+  'no flag of the command %s looks misspelt to %s, to which the command passes its flags on',
+  (command, caller) => {
     const sections = readFileSync(packaged('docs/generated/commands.md'), 'utf8').split(/^#+ /m);
     const text = sections.filter((section) => new RegExp(`^\\W?finality ${command}\\b`).test(section)).join('');
     const names = [...text.matchAll(/--(?:no-)?([a-z][a-z-]*)/g)].map(([, flag = '']) =>
@@ -47,6 +66,6 @@ test.each(['sim', 'verify', 'prove', 'check', 'replay', 'test'])(
     );
     expect(names).not.toEqual([]);
     for (const name of names.filter((each) => !RENAMED_BY_COMMAND.includes(each)))
-      expect.soft(() => refuseMisspeltOptions(command, { [name]: true })).not.toThrow();
+      expect.soft(() => refuseMisspeltOptions(caller, { [name]: true })).not.toThrow();
   },
 );
