@@ -24,12 +24,16 @@ export function traceText(result: TraceResult, paint: Paint, isVerbose = false):
     ),
     ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];
+  const beside =
+    others.composites === 0
+      ? undefined
+      : `all ${counted(all, 'composite')} were judged, and ${grouped(others.composites)} of them are counted together`;
   const details = () => [
     paint.bold(only === undefined ? 'Properties, and how many composites got which verdict' : 'Properties'),
     ...indented(only === undefined ? countTable(result, paint) : propertyTable(only.properties, paint)),
   ];
   return framed(
-    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [] },
+    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [], beside },
     paint,
     isVerbose,
   );

@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { MOST_KEPT } from '../../../../extras/incidents/trace-checker/composites-judged.ts';
 import type { Observation } from '../../../../model/observation.ts';
+import { PLAIN } from '../../../../reports/index.ts';
+import { traceText } from '../../../../reports/text/trace.ts';
 import { halfPosted, type Lines, quiet, readsAndPosts, releases, traceOf } from '../../../properties/field-words.ts';
 import { accepted, checked, fileOf, HEADER } from './words.ts';
 
@@ -25,6 +27,10 @@ describe('composites that have ended', () => {
     expect(result.others.composites).toBeGreaterThanOrEqual(MORE);
     const held = result.others.verdicts.find(({ property, verdict }) => property === 'T1' && verdict === 'held');
     expect(held).toMatchObject({ required: true, composites: result.others.composites });
+  });
+
+  test('are named in the last line of the report, whose count of checks is smaller than their number suggests', () => {
+    expect(traceText(result, PLAIN).split('\n').at(-1)).toContain('all 1,061 composites were judged');
   });
 
   test('are kept where something is wrong with them, in the order of the trace', () => {
