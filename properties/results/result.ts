@@ -14,3 +14,6 @@ export * from './mutation-result.ts';
 export * from './proof-result.ts';
 export * from './replay-result.ts';
 export * from './verification-result.ts';
+
+/** The ids of the cases that stand for the levels of a search, by their number of faults. */
+export const LEVEL_IDS: readonly string[] = ['no-faults', 'single-faults', 'pairs', 'triples'];

@@ -27,6 +27,8 @@ export interface Frame {
   readonly hasAllFacts?: boolean;
   /** Runs that violate what is not required. They follow the failures. */
   readonly excused?: readonly string[];
+  /** Checks without a verdict that are listed only under --verbose. */
+  readonly unlisted?: readonly Check[];
   /** Only under --verbose. */
   readonly details?: readonly string[];
   /** What the verdict does not cover, added to its line. */
@@ -34,7 +36,7 @@ export interface Frame {
 }
 
 export function framed(
-  { checks, facts, hasAllFacts = false, excused = [], details = [], beside }: Frame,
+  { checks, facts, hasAllFacts = false, excused = [], unlisted = [], details = [], beside }: Frame,
   paint: Paint,
   isVerbose: boolean,
 ): string {
@@ -43,7 +45,7 @@ export function framed(
     ...excused,
     ...(isVerbose && details.length > 0 ? [...details, ''] : []),
     ...openLines(
-      checks.filter((check) => !isExplained(check)),
+      checks.filter((check) => !isExplained(check) && (isVerbose || !unlisted.includes(check))),
       checks,
       paint,
       isVerbose,

@@ -1,7 +1,13 @@
 /** The result of `finality test` as text: the facts of a suite or a search, and under --verbose every clause. */
-import type { CaseResult, ConformanceResult, RandomResult, SearchResult } from '../../properties/results/result.ts';
+import {
+  type CaseResult,
+  type ConformanceResult,
+  LEVEL_IDS,
+  type RandomResult,
+  type SearchResult,
+} from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
-import { checksOf, conclusionOf } from '../checks.ts';
+import { type Check, checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
 import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
@@ -21,6 +27,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   );
   const skipped = checks.filter((check) => check.suite === 'cases' && outcomeOf(check) === 'skipped');
   const broken = checks.filter((check) => check.suite === 'clauses' && outcomeOf(check) === 'failed');
+  const hasFailed = conclusionOf(checks) === 'violated';
   const facts = [
     ...each('Broken', search !== undefined || broken.length === 0 ? [] : [broken.map(({ name }) => name).join(', ')]),
     ...factsOf(result),
@@ -36,7 +43,9 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
     ),
     ...each('Delegators', posture),
     ...each('Warning', oddities),
-    ...(search === undefined ? each(isOfSink(result) ? 'Not tested' : 'Not seen', unseen) : blindSpots(unseen, search)),
+    ...(search === undefined
+      ? each(isOfSink(result) ? 'Not tested' : 'Not seen', unseen)
+      : blindSpots(unseen, search, hasFailed)),
     ...each('Not reached', search?.unreached ?? []),
     ...each(
       'Skipped',
@@ -59,7 +68,22 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   ];
   const caveat = caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
   const beside = isReplay ? REPLAYED[conclusionOf(checks)] : caveat;
-  return framed({ checks, facts, hasAllFacts: party?.lines !== undefined, details, beside }, paint, isVerbose);
+  const unlisted = hasFailed ? leftByEarlyEnd(result, checks) : [];
+  return framed(
+    { checks, facts, unlisted, hasAllFacts: party?.lines !== undefined, details, beside },
+    paint,
+    isVerbose,
+  );
+}
+
+/** The checks that have no verdict only because a search has ended early. Its count of schedules says that already. */
+function leftByEarlyEnd({ search, cases }: ConformanceResult, checks: readonly Check[]): readonly Check[] {
+  const cutShort = (search?.levels ?? []).filter(({ ran, planned, notJudged }) => ran < planned && notJudged === 0);
+  const levelCases = cases.filter(({ id }) => cutShort.some(({ faults }) => LEVEL_IDS[faults] === id));
+  const reasons = levelCases.flatMap(({ verdict }) => (verdict.verdict === 'could not run' ? verdict.why : []));
+  return checks.filter(
+    ({ verdict, why }) => verdict === 'not judged' && reasons.some((reason) => why.includes(reason)),
+  );
 }
 
 function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, paint: Paint): readonly string[] {
@@ -78,11 +102,15 @@ function factsOf(result: ConformanceResult): readonly Fact[] {
 /** The records of releases up to 0.6 do not say which lines are general, so the first few are shown. */
 const MAX_BLIND_SPOTS = 3;
 
-/** A search lists first those that matter most. They say nothing about a replay, or about a run that came to no fault. */
-function blindSpots(unseen: readonly string[], { isReplay, levels, notSeen }: SearchResult): readonly Fact[] {
+/** A search lists first those that matter most. They say nothing about a replay, or about a run that came to no fault, and little about a failure. */
+function blindSpots(
+  unseen: readonly string[],
+  { isReplay, levels, notSeen }: SearchResult,
+  hasFailed: boolean,
+): readonly Fact[] {
   if (isReplay || !levels.some(({ faults, ran }) => faults > 0 && ran > 0)) return [];
   const isGeneral = (place: number) => notSeen?.[place]?.isGeneral ?? place >= MAX_BLIND_SPOTS;
-  return unseen.map((text, place) => ['Not seen', text, isGeneral(place) ? 'if verbose' : 'always']);
+  return unseen.map((text, place) => ['Not seen', text, hasFailed || isGeneral(place) ? 'if verbose' : 'always']);
 }
 
 function suiteFacts(result: ConformanceResult): readonly Fact[] {

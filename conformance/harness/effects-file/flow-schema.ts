@@ -68,7 +68,7 @@ export const action = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'With `true`, the action finds the payment page of an earlier action still open, as an expiry does. `the late payment` then comes concurrently, or afterwards.',
+      'With `true`, the customer has not yet paid on the payment page of an earlier action when this action is sent. Use it for an action that closes unpaid orders. The harness then lets the customer pay during the action, or after it; a report calls that `the late payment`.',
     ),
   retry: z
     .literal('unless-booked')

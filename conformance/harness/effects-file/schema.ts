@@ -372,7 +372,7 @@ export const effectsFileSchema = z.strictObject({
         .max(3_600_000)
         .optional()
         .describe(
-          'How long an invariant may be false while the program mends it; by default 30000. In real time it is the horizon, by default 10000.',
+          'How long the program gets to mend an invariant that is false. The default is 30000 on the virtual clock. In real time it is 10000, and a run also waits so long at its end for late work such as a retry.',
         ),
       settleMs: z
         .int()

@@ -137,6 +137,8 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly installed: readonly InstalledService[];
   /** The command of a script, or of hooks. */
   readonly run: string | undefined;
+  /** `finality learn` is still trying the file out, so a missing effect is likely a wrong guess. */
+  readonly isDraft?: true;
   /** Each fault that is not left out was asked for by its name. */
   readonly isSelected?: boolean;
   /** The faults that `--only` leaves out, and the file does not. */

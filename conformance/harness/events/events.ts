@@ -47,6 +47,8 @@ export interface Change extends Money {
   readonly to: State;
   /** Only a part is refunded, so the resource keeps its state. */
   readonly isPart?: true;
+  /** The resource is what a partial capture has left of a hold, and so is no second effect. */
+  readonly isRest?: true;
 }
 
 /** What a caller can conclude from a response. `busy` means "not now", and after `unknown` it may or may not have happened. */
@@ -81,6 +83,15 @@ export interface Access {
   readonly connection: number | undefined;
   readonly isInTransaction: boolean;
   readonly branch?: Branch;
+  /** All that it writes, if it does nothing but add, change or remove items: it calls no function or script, and fires no trigger. */
+  readonly plainWrites?: readonly PlainWrite[] | undefined;
+}
+
+export interface PlainWrite {
+  /** A table, or the exact key in Redis. */
+  readonly collection: string;
+  /** `receives`: the item has been removed from another collection by the same command. `clears`: all items are removed. */
+  readonly verb: 'adds' | 'receives' | 'changes' | 'removes' | 'clears';
 }
 
 /** What a database or Redis has responded to a statement. */
@@ -178,6 +189,8 @@ export interface CallEvent extends Recorded {
   // Only of statements to the database or to Redis:
   readonly isStatement?: true;
   readonly access?: Access;
+  /** The literals of its SQL that name a state, such as `'paid'`. Its label has `?` in their place. */
+  readonly states?: string | undefined;
   /** Set once the server has responded. */
   response?: StatementResponse;
   /** Its process sends it also while it has no work: to poll, to wait for one, or as a heartbeat. It gets no fault. */
@@ -191,6 +204,9 @@ export interface CallEvent extends Recorded {
   readonly fields?: readonly Field[] | undefined;
   /** The commands that a script of Redis calls, as its source spells them. */
   readonly scriptCalls?: readonly string[] | undefined;
+
+  /** Of an acknowledgement: some queue of its broker has a route for dead letters. */
+  readonly hasDeadLetterRoute?: boolean;
 
   // Only at a port of an unknown protocol:
   /** What the bytes have to do with the order. */

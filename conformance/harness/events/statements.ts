@@ -76,6 +76,23 @@ export const hasFailed = ({ response, fault }: CallEvent): boolean =>
   response?.kind === 'error' ||
   response?.wasError === true;
 
+/** Of the statements to which the server has responded with an error of its own, the first with each text and error. */
+export function firstErrorsIn(events: readonly Event[]): readonly CallEvent[] {
+  const errors = callsIn(events).filter(({ response, fault }) => fault === null && response?.kind === 'error');
+  const latestFirst = errors.toReversed().map((call) => [`${call.label} ${call.reply}`, call] as const);
+  const firsts = new Set(new Map(latestFirst).values());
+  return errors.filter((call) => firsts.has(call));
+}
+
+/** The text of a statement in quotes, with its states: `"UPDATE orders SET state = ?" with 'paid'`. */
+export const quotedWithStates = ({ label, states }: CallEvent): string =>
+  states === undefined ? `"${label}"` : `"${label}" with ${states}`;
+
+/** Whether another statement of the run differs from this one only in its states, so that a report must show them. */
+export const hasLookalike = (call: CallEvent, events: readonly Event[]): boolean =>
+  call.states !== undefined &&
+  callsIn(events).some(({ label, states }) => label === call.label && states !== call.states);
+
 /** The commit, rollback or prepare that follows a statement on its connection. */
 export function endOfTransaction(call: CallEvent, events: readonly Event[]): CallEvent | undefined {
   const isEnd = ({ access, label }: CallEvent) => access?.kind === 'commit' || ROLLBACK.test(label);

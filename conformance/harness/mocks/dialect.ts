@@ -39,6 +39,8 @@ export interface Dialect {
   begins(call: Call, fields: Thing['fields']): Thing['state'];
   /** Whether it gets there only when the customer has been on a page of the provider. */
   awaitsCustomer(call: Call): boolean;
+  /** Whether the part of a hold that this commit does not take stays on hold. By default it is released. */
+  keepsRest?(call: Call): boolean;
   /** Whether an undo releases this hold although its effect has an abort. */
   isReleasedByUndo?(call: Call, thing: Thing): boolean;
   /** Whether it can answer this first request or commit with a refusal; by default it can. */

@@ -1,4 +1,5 @@
 /** The things that exist at the services in one run, such as payments and seats, and the money in each. */
+import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
 import { asText, fieldOf, leavesOf } from '../../io/values.ts';
 import { type Effect, isFirst } from '../effects-file/spec.ts';
@@ -37,6 +38,12 @@ export interface Thing {
   readonly refunds: Refund[];
   /** The ids of what a sandbox has made for it, such as its charge. */
   readonly aliases: string[];
+  /** What a partial capture of it has left on hold. */
+  rest?: Thing | undefined;
+  /** Only of such a rest: the whole hold, and the capture that has left the rest. */
+  readonly restOf?: { readonly whole: Thing; readonly capture: Call };
+  /** Only of such a rest: that very capture has come again, and has taken of the rest. So it counts as a second effect. */
+  isDuplicate?: boolean;
   /** A search that lags does not show it. */
   isUnlisted?: boolean;
   /** In seconds since 1970. */
@@ -101,8 +108,9 @@ export class Ledger {
     return `${prefix}_${this.nonce}_${++this.ids}`;
   }
 
+  /** Without the rests of holds. */
   of({ effect }: Pick<Call, 'effect'>): readonly Thing[] {
-    return this.things.filter((thing) => thing.effect === effect.name);
+    return this.things.filter((thing) => thing.effect === effect.name && !isRest(thing));
   }
 
   add(call: Call, id: string): Thing {
@@ -135,6 +143,28 @@ export class Ledger {
     }
     this.tell({ what: to === 'draft' ? 'approved' : what, thing });
     return isEffect ? [changeOf(thing, { amount })] : [];
+  }
+
+  /** Like `move` to `stands`. If the provider `keepsRest`, what is not captured stays on hold, as a thing of its own. */
+  capture(thing: Thing, call: Call, amount: number | undefined, keepsRest: boolean): readonly Change[] {
+    const restAmount = amount === undefined ? 0 : sumOf([leftOf(thing) ?? amount, -amount]);
+    thing.isDuplicate = isDeepStrictEqual(thing.restOf?.capture.fields, call.fields);
+    const changes = this.move(thing, 'stands', amount);
+    if (!keepsRest || restAmount <= 0) return changes;
+    const rest: Thing = {
+      ...thing,
+      id: `${thing.id}R`,
+      state: 'held',
+      hasStood: false,
+      taken: restAmount,
+      refunds: [],
+      aliases: [],
+      restOf: { whole: thing.restOf?.whole ?? thing, capture: call },
+      isDuplicate: false,
+    };
+    thing.rest = rest;
+    this.things.push(rest);
+    return isCounted(rest, 'held') ? [...changes, changeOf(rest, { amount: restAmount })] : changes;
   }
 
   /** Accepts an undo or an abort, by default for all that is left. It has no effect until it is paid out. */
@@ -210,8 +240,12 @@ const valuesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([
 const isCounted = ({ call }: Thing, state: Thing['state']): boolean =>
   state === 'stands' || (state === 'held' && call.effect.harmlessHold !== true);
 
-function changeOf({ effect, subject, id, state, money }: Thing, { amount, currency = money.currency }: Money): Change {
-  return { effect, subject, id, to: state as State, ...(amount === undefined ? {} : { amount, currency }) };
+const isRest = ({ restOf, isDuplicate }: Thing): boolean => restOf !== undefined && isDuplicate !== true;
+
+function changeOf(thing: Thing, { amount, currency = thing.money.currency }: Money): Change {
+  const { effect, subject, id, state } = thing;
+  const money = amount === undefined ? {} : { amount, currency };
+  return { effect, subject, id, to: state as State, ...money, ...(isRest(thing) && { isRest: true }) };
 }
 
 /**

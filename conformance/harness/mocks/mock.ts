@@ -57,7 +57,8 @@ export class Mock {
       return this.told(call, { ...this.fails('wrong_state', call, thing), changes });
     }
     if (verb !== 'commit') return this.reverse(call, thing, twist);
-    return this.advance(call, thing, twist, () => ledger.move(thing, 'stands', dialect.money(call).amount));
+    const keepsRest = dialect.keepsRest?.(call) === true;
+    return this.advance(call, thing, twist, () => ledger.capture(thing, call, dialect.money(call).amount, keepsRest));
   }
 
   /** The answer to a write that the state of the ledger keeps from doing anything; undefined if nothing does. */

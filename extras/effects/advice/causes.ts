@@ -135,6 +135,10 @@ const LEFT = {
     cause: '{call} was confirmed; then {other} was refused, and no undo was sent',
     fix: 'after a refusal, undo every earlier step before reporting failure; do last what cannot be undone',
   },
+  'left/rest': {
+    cause: '{call} has captured only a part, and was not final, so {service} keeps the rest on hold',
+    fix: 'make the last capture final, or void the authorization after it',
+  },
   'left/after-recover': {
     cause: '{call} took effect, the client got no clear answer, and "recover" did not bring the record in line',
     fix: 'record the intent before the call, and let the repair ask {service} about every order whose outcome is not confirmed',

@@ -5,9 +5,11 @@
  */
 
 import { EVENTS_PATH, formOf, hasWorker, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { type Account, changesAt } from '../check/accounts.ts';
 import type { Violation } from '../check/check.ts';
 import { countsOf } from '../history/counts.ts';
+import { isLastingWrite } from '../history/edges.ts';
 import type { History } from '../history/history.ts';
 import { begins, Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
 import type { Finding } from './finding.ts';
@@ -53,6 +55,8 @@ function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
     order: order?.name ?? null,
     service: spec.services.find((service) => service.name === account?.effect.at),
     said: account?.promise ?? '',
+    wasPending: history.operations.some((operation) => operation.wasPending),
+    hasWorkerOrWebhook: hasWorker(spec) || spec.services.some(({ webhook }) => webhook !== undefined),
     isRecovered: history.hasRecovered && account?.isExpectedByList === true,
     ...(formOf(spec) !== 'script' && { client: { fault: history.clientFault } }),
   });
@@ -90,16 +94,22 @@ export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'change
   }
 }
 
+/** The reasons for an effect that is missing after a 202, although no fault was injected. */
+export const ACCEPTED_IN_VAIN: readonly string[] = ['served/accepted', 'served/pending', 'served/unfinished'];
+
 /**
  * The program's own records have no calls to go by, so only one reason is known. If the response was 202 and the effect is missing
- * even without faults, the work was left for later, and the file does not say how it gets done.
+ * even without faults, the work was left for later. The file is suspected only if nothing has followed the response.
  */
 function whyRecordIsWrong(rule: string, evidence: Evidence): Advice {
+  const { all, hasWorkerOrWebhook = false, wasPending = false } = evidence.context;
   const last = evidence.requests.at(-1);
-  const wasOnlyAccepted = rule === 'EFFECT-ACK' && evidence.isFaultless && last?.status === 202;
-  return wasOnlyAccepted
-    ? advise('served/accepted', { request: requestText(last), reply: replyOf(last) })
-    : UNEXPLAINED;
+  if (rule !== 'EFFECT-ACK' || !evidence.isFaultless || last?.status !== 202) return UNEXPLAINED;
+  const facts = { request: requestText(last), reply: replyOf(last) };
+  const isWork = (call: CallEvent) => call.changes.length > 0 || isLastingWrite(call, all);
+  const hasWorked = evidence.callsBetween(last).some((call) => call.phase === 'background' && isWork(call));
+  if (hasWorked || hasWorkerOrWebhook) return advise('served/unfinished', facts);
+  return advise(wasPending ? 'served/pending' : 'served/accepted', facts);
 }
 
 const exitOfScript = ({ operations }: History): string => operations[0]?.exit ?? '';

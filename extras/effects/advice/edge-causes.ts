@@ -34,10 +34,17 @@ export const EDGES = {
     cause: '{seen}',
     fix: 'let {service} write the message to an outbox, in one transaction with its other writes, and publish it from there until the broker has confirmed it',
   },
-  'edge/half-done': {
+  'edge/separate-writes': { cause: '{seen}', fix: 'let {service} make these writes to one store in one transaction' },
+  'edge/not-resumed': {
     cause: '{seen}',
-    fix: 'make writes to one store in one transaction. Across services, record the transaction before its first step, and after an error or a restart finish it or undo it: only a refusal says that a step did nothing',
+    fix: 'record the transaction before its first step, and after a restart finish it or undo it',
   },
+  'edge/taken-for-failed': {
+    cause: '{seen}',
+    fix: 'only a refusal says that a step did nothing: after any other error, repeat the step under its key until its outcome is known, and then finish the transaction or undo it',
+  },
+  'edge/not-undone': { cause: '{seen}', fix: 'if a step is refused or given up, undo every earlier step' },
+  'edge/half-done': { cause: '{seen}', fix: '' },
   'edge/stays-down': {
     cause: '{seen}',
     fix: 'when a connection breaks, connect and subscribe again, or let the process exit so that it is restarted. Release a lock also after an error',

@@ -35,6 +35,9 @@ export interface Context {
   readonly client?: { readonly fault: FaultName | null };
   /** What is expected comes from the program's own list after `recover`, and not from a response. */
   readonly isRecovered?: boolean;
+  /** These two say what the file has already, so that no fix asks for it. */
+  readonly wasPending?: boolean;
+  readonly hasWorkerOrWebhook?: boolean;
 }
 
 export class Evidence {

@@ -9,7 +9,7 @@ import {
   isOwnCall,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import { hasChangedRows } from '../../../conformance/harness/events/statements.ts';
+import { firstErrorsIn, hasChangedRows } from '../../../conformance/harness/events/statements.ts';
 import type { Violation } from '../check/check.ts';
 import { hasSeveralServices, type LastingWrite, lanesByInstance } from '../history/edges.ts';
 import type { History } from '../history/history.ts';
@@ -17,7 +17,7 @@ import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
 import { isDuringDelay } from '../history/time.ts';
 import { whyBranchesDiffer } from './branches.ts';
-import { diagnose } from './diagnosis.ts';
+import { ACCEPTED_IN_VAIN, diagnose } from './diagnosis.ts';
 import { undoes } from './evidence.ts';
 import { FailureContext } from './failure-context.ts';
 import type { Finding } from './finding.ts';
@@ -31,6 +31,8 @@ import { whySeen } from './why-seen.ts';
 
 /** Of the reads and writes of the affected record, the first screen of a report has the last so many. */
 const MAX_ACCESSES = 8;
+/** It also has so many different statements that have failed. */
+const MAX_ERRORS = 4;
 
 /** What is known about a run beside its history. */
 export interface Circumstances {
@@ -66,19 +68,24 @@ export function explain(
   /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job, or writes during a delay. */
   const writesMeanwhile = (call: CallEvent) =>
     spec.isSystem && hasChangedRows(call) && isDuringDelay(call, history.events);
+  const errors = firstErrorsIn(history.events).slice(-MAX_ERRORS);
   const isWorthShowing = (event: Event) =>
-    event.type !== 'call' || event.isRoutine !== true || jobSteps.has(event) || writesMeanwhile(event);
+    event.type !== 'call' ||
+    event.isRoutine !== true ||
+    jobSteps.has(event) ||
+    errors.includes(event) ||
+    writesMeanwhile(event);
   const shown = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
   const events = isAcrossServices ? shown.map(asNoteOfSystem) : shown;
   const lanes = isAcrossServices ? lanesByInstance(events) : lanesOf(events, root?.jobs, history.asides);
-  const essential = new Set<Event>(jobSteps.keys());
+  const essential = new Set<Event>([...jobSteps.keys(), ...errors]);
   const marks: [CallEvent, string][] = [];
 
   const findings = violations.map((violation) => {
     const finding = diagnose(violation, spec, history);
     const failure = new FailureContext(finding, events, lanes, spec);
     const isSum = finding.reason.code === 'invariant/sum';
-    const isStuck = finding.reason.code === 'served/accepted' && isStuckAtCall(failure.calls);
+    const isStuck = ACCEPTED_IN_VAIN.includes(finding.reason.code) && isStuckAtCall(failure.calls);
     const isOfEdges = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
     const pattern =
       whyBranchesDiffer(failure, history) ??

@@ -19,10 +19,12 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import {
   hasFailed,
+  hasLookalike,
   hasWritten,
   isBookkeeping,
   isRolledBack,
   isWrite,
+  quotedWithStates,
   responseText,
 } from '../../../conformance/harness/events/statements.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
@@ -55,8 +57,8 @@ export const WEIGHT = {
   decisive: 6,
 } as const;
 
-export const changeText = ({ effect, to, isPart }: Change): string =>
-  `${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
+export const changeText = ({ effect, to, isPart, isRest }: Change): string =>
+  `${isRest ? 'the rest of ' : ''}${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
 
 /** What the call's fault did, as a clause. It is empty if the call got none. */
 export function faultText({ fault, isStatement, exchange, sort, from, to, receiver }: CallEvent): string {
@@ -188,6 +190,7 @@ export class FailureContext {
 
   quote(call: CallEvent): string {
     this.mentioned.add(call);
+    if (hasLookalike(call, this.events)) return quotedWithStates(call);
     return call.isStatement ? `"${call.label}"` : call.label;
   }
 
@@ -221,8 +224,8 @@ export class FailureContext {
 
   /** The calls with the greatest weight, and the last read that one of them may have relied on. */
   private mostRelevant(calls: readonly CallEvent[]): readonly CallEvent[] {
-    const identityOf = ({ label, reply, changes, fault }: CallEvent) =>
-      `${label} ${reply} ${changes.map(({ id }) => id)} ${fault}`;
+    const identityOf = ({ label, states, reply, changes, fault }: CallEvent) =>
+      `${label} ${states} ${reply} ${changes.map(({ id }) => id)} ${fault}`;
     const distinct = [...new Map(calls.map((call) => [identityOf(call), call])).values()];
     /** Unrelated reads are named only if there is nothing else. */
     const hasMoreThanReads = distinct.some((call) => this.weightOf(call) > WEIGHT.otherRead);

@@ -4,6 +4,7 @@
  */
 
 const TURNED_AWAY = '{request} was {reply}';
+const NEVER_CARRIED_OUT = '{request} was {reply}, and was not carried out afterwards';
 
 export const FILE = {
   'works/refused': {
@@ -40,8 +41,13 @@ export const FILE = {
     cause: 'it made more than {calls} calls, and was ended',
     fix: 'if it needs so many, raise limits.calls in the file: "limits": { "calls": … }',
   },
+  'served/unfinished': { cause: '{request} was {reply}, and the work that followed has not made the effect', fix: '' },
+  'served/pending': {
+    cause: NEVER_CARRIED_OUT,
+    fix: 'if the program waits for an event, give its provider "webhook": { "to": "POST /…" }. If the work only takes longer than the horizon, lengthen that by "clock"',
+  },
   'served/accepted': {
-    cause: '{request} was {reply}, and was not carried out afterwards',
+    cause: NEVER_CARRIED_OUT,
     fix: 'if that is an event, give the provider "webhook": { "to": "POST /…" }, and the request "pending": { "status": 202 }. If it is a job, name it as "recover"; if it only takes longer than the horizon, lengthen that by "clock"',
   },
 } as const;

@@ -28,6 +28,11 @@ export const FLOWS = {
     cause: 'a branch was left in doubt: {seen}, and it was neither committed nor rolled back',
     fix: 'write the decision to a log before the first commit, and repeat each commit until it succeeds. Decide by that log what pg_prepared_xacts or XA RECOVER lists: when the program starts, or in a job that the file names as "recover"',
   },
+  'left/misnamed-branch': {
+    cause: 'a branch was left in doubt: {seen}. That statement has another name than the branch',
+    fix: 'decide a branch under the very name with which it was prepared, and keep it in the log until that statement has succeeded',
+  },
+  'left/decision-failed': { cause: 'a branch was left in doubt: {seen}', fix: '' },
   'branches/split': {
     cause: 'one branch committed and another rolled back: {seen}',
     fix: 'commit only if every branch is prepared, and write that decision to a log before the first commit. After that, never roll a branch back: a recovery must follow the log',

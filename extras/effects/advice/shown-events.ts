@@ -14,6 +14,7 @@ import {
   type NoteEvent,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
+import { firstErrorsIn } from '../../../conformance/harness/events/statements.ts';
 import { mayResolveLater, type Violation } from '../check/check.ts';
 import { type History, hasFaultIn, type Snapshot, snapshotAt } from '../history/history.ts';
 import { isDuring } from '../history/lanes.ts';
@@ -138,10 +139,11 @@ export function withoutQueries(events: readonly Event[], { asides }: History): r
   return events.filter((event) => event.type !== 'call' || !isOfQuery(event));
 }
 
-/** Leaves out idle events, and joins successive steps of the clock into one. Steps of less than a second are dropped. */
+/** Leaves out idle events, except for the first time that a statement fails, and joins successive steps of the clock into one. Steps of less than a second are dropped. */
 export function withClockStepsJoined(events: readonly Event[]): readonly Event[] {
   const joined: Event[] = [];
-  for (const event of events.filter(({ isIdle }) => !isIdle)) {
+  const errors: readonly Event[] = firstErrorsIn(events);
+  for (const event of events.filter((each) => !each.isIdle || errors.includes(each))) {
     const previous = joined.at(-1);
     /** An expiry is recorded as a note and then as a change. The note says more. */
     const isChangeOfExpiry = event.type === 'late' && previous?.type === 'note' && previous.isExpiry;

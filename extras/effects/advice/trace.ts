@@ -22,7 +22,7 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../conformance/harness/events/money.ts';
-import { isBookkeeping, responseText } from '../../../conformance/harness/events/statements.ts';
+import { hasLookalike, isBookkeeping, responseText } from '../../../conformance/harness/events/statements.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import type { Lane } from '../history/lanes.ts';
 import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
@@ -121,7 +121,7 @@ const joined = (parts: readonly string[]): string => parts.filter((part) => part
 
 function changeText(change: Change): string {
   const what = change.isPart === true ? 'is undone in part' : CHANGE_WORDS[change.to];
-  return `${change.effect} ${change.id} ${what}${change.amount === undefined ? '' : ` (${moneyText(change)})`}`;
+  return `${change.isRest ? 'the rest of ' : ''}${change.effect} ${change.id} ${what}${change.amount === undefined ? '' : ` (${moneyText(change)})`}`;
 }
 
 const marksOf = (changes: readonly Change[]): string[] =>
@@ -185,7 +185,9 @@ function endsOf({ from, to, receiver, sort }: CallEvent, lane: string): readonly
   return sort === 'deliver' ? [to, lane] : [lane, receiver ?? to];
 }
 
-function contentOf({ label, fields = [], scriptCalls = [] }: CallEvent): string | undefined {
+function contentOf(call: CallEvent, events: readonly Event[]): string | undefined {
+  const { label, states, fields = [], scriptCalls = [] } = call;
+  if (hasLookalike(call, events)) return `with ${states}`;
   const calls = scriptCalls.length > MAX_SCRIPT_CALLS ? [...scriptCalls.slice(0, MAX_SCRIPT_CALLS), '…'] : scriptCalls;
   const script = calls.length === 0 ? '' : `a script with ${calls.join(', ')}`;
   return joined([script, shownValues(label, fields)]) || undefined;
@@ -216,7 +218,7 @@ function momentsOfCall(
   const callee = options.namesCallees === true ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
   const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
   const remark =
-    isRequest && lane !== 'webhook' && callee === '' ? lane : (options.jobSteps?.get(call) ?? contentOf(call));
+    isRequest && lane !== 'webhook' && callee === '' ? lane : (options.jobSteps?.get(call) ?? contentOf(call, events));
   const text = remark === undefined ? withKey : `${withKey} (${remark})`;
   /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
   const sending = {

@@ -8,6 +8,7 @@ import {
   CLIENT,
   callsIn,
   type Event,
+  isCrash,
   isUnclear,
   orderCountIn,
 } from '../../../conformance/harness/events/events.ts';
@@ -23,7 +24,7 @@ import {
   writesShownAt,
 } from '../history/edges.ts';
 import type { History } from '../history/history.ts';
-import { isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
+import { endOf, isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -289,10 +290,38 @@ function keepsFailing({ calls, hit }: Pick<Trace, 'calls' | 'hit'>): Pattern | u
 export const isStuckAtCall = (calls: readonly CallEvent[]): boolean =>
   keepsFailing({ calls, hit: undefined }) !== undefined;
 
-function halfDone({ hit, suspects, missing }: Trace): Pattern | undefined {
+function halfDone(trace: Trace): Pattern | undefined {
+  const { hit, suspects, missing } = trace;
   if (hit === undefined || missing.length === 0 || suspects.length === 0) return undefined;
   const text = `${listOf(suspects.map(nameOfWrite).toReversed())} took effect`;
-  return { code: 'edge/half-done', text, culprits: suspects.slice(-1) };
+  return { code: mistakeAt(hit, trace), text, service: senderOf(hit), culprits: suspects.slice(-1) };
+}
+
+/** Why the work stayed half done after the fault at `hit`. If the trace shows none of these mistakes, the code has no fix. */
+function mistakeAt(hit: CallEvent, { events, calls, writes, suspects, missing }: Trace): Pattern['code'] {
+  const earlier = suspects.filter((write) => timeOf(write) <= timeOf(hit));
+  const later = calls.filter((call) => timeOf(call) > timeOf(hit));
+  const last = earlier.at(-1);
+  const staysAtStore = (from: CallEvent) =>
+    calls.every((call) => timeOf(call) < timeOf(from) || timeOf(call) > timeOf(hit) || call.to === hit.to);
+  const lacksWriteThere = missing.some(
+    ({ name, sender }) => sender === senderOf(hit) && name.endsWith(` at ${hit.to}`),
+  );
+  if (hit.isStatement && last?.from === hit.from && staysAtStore(last) && lacksWriteThere)
+    return 'edge/separate-writes';
+
+  const isSettled = later.some((call) => saySame(call, hit) && call.fault === null && !isUnclear(call));
+  const isLeftStanding = (write: CallEvent) =>
+    write.isStatement === true && !writes.some((each) => timeOf(each) > timeOf(hit) && shareTable(each, write));
+  if (events.some(isCrash)) return isSettled ? 'edge/half-done' : 'edge/not-resumed';
+  if (isSettled) return 'edge/half-done';
+  const hasTakenEffect = hit.changes.length > 0 || writes.includes(hit) || writesFor(hit, events).length > 0;
+  if (isUnclear(hit) && hasTakenEffect) return 'edge/taken-for-failed';
+  /** A program that has reported success has overlooked the error, and has not given up. */
+  const hasReportedSuccess = callsIn(events).some(
+    (call) => call.from === CLIENT && call.outcome === 'ok' && call.status !== 202 && timeOf(hit) < endOf(call),
+  );
+  return !hasReportedSuccess && earlier.some(isLeftStanding) ? 'edge/not-undone' : 'edge/half-done';
 }
 
 /** It names the writes that came more often than without faults. */

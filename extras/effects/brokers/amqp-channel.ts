@@ -11,6 +11,7 @@ const shown = (name: string): string => (GENERATED.test(name) ? GENERATED_NAME :
 export interface Declared {
   /** Some queue or message has been given a lifetime, or is of a kind that has timers of its own. */
   hasTimers?: boolean;
+  hasDeadLetterRoute?: boolean;
   readonly queues: Set<string>;
   readonly exchanges: Set<string>;
 }
@@ -117,6 +118,7 @@ export class AmqpChannel {
         break;
       case 'queue.declare':
         this.noteQueueDeclare(fields);
+        this.declared.hasDeadLetterRoute ||= command.bytes.includes('x-dead-letter-exchange');
         break;
       case 'exchange.declare':
         this.declared.exchanges.add(fields.leadingName());

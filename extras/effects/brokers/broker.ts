@@ -39,6 +39,8 @@ export interface Broker {
   noticeJump(ms: number): void;
   /** `conformance/harness/clock/followers.ts` explains these. */
   readonly timers: 'published' | 'idle' | 'hidden';
+  /** Whether some queue has been declared with a route for dead letters. */
+  readonly hasDeadLetterRoute: boolean;
   /** The server's processes, without idle helpers. They change at a restart. */
   readonly pids: readonly number[];
   /** Leaves no process and no file. */

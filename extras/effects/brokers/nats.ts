@@ -29,6 +29,7 @@ export const whyNatsIsDeaf = (): string | undefined => attempt(() => whyDeaf(ser
 
 export class Nats extends BrokerServer<NatsWire> {
   readonly timers = 'hidden';
+  readonly hasDeadLetterRoute = false;
   private readonly traffic = new NatsTraffic();
   private admin: NatsAdmin | undefined;
 

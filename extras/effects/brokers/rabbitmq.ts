@@ -25,6 +25,10 @@ export class RabbitMq extends BrokerServer<AmqpWire> {
     return this.declared.hasTimers !== true && [...this.wires].every(({ isQuiet }) => isQuiet) ? 'idle' : 'published';
   }
 
+  get hasDeadLetterRoute(): boolean {
+    return this.declared.hasDeadLetterRoute === true;
+  }
+
   noticeJump(ms: number): void {
     for (const wire of this.wires) wire.noticeJump(ms);
   }

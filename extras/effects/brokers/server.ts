@@ -14,6 +14,7 @@ type AnyPassage = Pick<Passage<never>, keyof Passage<never>>;
 
 export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
   abstract readonly timers: Broker['timers'];
+  abstract readonly hasDeadLetterRoute: boolean;
   protected readonly setting: BrokerSetting;
   protected readonly site: Site;
   protected readonly wires = new Set<Wire>();

@@ -89,8 +89,15 @@ export function changesAt(
   if (effect.at === undefined)
     return withoutAllowedCopies(effect, recordIn(snapshot, effect.name, order)?.changes ?? []);
   const events = snapshot?.moment === 'end' ? history.events : history.events.slice(0, snapshot?.eventCount);
-  const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
+  const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change) && !change.isRest);
   return withoutAllowedCopies(effect, changes);
+}
+
+/** The last change of each rest that a partial capture has left of the account's hold. `changes` has none of them. */
+export function restsOf({ effect, order }: Account, { events }: History): readonly Change[] {
+  const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
+  const lastChanges = new Map(changes.map((change) => [change.id, change]));
+  return [...lastChanges.values()].filter(({ isRest }) => isRest);
 }
 
 function expectationFor(order: Order, effect: Effect, spec: Spec, history: History): Expectation {

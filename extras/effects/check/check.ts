@@ -6,6 +6,7 @@ import { formOf, type Spec } from '../../../conformance/harness/effects-file/spe
 import { hasStoredError } from '../../../conformance/harness/events/events.ts';
 import { type History, type Order, operationsFor } from '../history/history.ts';
 import { type Account, accountsOf } from './accounts.ts';
+import { actionForAllIn } from './other-customer.ts';
 import type { RuleInput, RuleViolation } from './rule.ts';
 import { caseId, RULE, RULES, type RuleId } from './rules/index.ts';
 import { warningsOf } from './warnings.ts';
@@ -27,7 +28,7 @@ export interface Verdict {
 export function check(spec: Spec, history: History): Verdict {
   const input: RuleInput = { spec, history, accounts: accountsOf(spec, history) };
   const all = RULES.flatMap((rule) => RULE[rule].check(input).map((violation) => ({ ...violation, rule })));
-  const { kept, excuses } = withoutExcused(worstFirst(all, input), history);
+  const { kept, excuses } = withoutExcused(worstFirst(all, input), input);
   const violations = firstOfEachCause(withoutUnawaited(kept, history), spec);
   return {
     violations,
@@ -103,12 +104,24 @@ function failingUnitOf({ account, order }: Violation, spec: Spec): Account | Ord
   }
 }
 
+function doubtAbout(violation: Violation, { spec, history }: RuleInput): string | undefined {
+  const action = violation.rule === 'SAGA-DOUBLE' ? undefined : actionForAllIn(violation, spec, history);
+  return action === undefined
+    ? violation.doubt
+    : `${action} of another customer names no order, so it may rightly act on all orders`;
+}
+
 /** A program is not blamed for what no program could have avoided. The user gets a warning in place of each such violation. */
-function withoutExcused(violations: readonly Violation[], history: History) {
+function withoutExcused(all: readonly Violation[], input: RuleInput) {
+  const { history } = input;
+  const doubts = all.map((violation) => doubtAbout(violation, input));
+  const violations = all.filter((_, index) => doubts[index] === undefined);
   const isAfterUnsafeRepeat = ({ order }: Violation) =>
     order !== undefined && operationsFor(order, history).some(({ isRepeatedUnsafely }) => isRepeatedUnsafely);
   const isUnknowable = ({ rule }: Violation) => rule === 'EFFECT-ENDS' && hasStoredError(history.events);
-  const excuses: string[] = [];
+  const excuses = all.flatMap(({ text }, index) =>
+    doubts[index] === undefined ? [] : `${text}, but ${doubts[index]}`,
+  );
   const unsafe = violations.find(isAfterUnsafeRepeat);
   if (unsafe !== undefined)
     excuses.push(`a repeat is not safe (${unsafe.text}), and nothing says that it is: clients must not retry`);

@@ -1,17 +1,13 @@
 /** An accepted job that is not done must leave a trace. This file says whether the harness has seen one, or could have overlooked one. */
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import {
-  databasesOf,
-  type InstalledService,
-  routeOf,
-  type Spec,
-} from '../../../conformance/harness/effects-file/spec.ts';
+import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import { hasWritten } from '../../../conformance/harness/events/statements.ts';
 import { stateOf } from '../history/counts.ts';
 import { type History, type Operation, type RecordReading, snapshotAt } from '../history/history.ts';
 import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
+import { hasVanished } from './vanished-jobs.ts';
 
 export const HOW_TO_DECLARE_FAILED_JOBS =
   'If the program records failed jobs, let a book read that record, and list the failed state under "gone", as in "state": "/state", "stands": ["done"], "gone": ["failed"]';
@@ -32,20 +28,17 @@ export function isFailureRecorded(error: CallEvent, operation: Operation, spec: 
   );
   if (isBookedAsDone) return false;
   if (isBookedAsFailed(operation, history)) return true;
+  if (hasVanished(operation, spec, history)) return false;
   const tablesOfBooks = wordsOfQuery(spec.books.map((book) => routeOf(book, 'list')?.sql).join(' '));
   return callsIn(history.events).some(
     (call) => timeOf(call) > timeOf(error) && touchesOneOf(tablesOfBooks, call) && hasWritten(call, history.events),
   );
 }
 
-/** The brokers and stores that may keep a failed job unseen. A database is seen if a book reads its failed states by `sql`. */
-export function unreadStoresOf(spec: Spec): readonly string[] {
-  const [firstDatabase] = databasesOf(spec);
-  const lists = spec.books.flatMap((book) => routeOf(book, 'list') ?? []);
-  const isRead = ({ name }: InstalledService) =>
-    lists.some(({ sql, gone, at = firstDatabase?.name }) => sql !== undefined && gone !== undefined && at === name);
-  const unread = spec.installed.filter((store) => !isRead(store)).map(({ name }) => name);
-  return [...unread, ...(spec.allow ?? []).map((port) => `the server at ${port}`)];
+/** The places at which a job that was given up may be kept. */
+export function storesOf({ installed, allow = [] }: Spec): readonly string[] {
+  const servers = [...installed.map(({ name }) => name), ...allow.map((port) => `the server at ${port}`)];
+  return servers.length > 0 ? servers : ['the data folder'];
 }
 
 /** A backoff is taken to grow by no more than this factor from one try to the next. */

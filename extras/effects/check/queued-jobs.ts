@@ -3,7 +3,7 @@
  * checker demands its effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`):
  * the provider has declined the job, or the program has given up after errors.
  *
- * In version 3, a job that is given up must leave a trace (`job-traces.ts`). An older file has jobs only if it has a worker.
+ * In version 3, a job that is given up must not vanish (`vanished-jobs.ts`). An older file has jobs only if it has a worker.
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
@@ -20,7 +20,8 @@ import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { type History, inOrderOfBeginning, type Operation, requestsOf, wasRefused } from '../history/history.ts';
 import { endOf, isDelay, timeOf } from '../history/time.ts';
 import { hasProviderDeclined, isDeclined, isLeftToCustomer } from './declines.ts';
-import { isBookedAsFailed, isFailureRecorded, mayRetryAfterHorizon, unreadStoresOf } from './job-traces.ts';
+import { isBookedAsFailed, isFailureRecorded, mayRetryAfterHorizon } from './job-traces.ts';
+import { hasVanished } from './vanished-jobs.ts';
 
 const ACCEPTED = 202;
 
@@ -41,8 +42,10 @@ export function demandOnPending(
   const errors = callsIn(history.events).filter(isErrorSeenByProgram);
   const triesOfLast = errors.filter(({ place }) => place === errors.at(-1)?.place);
   const mayHaveGivenUp = history.hasClockJumped || errors.length > 0;
-  const mayBeKept = unreadStoresOf(spec).length > 0 || mayRetryAfterHorizon(triesOfLast, spec, history);
-  return mayHaveGivenUp && mayBeKept ? 'a trace that cannot be read' : 'its effects';
+  /** Without a fault, a program has no reason to give a job up. */
+  const mayBeKept = !history.isFaultless && !hasVanished(operation, spec, history);
+  const mayBeDoneLater = mayBeKept || mayRetryAfterHorizon(triesOfLast, spec, history);
+  return mayHaveGivenUp && mayBeDoneLater ? 'a trace that cannot be read' : 'its effects';
 }
 
 const isFailedCallOfService = ({ sort, outcome }: CallEvent): boolean => sort === 'call' && outcome !== 'ok';
@@ -103,7 +106,7 @@ export function excuseFor(operation: Operation, spec: Spec, history: History): '
   /** After `pending`, a program that records the failure may also give up at once. */
   const mayGiveUp = wasRetriedInOutage || operation.wasPending === true;
   if (mayGiveUp && isFailureRecorded(call, operation, spec, history)) return 'given up';
-  const mayBeKept = !spec.isSystem || unreadStoresOf(spec).length > 0 || mayRetryAfterHorizon(tries, spec, history);
+  const mayBeKept = !hasVanished(operation, spec, history) || mayRetryAfterHorizon(tries, spec, history);
   return wasRetriedInOutage && mayBeKept ? 'given up' : undefined;
 }
 

@@ -56,6 +56,8 @@ export interface RuleViolation {
   readonly seen?: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
   /** The earlier snapshot that shows the violation, if it is no longer there at the end. */
   readonly seenIn?: Snapshot | undefined;
+  /** Why a right program could do this too. The violation is then only a warning. */
+  readonly doubt?: string;
   /** It cannot be a consequence of another violation, so it is always reported. */
   readonly isIndependent?: true;
 }

@@ -4,11 +4,12 @@ import { requestsFor } from '../../../conformance/harness/events/events.ts';
 import { stateOf } from '../history/counts.ts';
 import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
 import type { Account } from './accounts.ts';
-import { isBookedAsFailed, unreadStoresOf } from './job-traces.ts';
+import { isBookedAsFailed, storesOf } from './job-traces.ts';
 import { luckIn } from './luck.ts';
 import { demandOnPending, excuseFor } from './queued-jobs.ts';
 import type { RuleInput } from './rule.ts';
 import { uncomparedEffectsOf } from './rules/all-or-none.ts';
+import { hasVanished } from './vanished-jobs.ts';
 
 const AMBIGUOUS =
   'two orders were open and a call to a provider named neither, so their effects there were not counted';
@@ -52,9 +53,9 @@ function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInp
   });
   const isExcused = isGivenUp || demandOnPending(operation, spec, history) === 'a trace that cannot be read';
   if (!isUndone || !isExcused || isBookedAsFailed(operation, history)) return [];
-  const stores = unreadStoresOf(spec).join(', ');
-  const doubt =
-    stores === '' ? 'A retry may come after the horizon' : `The harness cannot read the dead letters of ${stores}`;
+  const doubt = hasVanished(operation, spec, history)
+    ? 'A retry may come after the horizon'
+    : `The harness cannot read the dead letters of ${storesOf(spec).join(', ')}`;
   return [
     `${job} was accepted and not done, and no book shows it as failed. ${doubt}, so make sure that somebody learns of it`,
   ];

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { Branch, CallEvent, Event, Phase } from '../../../conformance/harness/events/events.ts';
+import type { Access, Branch, CallEvent, Event, Phase } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { Point } from '../../../conformance/harness/search/tree.ts';
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
@@ -57,7 +57,7 @@ export interface Host {
 }
 
 /** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */
-export interface Named extends Pick<CallEvent, 'fields' | 'scriptCalls'> {
+export interface Named extends Pick<CallEvent, 'fields' | 'scriptCalls' | 'states'>, Pick<Access, 'plainWrites'> {
   readonly call: string;
   readonly label: string;
   /** What a system's routine knows it by, if that is more exact than `call`. */

@@ -15,6 +15,8 @@ import {
 import type { Transaction } from '../../../conformance/harness/stores/transactions.ts';
 import { parsePoint, placeOfStatement } from '../history/points.ts';
 import type { Host, Named } from './host.ts';
+import { plainWritesOfSql } from './plain-writes.ts';
+import { statesIn } from './states.ts';
 
 /** The connection on which a statement has come. */
 interface Connection {
@@ -65,6 +67,8 @@ export class StatementNames {
       kind,
       tables: this.tables.get(label)?.names ?? committedTables,
       databases: reached.length > 0 ? reached : ownDatabases,
+      states: statesIn(text, this.dialect),
+      plainWrites: plainWritesOfSql(shape, routines),
       mayCommit: kind === 'write' && !staysInTransaction(shape),
       ...(branch && { branch }),
       ...(isBareCommit && { transaction: this.fingerprintOf(ownFingerprint(), branch) }),

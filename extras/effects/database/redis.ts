@@ -25,6 +25,7 @@ import {
   shapeOfKey,
 } from './commands.ts';
 import type { Host } from './host.ts';
+import { plainWritesOfRedis } from './plain-writes.ts';
 import { Store } from './store.ts';
 
 /** DEBUG RELOAD puts the keys back. */
@@ -126,6 +127,7 @@ export class Redis extends Store {
           label,
           kind,
           ...(showsValues && { fields: commands.flatMap(argumentsOf).flatMap(fieldsIn), scriptCalls }),
+          plainWrites: plainWritesOfRedis(commands),
           followsPop: this.poppers.has(deployment.callerOf(near).name),
           tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
         };
@@ -159,7 +161,14 @@ export class Redis extends Store {
     host.record({
       ...event,
       isStatement: true,
-      access: { isRedis: true, kind: 'write', tables, connection: near.remotePort, isInTransaction: false },
+      access: {
+        isRedis: true,
+        kind: 'write',
+        tables,
+        connection: near.remotePort,
+        isInTransaction: false,
+        plainWrites: plainWritesOfRedis([words]),
+      },
       outcome: 'ok',
       response,
       reply: response.text,

@@ -43,7 +43,7 @@ export async function passStatement(
   const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
   const plain = await host.scheduler.holding(() => nameIt(host));
   const named = host.spec.isSystem ? namedByEdge(plain, caller, service) : plain;
-  const { label, kind, tables, databases, branch, fields, scriptCalls } = named;
+  const { label, kind, tables, databases, branch, fields, scriptCalls, states, plainWrites } = named;
   const access = {
     ...(service.kind === 'redis' && { isRedis: true as const }),
     kind,
@@ -52,8 +52,9 @@ export async function passStatement(
     connection: near.remotePort,
     isInTransaction: statement.isInTransaction,
     ...(branch && { branch }),
+    ...(plainWrites && { plainWrites }),
   };
-  let event: CallEvent = { ...asSent, label, fields, scriptCalls, isStatement: true, access, outcome: 'ok' };
+  let event: CallEvent = { ...asSent, label, fields, scriptCalls, states, isStatement: true, access, outcome: 'ok' };
   if (host.isTrying && kind !== 'upkeep') host.lookups.find(service.place);
   if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));

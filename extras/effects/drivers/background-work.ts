@@ -25,6 +25,9 @@ import type { RunContext } from './run-context.ts';
 import { deliverLateCalls } from './settling.ts';
 import { settle } from './short-waits.ts';
 
+/** In real time, unless a response has announced a job. */
+const PATIENCE_WITH_DRAFT_MS = 3_000;
+
 /** No wait can make a run pass that has one of these. */
 const isFinal = ({ rule }: Violation): boolean => rule === 'EFFECT-WORKS' || rule === 'SAGA-DOUBLE';
 
@@ -262,7 +265,10 @@ export class BackgroundWork {
   /** How long a promised effect is waited for. */
   private get patienceMs(): number {
     const { spec, time, faults, scheduler } = this.context;
-    if (!scheduler.isVirtual) return Math.max(spec.limits.repairMs, spec.limits.runMs);
+    if (!scheduler.isVirtual) {
+      const mayBeWrongGuess = spec.isDraft === true && !isQueued(this.context.history(this.observer.recorded()));
+      return mayBeWrongGuess ? PATIENCE_WITH_DRAFT_MS : Math.max(spec.limits.repairMs, spec.limits.runMs);
+    }
     if (!time?.isWritten) return horizonOf(spec);
     /** The scheduled jobs run only in the horizon of a written `clock`. They must not miss their turn, and no key may expire before. */
     if (jobsOf(spec).length > 0) return spec.limits.repairMs;

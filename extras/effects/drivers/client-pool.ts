@@ -32,6 +32,8 @@ export interface Attempt extends ClientOrder {
   hasLateWebhooks?: boolean;
   /** It has opened a payment page, on which the customer has not paid. */
   isUnpaid?: boolean;
+  /** `Operation` explains it. */
+  meetsOtherAction?: true;
   /** When it was first sent, and when the client was through with it. The checker orders a customer's actions by these times. */
   began?: number;
   ended?: number;
@@ -96,6 +98,7 @@ export class ClientPool {
         ...(attempt.wasPending && { wasPending: true }),
         isRepeat: attempt.isRepeat,
         ...(attempt.isEarly && { isEarly: true }),
+        ...(attempt.meetsOtherAction && { meetsOtherAction: true }),
         hasLateWebhooks: attempt.hasLateWebhooks === true,
         isUnpaid: attempt.isUnpaid === true,
         isHinted: this.session.isHinted(attempt, 'do'),
@@ -169,7 +172,16 @@ export class ClientPool {
     return true;
   }
 
-  /** The same without the last gap, for an action that is sent as a rival at a given moment. */
+  /** The same after one of those actions was refused. The customer takes that action again, under a new key. */
+  async prepareAgainFor(customer: Customer, action: Action): Promise<boolean> {
+    const wasRefused = (earlier: Action) => this.attemptsOf(customer, earlier).at(-1)?.outcomes.do === 'refused';
+    const refused = actionsBefore(action, this.context.spec).find(wasRefused);
+    if (refused === undefined) return false;
+    const hasSucceeded = await this.takeAhead(customer, refused, this.timingOf(refused, action, undefined));
+    return hasSucceeded && this.prepareFor(customer, action);
+  }
+
+  /** Like `prepareFor` without the last gap, for an action that is sent as a rival at a given moment. */
   async prepareAtOnceFor(customer: Customer, action: Action): Promise<void> {
     if (await this.takeEarlierActions(customer, action)) await this.takeSteps(customer, action);
   }

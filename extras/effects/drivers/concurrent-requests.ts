@@ -1,13 +1,14 @@
 /**
  * Lists the concurrent requests with which an action is tested. If `pay` is the tested action, they may be a copy of its
- * request, `pay` under a new key, `cancel` of the same customer, `pay` of another customer, or a webhook. Each can *meet* the
+ * request, `pay` under a new key, `cancel` of the same customer, any action of another customer, or a webhook. Each can *meet* the
  * tested action in up to three ways (`MEETINGS`), and each such meeting is a fault. `meeting-points.ts` says where, and
  * `meeting.ts` sends the request.
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Action, allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, allowed, type Spec, type Step } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FlowFaultName } from '../../../conformance/harness/search/faults.ts';
+import { jobsOf } from '../clock/jobs.ts';
 import { parsePoint } from '../history/points.ts';
 import type { Baseline } from './run-options.ts';
 
@@ -19,7 +20,7 @@ export interface ConcurrentRequest {
    * - `copy`: the very same request again.
    * - `own`: a further action of the same customer.
    * - `next`: an action that can be sent only once the tested one has its response.
-   * - `other customer`: the tested action for another customer.
+   * - `other customer`: any action, sent for another customer.
    * - `webhook`: the event that the program is handling, once more.
    * - `payment`: the customer pays after all.
    */
@@ -45,7 +46,11 @@ export const mayRepeat = ({ idempotent }: Action, { key, kind }: Spec): boolean 
 /** Whether further steps or actions must be taken before this request can be sent. The tested action may then make other calls. */
 export function needsPreparation({ kind, isLate, action }: ConcurrentRequest, tested: Action, spec: Spec): boolean {
   if (isLate) return true;
-  if (kind === 'other customer') return action.after.length > 0 || spec.given.some(({ once }) => once !== true);
+  if (kind === 'other customer') {
+    const isStepOfRequest = ({ once, before }: Step) =>
+      once !== true && (before === undefined || before === action.name);
+    return action.after.length > 0 || spec.given.some(isStepOfRequest);
+  }
   const needsFurtherActions = actionsBefore(action, spec).some((each) => !actionsBefore(tested, spec).includes(each));
   return kind === 'own' && (needsFurtherActions || spec.given.some(({ before }) => before === action.name));
 }
@@ -80,6 +85,14 @@ export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baselin
     .filter((action) => action !== tested && !needsTested(action))
     .map((action) => requestOf(action.name, 'own', allWays, action));
 
+  /** A scheduled job belongs to no customer, so it is among `otherActions` already. */
+  const isJob = (action: Action) => jobsOf(spec).some(({ name }) => name === action.name);
+  const otherActionsOfOtherCustomer = spec.actions
+    .filter((action) => action !== tested && !isJob(action))
+    .map((action) =>
+      requestOf(`${action.name} of another customer`, 'other customer', allowed(allWays, spec, action), action),
+    );
+
   const lateWebhookOf = (request: ConcurrentRequest): ConcurrentRequest => {
     const isAlsoFollowed = keepsFollowedForWebhooks(tested, spec) && earlier.includes(request.action);
     const faults = isAlsoFollowed ? (['followed', ...exceptTogether] as const) : exceptTogether;
@@ -96,6 +109,7 @@ export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baselin
     ...otherActions.filter(({ action }) => !earlier.includes(action) || maySendAgain(action, spec)),
     ...nextActions,
     ofOtherCustomer,
+    ...otherActionsOfOtherCustomer,
     ...(tested.unpaid === true ? [latePayment] : []),
     ...lateWebhooks,
   ];

@@ -13,7 +13,9 @@ import type { RunContext } from './run-context.ts';
 
 /** A program may still take a duplicate back if its provider has a route for that. */
 const isLastingDouble = ({ rule, account }: Violation): boolean =>
-  rule === 'SAGA-DOUBLE' && account?.isAtProvider === true && !account.effect.routes.some(({ verb }) => isInverse(verb));
+  rule === 'SAGA-DOUBLE' &&
+  account?.isAtProvider === true &&
+  !account.effect.routes.some(({ verb }) => isInverse(verb));
 
 /** `isFinal` says which violations of the reading no wait can mend. */
 export function stopFollowingIfLost(

@@ -50,6 +50,11 @@ export class MeetingPoints {
       this.isAfterDelay && delayed?.place === 'request' && delayed.companion === this.planned?.name;
   }
 
+  /** The planned request is the other customer's, and is not the tested action. */
+  get isWithOtherAction(): boolean {
+    return this.planned?.kind === 'other customer' && this.planned.action !== this.tested.effect;
+  }
+
   /**
    * Offers a point for each request that could meet the action here in this way. If the schedule has one, it sets `met` and
    * returns true.

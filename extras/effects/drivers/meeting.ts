@@ -13,7 +13,7 @@
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
-import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { statementAt } from '../history/points.ts';
@@ -21,6 +21,7 @@ import type { Arrival } from '../messages/message.ts';
 import { together } from './client-faults.ts';
 import type { Attempt, ClientPool } from './client-pool.ts';
 import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts';
+import type { Customer } from './customer.ts';
 import { WEBHOOK } from './deliveries.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import { isPossible } from './queries.ts';
@@ -57,7 +58,8 @@ export class Meeting {
 
   get warnings(): readonly string[] {
     const { met, planned } = this.points;
-    const neverSent = met !== undefined && !this.wasSent(planned);
+    /** Two customers often cannot both get as far as two different actions, as when there is one seat. */
+    const neverSent = met !== undefined && !this.wasSent(planned) && !this.points.isWithOtherAction;
     return [
       ...(neverSent ? [`${met.name} was never sent: a step or an action before it was refused`] : []),
       ...this.hold.warnings,
@@ -88,11 +90,37 @@ export class Meeting {
       return true;
     }
     /** A next action needs the tested one, so its prerequisites are taken only when it is sent. */
-    const isReady = planned.kind === 'next' || (await clients.prepareFor(customer, planned.action));
+    const isReady = planned.kind === 'next' || (await this.prepareSecond(customer, planned.action));
     if (!isReady) return true;
     if (planned.isLate) await clients.takeAhead(customer, planned.action, 'late');
-    else this.second = clients.newAttempt(customer, planned.action);
+    else this.second = this.newSecond(customer, planned.action);
     return true;
+  }
+
+  /** The program may refuse a step that only the other action needs, since the first customer has taken what that step asks for. */
+  private prepareSecond(customer: Customer, action: Action): Promise<boolean> {
+    const prepared = this.clients.prepareFor(customer, action);
+    return this.points.isWithOtherAction ? isPossible(prepared) : prepared;
+  }
+
+  private newSecond(customer: Customer, action: Action): Attempt {
+    const second = this.clients.newAttempt(customer, action);
+    if (this.points.isWithOtherAction) for (const each of [this.tested, second]) each.meetsOtherAction = true;
+    return second;
+  }
+
+  /**
+   * The other customer was refused an earlier action, such as the hold of the last seat. It asks again now that the first customer
+   * is through, and goes on if the program lets it.
+   */
+  private async prepareOtherCustomerAgain(): Promise<void> {
+    const { clients, context, tested } = this;
+    const { planned } = this.points;
+    const [, other] = clients.customers;
+    if (planned?.kind !== 'other customer' || planned.isLate || other === undefined) return;
+    tested.meetsOtherAction = true;
+    const isReady = await context.faults.within(null, () => isPossible(clients.prepareAgainFor(other, planned.action)));
+    if (isReady) this.second = this.newSecond(other, planned.action);
   }
 
   /** Injects the fault `time-passes` between two requests. The customers then log in again, since a login may have expired. */
@@ -113,7 +141,7 @@ export class Meeting {
     const customer = clients.customers[planned.kind === 'other customer' ? 1 : 0];
     await this.letCustomerWait();
     if (customer === undefined || !(await isPossible(clients.prepareFor(customer, planned.action)))) return;
-    this.second = clients.newAttempt(customer, planned.action);
+    this.second = this.newSecond(customer, planned.action);
     await clients.carryOut(this.second);
   }
 
@@ -168,7 +196,8 @@ export class Meeting {
     if (!points.isDue('answer', 'followed')) return;
     if (points.isAfterDelay) await this.letCustomerWait();
     if (second === tested) await this.session.sendOnce(tested, 'do');
-    if (second !== undefined) await clients.carryOut(second);
+    if (second === undefined) await this.prepareOtherCustomerAgain();
+    if (this.second !== undefined) await clients.carryOut(this.second);
     else if (points.planned?.kind === 'payment') this.context.provider.pages.payLate();
   }
 

@@ -11,7 +11,7 @@ import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts'
 import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
 import { Lookups, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type Event, orderCountIn, type Phase } from '../../../conformance/harness/events/events.ts';
+import { type Event, isFault, orderCountIn, type Phase } from '../../../conformance/harness/events/events.ts';
 import { queryFor } from '../../../conformance/harness/events/records.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
 import { refuseDaemonOfSetup } from '../../../conformance/harness/power/run.ts';
@@ -38,6 +38,7 @@ import type { Deployment } from './deployment.ts';
 import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from './driver.ts';
 import { EventLog } from './event-log.ts';
 import { FaultPoints } from './fault-points.ts';
+import { FolderWatch } from './folder-watch.ts';
 import { scrubbedIn, valueIn, withKeptNames } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { PortMessages } from './port-messages.ts';
@@ -112,6 +113,7 @@ export class RunContext {
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */
   isProblemLate = false;
+  private readonly folder: FolderWatch;
   private hasOvertaken = false;
   private driver: Driver | undefined;
 
@@ -160,6 +162,7 @@ export class RunContext {
       isLate: () => this.scheduler.isLate,
       orderCount: () => orderCountIn(this.events),
     });
+    this.folder = new FolderWatch(deployment.dir, this.nonce);
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
     this.time = followers !== undefined && (spec.isSystem || spec.clock !== undefined) ? new Time(this) : undefined;
@@ -238,6 +241,7 @@ export class RunContext {
       ...(this.scheduler.loops.lostCases && { lostCases: this.scheduler.loops.lostCases }),
       hasRecovered: this.phase === 'recover',
       hasPreparedTransaction,
+      folder: this.faults.injectedCount > 0 ? this.folder.changes() : undefined,
       limit: this.watchdog.limit,
     };
   }
@@ -294,6 +298,11 @@ export class RunContext {
     return this.time?.isWritten ? this.provider : undefined;
   }
 
+  /** Called when a job may be waiting: after a response, and at a fault. */
+  private watchFolder(): void {
+    if (this.spec.isSystem && this.schedule.length > 0 && this.isTrying) this.folder.begin();
+  }
+
   /** From now on, what the program sends to the ports of the site belongs to this run. */
   private takeOverSite(watcher: Watcher | undefined): void {
     const { deployment, spec } = this;
@@ -317,8 +326,14 @@ export class RunContext {
   // The providers, the stores and the clock each declare what they need of a run, as an interface `Host`.
   // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the supervisor.
 
-  readonly record: EventLog['record'] = (event) => this.log.record(event);
-  readonly inBackground: EventLog['inBackground'] = (work) => this.log.inBackground(work);
+  readonly record: EventLog['record'] = (event) => {
+    if (isFault(event)) this.watchFolder();
+    this.log.record(event);
+  };
+  readonly inBackground: EventLog['inBackground'] = (work) => {
+    this.watchFolder();
+    return this.log.inBackground(work);
+  };
   readonly faultAt: FaultPoints['offer'] = (place, faults) => this.faults.offer(place, faults);
   readonly until: Watchdog['until'] = (work) => this.watchdog.until(work);
   readonly pause: Watchdog['pause'] = (ms) => this.watchdog.pause(ms);

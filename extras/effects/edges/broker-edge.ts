@@ -101,6 +101,7 @@ export class BrokerEdge implements InstalledServer {
   }
 
   private transportOf(message: BrokerMessage, event: CallEvent, host: Host): Transport {
+    if (message.sort === 'ack') Object.assign(event, { hasDeadLetterRoute: this.broker.hasDeadLetterRoute });
     if (message.isRedelivery) event.reply = 'as a redelivery';
     return {
       carryOut: async (_, reply) => {

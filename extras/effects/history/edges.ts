@@ -3,7 +3,12 @@ import * as z from 'zod';
 import { isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { meaningOf } from '../../../conformance/harness/events/content.ts';
 import { type CallEvent, callsIn, type Event, isOwnCall, PROGRAM } from '../../../conformance/harness/events/events.ts';
-import { hasFoundNothing, hasWritten, shareTable } from '../../../conformance/harness/events/statements.ts';
+import {
+  hasFoundNothing,
+  hasWritten,
+  quotedWithStates,
+  shareTable,
+} from '../../../conformance/harness/events/statements.ts';
 import type { Lane } from './lanes.ts';
 import { edgeAt } from './points.ts';
 import { sentAt, timeOf } from './time.ts';
@@ -61,7 +66,8 @@ export function writesShownAt(
 const possessiveOf = (name: string): string => (name.endsWith('s') ? `${name}'` : `${name}'s`);
 
 /** The same in every run: `wallet's "SET ?" at wallet-db`. */
-export const nameOfWrite = (call: CallEvent): string => `${possessiveOf(senderOf(call))} "${call.label}" at ${call.to}`;
+export const nameOfWrite = (call: CallEvent): string =>
+  `${possessiveOf(senderOf(call))} ${quotedWithStates(call)} at ${call.to}`;
 
 /** What the search keeps of such a write. */
 export const lastingWriteSchema = z.object({ name: z.string(), sender: z.string(), isPublication: z.boolean() });

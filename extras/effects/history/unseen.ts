@@ -66,6 +66,8 @@ const MET = {
   'excluded-writes': 'faults at {calls}, which made {what}: all that apply there are left out',
   'port-by-size':
     "at port {port}, where no message had the order's id: faults at what the server sends unasked, or after the first {most} messages",
+  'only-written-requests':
+    'the branches of the program that need another request or an optional field: only the requests of the file were sent',
   'older-version':
     'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Older versions" in docs/reference/effects-file.md',
 } as const;
@@ -73,7 +75,7 @@ const MET = {
 /** The limits of the method, which hold for every program of its kind. */
 const GENERAL = {
   'default-wait':
-    'a message that waits for more than {wait}, a wait together with another fault, a second request after a slow statement or reply, and keys that run out: that needs "clock" in the file',
+    'a message that waits for more than {wait}, a wait together with another fault, a second request after a slow reply, and keys that run out: that needs "clock" in the file',
   'long-timers':
     'timers of more than {clock}, clocks that differ, a job that misses its turn, and faults at statements that a timer sends',
   'long-waits': "a call that waits for more than {wait}, and a client's repeat after {repeat}",

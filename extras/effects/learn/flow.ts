@@ -169,7 +169,7 @@ export type Claims = ReadonlyMap<Template, ReadonlyMap<string, State>>;
 export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
   new Map(
     actions.map((part) => {
-      const whole = (changes.get(part.template) ?? []).filter(({ isPart }) => isPart !== true);
+      const whole = (changes.get(part.template) ?? []).filter(({ isPart, isRest }) => !isPart && !isRest);
       return [part.template, new Map(whole.map(({ effect, to }) => [effect, to]))];
     }),
   );

@@ -51,7 +51,7 @@ export function played(
 ): Promise<Run | undefined> {
   /** A draft is played to watch the program, and that must not happen twice because a run is tried again in real time. */
   const whyRealTime = file.clock === undefined ? 'a file is being drafted' : undefined;
-  const player = new EffectsPlayer({ ...place, ...rest, whyRealTime, spec: specOf(file) });
+  const player = new EffectsPlayer({ ...place, ...rest, whyRealTime, spec: { ...specOf(file), isDraft: true } });
   return player.play(schedule, root).finally(() => player.close());
 }
 

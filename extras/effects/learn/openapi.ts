@@ -3,6 +3,7 @@
 import { filledText, isObject, leavesOf, pointedAt, withField } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { formOf } from '../drivers/client.ts';
+import { oneForEachAction } from './body-actions.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 import { type IdFields, idFieldsIn } from './id-fields.ts';
 import { AMOUNT } from './leaves.ts';
@@ -49,7 +50,7 @@ export function openApiRecording(document: Node): Parsed<Recording> {
       'If its paths are in other files, bundle them into one.',
     );
   const telling = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
-  const posts = [...new Set(telling)].filter(({ method }) => method === 'POST');
+  const posts = [...new Set(telling)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
   const deletes = open.filter(
     ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
   );
@@ -92,11 +93,18 @@ class Api {
       const item = path.startsWith('/') ? this.schemas.node(written) : {};
       return ['post', 'put', 'patch', 'delete', 'get']
         .filter((method) => isObject(item[method]))
-        .map((method) => {
+        .flatMap((method) => {
           const node = this.schemas.node(item[method]);
           const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.schemas.node(each));
           const parameters = [...new Map(all.map((each) => [`${each.in} ${each.name}`, each])).values()];
-          return { method: method.toUpperCase(), path, base: baseOf(document, node, item), node, parameters };
+          const operation = {
+            method: method.toUpperCase(),
+            path,
+            base: baseOf(document, node, item),
+            node,
+            parameters,
+          };
+          return oneForEachAction(operation, this.bodyOf(operation)[1], this.schemas);
         });
     });
   }
@@ -243,7 +251,7 @@ class Api {
     const json =
       fields.length > 0
         ? Object.fromEntries(fields)
-        : media && this.bounded(withLinkedId(this.linked(this.schemas.sample(media, '', true), operation)), operation);
+        : media && this.bounded(withLinkedId(this.linked(this.sampleOfBody(operation, media), operation)), operation);
     const isForm = fields.length > 0 || /form/.test(type);
     const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
     const sentIn = (place: string) => [
@@ -285,6 +293,11 @@ class Api {
       return withField(json, name.split('.'), typeof value === 'string' ? String(this.amount) : Number(this.amount));
     this.amount = value;
     return json;
+  }
+
+  private sampleOfBody({ choice }: Operation, media: Node): unknown {
+    const sample = this.schemas.sample(choice?.body ?? media, '', true);
+    return choice === undefined ? sample : withField(sample, [choice.field], choice.word);
   }
 
   private bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {

@@ -10,6 +10,8 @@ export interface Operation {
   readonly base: string;
   readonly node: Node;
   readonly parameters: readonly Node[];
+  /** An operation that takes its action in its body is listed once for each action. `body` is the schema of that action's body. */
+  readonly choice?: { readonly field: string; readonly word: string; readonly body: Node };
 }
 
 export const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
@@ -18,7 +20,7 @@ export const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}'
 export const has =
   (words: RegExp) =>
   (operation: Operation): boolean =>
-    words.test(lastWord(operation.path));
+    words.test(operation.choice?.word ?? lastWord(operation.path));
 
 /** The word is that of a request which commits, aborts or undoes an earlier one. */
 export const isLater = (word: string): boolean => [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));

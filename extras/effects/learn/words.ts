@@ -1,5 +1,5 @@
 /** What the words in a route or a field likely mean. */
-import { pointedAt } from '../../../conformance/io/values.ts';
+import { leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 
 export const COMMITS = /capture|commit|confirm|settle/i;
 export const ABORTS = /cancel|void|abort|release|roll.?back|unfreeze/i;
@@ -76,11 +76,27 @@ export function isLookUp(word: string): boolean {
   return ASKS.test(words) || (NAMES_ANSWER.test(words) && ![COMMITS, ABORTS, UNDOES].some((each) => each.test(word)));
 }
 
+/** The fields in which a request says what it asks for. */
+const NAMES_ACTION = /(action|op|operation|command|cmd|verb|step|event|transition|decision|type|status|state)$/i;
+
+/** Whether this field of a body makes the request a hold, a commit, an abort or an undo, although the last word of its path does not say so. */
+export function isActionInBody(last: string, field: string, value: unknown): boolean {
+  const decides = (word: string) => [HOLDS, COMMITS, ABORTS, UNDOES].some((words) => words.test(word));
+  const isWord = typeof value === 'string' && /^[a-z][a-z_-]{2,29}$/i.test(value);
+  /** A new order may begin in the state `confirmed`. */
+  const isStateOfNewThing = /(type|status|state)$/i.test(field) && (MAKES.test(last) || /^orders?$/.test(last));
+  return isWord && decides(value) && NAMES_ACTION.test(field) && !decides(last) && !isStateOfNewThing;
+}
+
 /** What a request does: the last word of its path, unless its method or its body says more. */
 export function wordOf(method: string, last: string, json: unknown): string {
   const said = ['/action', '/status', '/state']
     .map((at) => pointedAt(json, at))
     .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
   if (method === 'DELETE') return `delete-${last}`;
-  return method === 'PUT' || method === 'PATCH' ? String(said ?? last) : last;
+  const updates = method === 'PUT' || method === 'PATCH';
+  if (updates && said !== undefined) return String(said);
+  const [, action] =
+    leavesOf(json).find(([field, value]) => !field.includes('.') && isActionInBody(last, field, value)) ?? [];
+  return action === undefined ? last : String(action).toLowerCase();
 }

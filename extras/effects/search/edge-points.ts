@@ -6,7 +6,8 @@
  *
  * The default wait is tried at each call and delivery, since a timeout does not show before it expires. At a read, a statement or
  * a publication, it is tried only if some timer has sent a message, and only before it: the next message stands for the time after it.
- * A rival follows the default wait only at a call or a delivery. The default wait is part of no pair.
+ * A rival follows the default wait at each of these, since a lock or a claim may have expired by then. Among many statements, that is
+ * tried only before a write becomes visible, when all that was read is stale. The default wait is part of no pair.
  */
 
 import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
@@ -14,10 +15,14 @@ import { type CallEvent, callsIn } from '../../../conformance/harness/events/eve
 import { isBookkeeping } from '../../../conformance/harness/events/statements.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { Point } from '../../../conformance/harness/search/tree.ts';
+import { isDurable } from '../../../conformance/harness/stores/statements.ts';
 import { isDefaultWait } from '../clock/time.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { BEFORE_COMMIT, isAtStore, parsePoint } from '../history/points.ts';
 import { endOf, sentAt, timeOf } from '../history/time.ts';
+
+/** A run with no more statements than this gets a wait with a rival at each of them. */
+const FEW_STATEMENTS = 16;
 
 const mayWrite = ({ access, sort, verb }: CallEvent): boolean => {
   if (access !== undefined) return access.kind === 'write';
@@ -35,6 +40,13 @@ export function withoutNeedlessFaults(points: readonly Point[], context: RunCont
     sentByCallee(call).some((inner) => (inner.sort === 'read' ? leadsToWrite(inner) : mayWrite(inner)));
   const leadsToStatement = (call: CallEvent): boolean =>
     sentByCallee(call).some((inner) => inner.isStatement === true || leadsToStatement(inner));
+  const statements = calls.filter(({ isStatement, exposure }) => isStatement && exposure?.point !== undefined);
+  const makesWriteVisible = ({ access }: CallEvent) =>
+    access !== undefined && isDurable(access.kind, access.isInTransaction);
+  const isMinorStatement = (place: string): boolean => {
+    const tries = statements.filter((call) => call.place === place);
+    return statements.length > FEW_STATEMENTS && tries.length > 0 && !tries.some(makesWriteVisible);
+  };
 
   return points.map((point) => {
     const { place, companion } = parsePoint(point.id);
@@ -54,7 +66,9 @@ export function withoutNeedlessFaults(points: readonly Point[], context: RunCont
 
     const isNeeded = (fault: FaultName): boolean => {
       if (fault === 'rival') return tries.length === 0 || !tries.every(leadsToStatement);
-      return fault !== 'time-passes' || spec.clock !== undefined || (faults.injectedCount === 0 && !needsTimer());
+      return (
+        fault !== 'time-passes' || spec.clock !== undefined || (faults.injectedCount === 0 && !isMinorStatement(place))
+      );
     };
     /** Such a point is offered only until the first fault, so it must not count for the shape of a run. */
     const isOnlyDelayed = spec.clock === undefined && point.faults.length === 1 && point.faults[0] === 'time-passes';

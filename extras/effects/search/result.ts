@@ -13,7 +13,12 @@ import { clausesOf } from '../../../conformance/harness/runner/clause-results.ts
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { Node } from '../../../conformance/harness/search/tree.ts';
 import type { Level, TreeResult } from '../../../conformance/harness/search/tree-search.ts';
-import type { CaseResult, ConformanceResult, SearchResult } from '../../../properties/results/result.ts';
+import {
+  type CaseResult,
+  type ConformanceResult,
+  LEVEL_IDS,
+  type SearchResult,
+} from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
 import { parsePoint } from '../history/points.ts';
@@ -24,7 +29,7 @@ import { withJump } from './jumps.ts';
 import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
 import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
-import type { Run } from './run.ts';
+import { hasPassed, type Run } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
 import { isExplained, sightingText, traceOf, unrepeatedText } from './unconfirmed.ts';
 
@@ -34,7 +39,6 @@ export interface EffectsResult {
   readonly schedules: readonly { readonly id: string; readonly schedule: SavedFailure }[];
 }
 
-const LEVEL_IDS = ['no-faults', 'single-faults', 'pairs', 'triples'];
 const MAX_LISTED = 200;
 
 /** What the verdict on a case depends on, beside its own failure. */
@@ -96,6 +100,8 @@ export function resultOf(
     ...(power ? ['--power-loss'] : []),
     ...(plan.realTime ? ['--real-time'] : []),
   ];
+  /** A variable that is not set explains no failure of a program that works without faults. */
+  const mayConcernFailure = ({ id }: Miss) => !id.startsWith('/passEnv/') || !hasPassed(root);
   const coveredMs = coveredMsOf(nodes);
   const notSeen = inOrderOfReport([
     ...(stop?.isBudget === true ? [unseen('budget', { why: stop.why })] : []),
@@ -124,7 +130,7 @@ export function resultOf(
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
     oddities: [
-      ...missed.map(({ text }) => text),
+      ...missed.filter((miss) => mayConcernFailure(miss) || !hasFailure).map(({ text }) => text),
       ...replayedCases.flatMap(({ warning }) => warning ?? []),
       ...unrepeated
         .filter(({ label }) => isConfirmed(label))

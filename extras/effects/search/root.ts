@@ -24,7 +24,12 @@ interface RootOptions {
 }
 
 /** Undefined if the search was ended first. */
-export async function playRoot(spec: Spec, jobs: number, play: Play, options: RootOptions = {}): Promise<Run | undefined> {
+export async function playRoot(
+  spec: Spec,
+  jobs: number,
+  play: Play,
+  options: RootOptions = {},
+): Promise<Run | undefined> {
   const { gaps = {} } = options;
   /** A file without actions has one run. */
   const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
@@ -58,7 +63,13 @@ export async function playRoot(spec: Spec, jobs: number, play: Play, options: Ro
  * A workflow can be canceled only while it runs. So if a cancel was refused at every gap, it is sent during the action that it
  * undoes. If it is accepted there, the root is made anew, with the cancel only as a rival.
  */
-async function withCancelAsRival(failed: Run, spec: Spec, jobs: number, play: Play, options: RootOptions): Promise<Run | undefined> {
+async function withCancelAsRival(
+  failed: Run,
+  spec: Spec,
+  jobs: number,
+  play: Play,
+  options: RootOptions,
+): Promise<Run | undefined> {
   const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
   if (!spec.isSystem || !doesNotWork(failed) || cancel === undefined) return undefined;
   const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
@@ -124,7 +135,13 @@ function isPointOf({ action, request }: Pair, id: string): boolean {
  * statements than it does alone. So each such pair gets a run without faults of its own, whose points replace those in the root.
  * A replay needs only the pairs that its own faults name.
  */
-async function withPreparedRequests(root: Run, spec: Spec, jobs: number, play: Play, { replayedPoints }: RootOptions): Promise<Run> {
+async function withPreparedRequests(
+  root: Run,
+  spec: Spec,
+  jobs: number,
+  play: Play,
+  { replayedPoints }: RootOptions,
+): Promise<Run> {
   const isNeeded = (pair: Pair) => replayedPoints?.some((id) => isPointOf(pair, id)) ?? true;
   const pairs = testedActionsOf(spec, root.gaps).flatMap((action) =>
     concurrentRequestsFor(action, spec)
@@ -153,7 +170,9 @@ async function playPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Prom
   const points = run.points.filter(({ id }) => isPointOf(pair, id));
   const neverMet = `${request.name} never met ${action.name}: beside it,`;
   const warnings: string[] = [];
-  if (run.points.length === 0) warnings.push(`${neverMet} a step or an action before ${action.name} is refused`);
+  const isExpectedToMeet = request.kind !== 'other customer' || request.action === action;
+  if (run.points.length === 0 && isExpectedToMeet)
+    warnings.push(`${neverMet} a step or an action before ${action.name} is refused`);
   else if (request.isLate && points.length === 0) warnings.push(`${neverMet} no such webhook came about`);
   return { pair, points, tables: run.tables, warnings };
 }

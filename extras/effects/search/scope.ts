@@ -78,6 +78,7 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
   addIf(hasWorker(spec), CAN_TELL_CALLERS ? 'no-job' : 'unknown-callers');
   addIf(hasWorker(spec) && !hasReplicas(spec) && !spec.isSystem && CAN_TELL_CALLERS, 'one-consumer');
   addIf(spec.ownServices.some(({ kind }) => kind === 'worker') && hasRedis(spec), 'blocking-pop');
+  addIf(formOf(spec) !== 'script', 'only-written-requests');
   addIf(!spec.isSystem, 'older-version', { version: spec.version });
   addIf(spec.isSystem, 'fixed-orders');
   addIf(!isContained, 'uncontained');

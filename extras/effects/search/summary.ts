@@ -7,7 +7,12 @@ import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
-import { endOfTransaction, hasChangedRows, hasWritten } from '../../../conformance/harness/events/statements.ts';
+import {
+  endOfTransaction,
+  hasChangedRows,
+  hasWritten,
+  quotedWithStates,
+} from '../../../conformance/harness/events/statements.ts';
 import type { Point } from '../../../conformance/harness/search/tree.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { explain } from '../advice/explanation.ts';
@@ -335,7 +340,7 @@ function writesOf(
   const writes = callsIn(events).filter((call) => (spec.isSystem ? isLastingWrite : hasWritten)(call, events));
   const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(call.place ?? '');
   const wrote = (call: CallEvent) =>
-    scrubbed(spec.isSystem ? `${nameOfWrite(call)} took effect` : `"${call.label}" wrote`);
+    scrubbed(spec.isSystem ? `${nameOfWrite(call)} took effect` : `${quotedWithStates(call)} wrote`);
   const changes = [
     ...events.flatMap(changesIn).map(changeText),
     ...writes.filter((call) => !isRepeated(call)).map(wrote),

@@ -14,6 +14,7 @@ const WITH_TWINS = [
   'clock/search.full',
   'database.full',
   'first-files.full',
+  'kinds/reports.full',
   'known-faults/first-batch.slow',
   'known-faults/queues.full',
   'names.full',

@@ -29,8 +29,8 @@ it('pruning leaves out faults, and no finding', async () => {
   expect([failedIn(pruned), failedIn(all)]).toEqual([['EFFECT-OVERSOLD.pay'], ['EFFECT-OVERSOLD.pay']]);
   const { planned = 0, possible } = pruned.search?.levels[1] ?? {};
   expect(all.search?.levels[1]).toMatchObject({ planned: possible });
-  /** For each of three partners: eight reads of the settings, and five rounds of the loop. */
-  expect(planned).toBe(Number(possible) - 3 * (8 + 5));
+  /** For each of five concurrent requests: eight reads of the settings, and five rounds of the loop. */
+  expect(planned).toBe(Number(possible) - 5 * (8 + 5));
 });
 
 describe('a worker that sends the receipt after the answer', () => {

@@ -43,7 +43,10 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
   const schema = pointedAt(value, '/version') === 3 ? systemSchemaFor(value) : effectsFileSchema;
   const read = schema.safeParse(value);
   if (!read.success) {
-    const issues = read.error.issues.flatMap(specific);
+    const all = read.error.issues.flatMap(specific);
+    /** Without a valid version, nothing says which schema the other fields must follow. */
+    const lacksVersion = all.some(({ path }) => path[0] === 'version');
+    const issues = lacksVersion ? all.filter(({ path }) => path[0] === 'version' || path[0] === 'format') : all;
     const found = issues.flatMap((issue) => problemsWithNearest(issue, value, schema));
     return { ok: false, problems: found.map((problem) => withWayToVersion3(problem, value)) };
   }

@@ -1,7 +1,8 @@
 /**
  * The preset for PayPal's orders and payments, both v2. Routes, members and states are from @paypal/paypal-server-sdk
  * 2.5.0, and errors and events from PayPal's OpenAPI files (Orders 2.13, Payments 2.5, Webhooks 1.11). One payment of
- * the ledger is an order that its buyer has approved, with its authorization, capture and refunds.
+ * the ledger is an order that its buyer has approved, with its authorization, capture and refunds. A partial capture that is
+ * not final leaves the rest of the authorization, which a further capture can take, or a void release.
  */
 import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf } from '../../../io/values.ts';
@@ -9,7 +10,7 @@ import { isInverse, routeFrom } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
 import { isOtherCurrency, type Money } from '../../events/money.ts';
 import { answerOf, type Dialect, PLAIN, type Shown } from '../dialect.ts';
-import { moneyIn, type News, type Refund, refundedOf, type Thing } from '../ledger.ts';
+import { type Ledger, moneyIn, type News, type Refund, refundedOf, type Thing } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
 import { digestOf, hmac } from '../signatures.ts';
 import type { Preset } from './preset.ts';
@@ -28,13 +29,22 @@ const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY
 const aliasOf = ({ id }: Thing, kind: 'auth' | 'capture'): string =>
   id.replace('ORDER', kind === 'auth' ? 'AUTH' : 'CAPT');
 
+const wholeOf = (thing: Thing): Thing => thing.restOf?.whole ?? thing;
+/** A payment, and what each of its partial captures has left. */
+const partsOf = (thing: Thing): readonly Thing[] =>
+  thing.rest === undefined ? [thing] : [thing, ...partsOf(thing.rest)];
+
 /** What the objects under an order have in common. An amount has as many decimals as the order's. */
 function part(thing: Thing, id: string, status: string, amount = thing.money.amount ?? 0): object {
   const member = (name: string) => asText(fieldOf(unitOf(thing.fields), name));
   const value = amount.toFixed(member(MONEY.amount)?.split('.')[1]?.slice(0, 8).length ?? 0);
   const own = { custom_id: member('custom_id'), invoice_id: member('invoice_id') };
   const time = isoTime(thing.created);
-  const related = { create_time: time, update_time: time, supplementary_data: { related_ids: { order_id: thing.id } } };
+  const related = {
+    create_time: time,
+    update_time: time,
+    supplementary_data: { related_ids: { order_id: wholeOf(thing).id } },
+  };
   return { id, status, amount: { currency_code: thing.money.currency, value }, ...own, ...related };
 }
 
@@ -45,9 +55,11 @@ const isTried = (thing: Thing): boolean =>
   (thing.state !== 'draft' && !hasLapsed(thing)) || thing.detail === 'pending' || thing.detail === 'failed';
 
 function authorization(thing: Thing): object {
-  const { state, detail, hasStood } = thing;
-  const open = state === 'held' ? 'CREATED' : state === 'gone' ? 'VOIDED' : detail === 'failed' ? 'DENIED' : 'PENDING';
-  return part(thing, aliasOf(thing, 'auth'), hasStood ? 'CAPTURED' : open);
+  const whole = wholeOf(thing);
+  const { state, detail, hasStood, restOf } = partsOf(whole).at(-1) ?? whole;
+  const held = restOf === undefined ? 'CREATED' : 'PARTIALLY_CAPTURED';
+  const open = state === 'held' ? held : state === 'gone' ? 'VOIDED' : detail === 'failed' ? 'DENIED' : 'PENDING';
+  return part(whole, aliasOf(whole, 'auth'), hasStood ? 'CAPTURED' : open);
 }
 
 function capture(thing: Thing): object {
@@ -93,7 +105,13 @@ function order(call: Call, thing: Thing, isApproved = call.id !== undefined): ob
   const status = isTried(thing) ? 'COMPLETED' : hasLapsed(thing) ? 'VOIDED' : open;
   const payments = {
     ...(isAuthorized(thing) ? { authorizations: [authorization(thing)] } : {}),
-    ...(thing.hasStood || !isAuthorized(thing) ? { captures: [capture(thing)] } : {}),
+    ...(thing.hasStood || !isAuthorized(thing)
+      ? {
+          captures: partsOf(thing)
+            .filter((each) => each === thing || each.hasStood)
+            .map(capture),
+        }
+      : {}),
   };
   const unit = {
     reference_id: 'default',
@@ -134,6 +152,14 @@ function idsAt(call: Call, thing: Thing): readonly string[] {
   if (isAt(call, ORDERS)) return [thing.id];
   if (isAt(call, REFUNDS)) return thing.refunds.map(({ id }) => id);
   return isTried(thing) ? [aliasOf(thing, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...thing.aliases] : [];
+}
+
+function target(call: Call, ledger: Ledger): Thing | undefined {
+  const isNamed = (thing: Thing) => idsAt(call, thing).includes(call.id ?? '');
+  const payments = ledger.of(call);
+  if (!isAt(call, AUTHORIZATIONS)) return payments.flatMap(partsOf).find(isNamed);
+  const whole = payments.find(isNamed);
+  return whole && partsOf(whole).at(-1);
 }
 
 /** An order that comes with a card or a stored token needs no buyer, and is carried out at once. */
@@ -210,7 +236,8 @@ const DIALECT: Dialect = {
       .replace(/^re_(.*)ORDER(\d+)_/, '$1back$2n')
       .toUpperCase(),
   lacks: ({ fields }) => (fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units'),
-  target: (call, ledger) => ledger.of(call).find((thing) => idsAt(call, thing).includes(call.id ?? '')),
+  target,
+  keepsRest: ({ fields }) => fields.final_capture !== true,
   money: ({ fields }) => moneyOf(fields),
   begins,
   mayDecline: (call) => begins(call, call.fields) !== 'draft',

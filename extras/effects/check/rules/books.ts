@@ -4,7 +4,7 @@ import { type Change, hasStoredError } from '../../../../conformance/harness/eve
 import { sumOf } from '../../../../conformance/harness/events/money.ts';
 import { countsOf } from '../../history/counts.ts';
 import { type History, isOpen, type Order, operationsFor } from '../../history/history.ts';
-import type { Account } from '../accounts.ts';
+import { type Account, restsOf } from '../accounts.ts';
 import { namesOf } from '../counting.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
@@ -16,7 +16,8 @@ interface Pair {
 export const BOOKS: Rule = {
   statement: "In the end the program's own record agrees with the provider.",
   cases: ({ books, effects }) => namesOf(books).filter((name) => namesOf(effects).includes(name)),
-  check: (input) => comparablePairs(input).flatMap((pair) => otherCount(pair) ?? otherAmount(pair) ?? []),
+  check: (input) =>
+    comparablePairs(input).flatMap((pair) => otherCount(pair) ?? otherAmount(pair, input.history) ?? []),
   situation: {
     otherwise: 'the book could never be compared with its provider',
     aroseFor: (input) => comparablePairs(input).map(({ book }) => book.effect.name),
@@ -46,7 +47,7 @@ function otherCount({ book, provider }: Pair): RuleViolation | undefined {
 }
 
 /** After a partial refund, the book may have either what was taken or what is left of it. */
-function otherAmount({ book, provider }: Pair): RuleViolation | undefined {
+function otherAmount({ book, provider }: Pair, history: History): RuleViolation | undefined {
   const { name, at: service = '' } = provider.effect;
   const isStillApplied = ({ id }: Change) => provider.changes.findLast((each) => each.id === id)?.to === 'stands';
   const applied = provider.changes.filter((change) => change.to === 'stands' && isStillApplied(change));
@@ -55,7 +56,9 @@ function otherAmount({ book, provider }: Pair): RuleViolation | undefined {
   if (booked === undefined || taken === undefined) return undefined;
   const refunded = sumOf(applied.filter(({ isPart }) => isPart).map(({ amount }) => amount));
   const left = sumOf([taken, -refunded]);
-  if (booked === taken || booked === left) return undefined;
+  const furtherCaptures = restsOf(provider, history).filter(({ to }) => to === 'stands');
+  const takenInAll = sumOf([taken, ...furtherCaptures.map(({ amount }) => amount)]);
+  if (booked === taken || booked === left || booked === takenInAll) return undefined;
   const text = `the books have ${name} with ${booked}, and ${service} with ${left}`;
   return { name, order: book.order, text, seen: { code: 'books/amount', facts: { service } } };
 }

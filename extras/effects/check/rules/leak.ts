@@ -3,10 +3,12 @@
  * database counts as such a hold.
  */
 
-import { callsIn, isInternal, isUnclear } from '../../../../conformance/harness/events/events.ts';
+import type { Action, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
+import { type Change, callsIn, isInternal, isUnclear } from '../../../../conformance/harness/events/events.ts';
+import { moneyText } from '../../../../conformance/harness/events/money.ts';
 import { property } from '../../../../properties/registry.ts';
-import { type History, hasSucceeded, type Operation, wasRefused } from '../../history/history.ts';
-import type { Account } from '../accounts.ts';
+import { type History, hasSucceeded, type Operation, operationsFor, wasRefused } from '../../history/history.ts';
+import { type Account, restsOf } from '../accounts.ts';
 import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
 import { breaks } from '../monitors.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
@@ -21,11 +23,12 @@ const PREPARED_TRANSACTION: RuleViolation = {
 export const LEAK: Rule = {
   statement: property('SAGA-LEAK').rule,
   cases: (spec) => namesOf(requiredEffectsOf(spec)),
-  check({ accounts, history }) {
+  check({ spec, accounts, history }) {
     const leaks = accounts.filter((account) => breaks('SAGA-LEAK', account));
     const isTransactionLeft = history.hasPreparedTransaction && !hasUndecidedHold(history);
     return [
       ...leaks.map((account) => violationOf(account, leftText(account))),
+      ...accounts.flatMap((account) => (leaks.includes(account) ? [] : (restLeft(account, spec, history) ?? []))),
       ...(isTransactionLeft ? [PREPARED_TRANSACTION] : []),
     ];
   },
@@ -36,6 +39,24 @@ export const LEAK: Rule = {
   },
   mayResolveLater: true,
 };
+
+/** A partial capture has kept the rest of a hold, and the program has neither taken nor released it. */
+function restLeft(account: Account, spec: Spec, history: History): RuleViolation | undefined {
+  const { effect, expected, promise } = account;
+  const isLeft = ({ to }: Change) => to === 'held' || (to === 'stands' && expected === 'gone');
+  const rest = account.isAtProvider ? restsOf(account, history).find(isLeft) : undefined;
+  if (rest === undefined || !['stands', 'gone', 'settled'].includes(expected)) return undefined;
+  const text = `the rest of ${effect.name} (${moneyText(rest)}) is left ${rest.to === 'held' ? 'held' : 'standing'} although ${promise}`;
+  const violation = { ...violationOf(account, text), harmKind: 'rest' };
+  if (rest.to !== 'held') return violation;
+  const call = callsIn(account.events).findLast(({ verb }) => verb === 'commit')?.label ?? 'its commit';
+  const seen = { code: 'left/rest', facts: { call, service: effect.at ?? '' } };
+  const taken = operationsFor(account.order, history).map(({ name }) => name);
+  const mayDecideRest = ({ name, after, claims }: Action) =>
+    !taken.includes(name) && after.some((each) => taken.includes(each)) && claims.get(effect.name) !== 'gone';
+  const next = expected === 'gone' ? undefined : spec.actions.find(mayDecideRest);
+  return { ...violation, seen, ...(next && { doubt: `${next.name} may still take or release it` }) };
+}
 
 /**
  * Whether a wrong program could have leaked the effect in this run. Either the program had to release or undo it, or a write got

@@ -5,6 +5,7 @@
 import type { Action, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { type History, hasSucceeded, type Operation, precedes, wasRefused } from '../../history/history.ts';
 import { namesOf } from '../counting.ts';
+import { doubtfulActionBetween } from '../other-customer.ts';
 import { mayBeUnpaid } from '../outcomes.ts';
 import type { Rule } from '../rule.ts';
 
@@ -22,8 +23,15 @@ export const OVERSOLD: Rule = {
       const successes = operationsOf(action, history).filter(hasSucceeded);
       if (atMost === 0) return successes.length === 0 ? [] : [{ name, text: `${name} succeeded, and must be refused` }];
       const originals = successes.filter(({ isRepeat }) => !isRepeat);
-      const isOversold = originals.some((one) => originals.some((other) => areHeldTogether(one, other, history)));
-      return isOversold ? [{ name, text: `${name} succeeded for 2 customers` }] : [];
+      const pairs = originals.flatMap((one) =>
+        originals.filter((other) => areHeldTogether(one, other, history)).map((other) => [one, other] as const),
+      );
+      if (pairs.length === 0) return [];
+      const [between] = pairs.flatMap(([one, other]) => doubtfulActionBetween(one, other, spec, history) ?? []);
+      const doubt =
+        between &&
+        `the file does not say whether ${between.name} gives back what ${name} has taken. Name that effect under "undoes" of ${between.name} if it does, and otherwise under "leaves"`;
+      return [{ name, text: `${name} succeeded for 2 customers`, ...(doubt && { doubt }) }];
     }),
   situation: {
     otherwise: 'it was never sent for more customers than may succeed',

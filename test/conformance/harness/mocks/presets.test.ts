@@ -4,6 +4,7 @@ import type { News } from '../../../../conformance/harness/mocks/ledger.ts';
 import { isLiveHost, PRESETS } from '../../../../conformance/harness/mocks/presets/index.ts';
 import { eventsOf } from '../../../../conformance/harness/mocks/webhooks.ts';
 import { fieldOf } from '../../../../conformance/io/values.ts';
+import { KNOWN } from '../../../known.ts';
 import { mock } from './mock.ts';
 
 describe('PayPal', () => {
@@ -33,6 +34,48 @@ describe('PayPal', () => {
     expect(await ask(`POST ${ORDER}/capture`, '', 'c')).toMatchObject(issue('ORDER_ALREADY_CAPTURED'));
   });
 
+  describe('keeps the rest of a partial capture', KNOWN, () => {
+    const AUTHORIZATION = '/v2/payments/authorizations/NAUTH1';
+    const part = (value: string, more = {}) => ({ amount: { currency_code: 'EUR', value }, ...more });
+    async function afterCapture(body: object) {
+      const ask = mock({}, { preset: 'paypal' });
+      await ask('POST /v2/checkout/orders', order('AUTHORIZE'));
+      await ask(`POST ${ORDER}/authorize`);
+      await ask(`POST ${AUTHORIZATION}/capture`, body, 'a');
+      const status = async () => fieldOf((await ask(`GET ${AUTHORIZATION}`))[2], 'status');
+      return { ask, status, states: () => ask.ledger.things.map(({ state, taken }) => `${state} ${taken}`) };
+    }
+
+    it('unless the capture is final', async () => {
+      const { status, states } = await afterCapture(part('6.00', { final_capture: true }));
+      expect([await status(), states()]).toEqual(['CAPTURED', ['stands 6']]);
+    });
+
+    it('until a void releases it', async () => {
+      const { ask, status, states } = await afterCapture(part('6.00'));
+      expect([await status(), states()]).toEqual(['PARTIALLY_CAPTURED', ['stands 6', 'held 3']]);
+      expect((await ask(`POST ${AUTHORIZATION}/void`))[0]).toBe(204);
+      expect([await status(), states()]).toEqual(['VOIDED', ['stands 6', 'gone 3']]);
+    });
+
+    it('for a further capture, which can take no more than that, and can be refunded', async () => {
+      const { ask, status, states } = await afterCapture(part('6.00'));
+      expect(await ask(`POST ${AUTHORIZATION}/capture`, part('4.00'), 'b')).toMatchObject(
+        issue('MAX_CAPTURE_AMOUNT_EXCEEDED'),
+      );
+      const [, , capture] = await ask(`POST ${AUTHORIZATION}/capture`, part('3.00'), 'c');
+      expect([await status(), states()]).toEqual(['CAPTURED', ['stands 6', 'stands 3']]);
+      await ask(`POST /v2/payments/captures/${fieldOf(capture, 'id')}/refund`);
+      expect(states()).toEqual(['stands 6', 'gone 3']);
+    });
+
+    it('so that the same capture under a new key is a second effect', async () => {
+      const { ask } = await afterCapture(part('3.00'));
+      await ask(`POST ${AUTHORIZATION}/capture`, part('3.00'), 'b');
+      expect(ask.ledger.things.filter(({ isDuplicate }) => isDuplicate)).toMatchObject([{ state: 'stands', taken: 3 }]);
+    });
+  });
+
   it('completes an order whose capture is pending', async () => {
     const ask = mock({}, { preset: 'paypal' });
     await ask('POST /v2/checkout/orders', order('CAPTURE'));
@@ -45,11 +88,9 @@ describe('PayPal', () => {
     const [authorization, refund] = ['/v2/payments/authorizations/NAUTH1', 'POST /v2/payments/captures/NCAPT1/refund'];
     await ask('POST /v2/checkout/orders', order('AUTHORIZE'));
     expect(await ask(`POST ${ORDER}/authorize`)).toMatchObject([201, 'held', {}]);
-    expect(await ask(`POST ${authorization}/capture`, { amount: { value: '7.10' } })).toMatchObject([
-      201,
-      'stands',
-      {},
-    ]);
+    expect(
+      await ask(`POST ${authorization}/capture`, { final_capture: true, amount: { value: '7.10' } }),
+    ).toMatchObject([201, 'stands', {}]);
     expect(await ask(`POST ${authorization}/void`)).toMatchObject(issue('PREVIOUSLY_CAPTURED'));
     expect(await ask(refund, { amount: { value: '9.00' } })).toMatchObject(issue('REFUND_AMOUNT_EXCEEDED'));
     expect(await ask('POST /v2/payments/captures/NORDER1/refund')).toMatchObject([404, '', {}]);

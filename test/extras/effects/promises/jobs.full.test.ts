@@ -23,13 +23,11 @@ test.each(['1', '5'])(
   },
 );
 
-test('a vanished job is only a warning beside a store whose dead letters cannot be read', async () => {
+test('a job that is deleted from the data folder also fails beside a store that it has never touched', async () => {
   const api = { ...API, run: `redis-cli -u $QUEUE_URL set started 1 && ${API.run}` };
-  const { exitCode, text } = await tested(
-    server({ TRIES: '5' }, { api, queue: { kind: 'redis', env: 'QUEUE_URL' } }),
-    OUTAGE,
-  );
-  expect([exitCode, flat(text)]).toEqual([0, expect.stringContaining('cannot read the dead letters of queue')]);
+  const file = server({ TRIES: '5' }, { api, queue: { kind: 'redis', env: 'QUEUE_URL' } });
+  const { result, text } = await tested(file, OUTAGE);
+  expect(reasonIn(result, 'SAGA-SUCCESS.payout'), text).toBe('job/vanished');
 });
 
 test('the cause of a stuck saga is the call that always fails', async () => {

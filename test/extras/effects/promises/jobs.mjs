@@ -19,7 +19,7 @@ every(20_000, async () => {
       await call(`${BANK_URL}/payouts`, { order: id }, id);
       jobs.set(id, { state: 'done' });
     } catch {
-      const givenUp = MARKS ? { state: 'failed' } : null;
+      const givenUp = MARKS ? { state: 'failed' } : undefined;
       jobs.set(id, ++job.tries < Number(TRIES) ? job : givenUp);
     }
   }

@@ -110,3 +110,15 @@ test.each(['GET http://localhost:4000/debits', { call: 'GET {wallet.url}/debits'
     });
   },
 );
+
+test.each([undefined, '3'])('a file whose version is %j gets only that problem', (version) => {
+  const file = {
+    ...HEAD,
+    version,
+    services: { shop: { run: 'x', port: 'env:PORT' } },
+    actions: { buy: { at: 'shop', call: 'POST /' } },
+  };
+  expect(readSpec(JSON.parse(JSON.stringify(file)))).toMatchObject({
+    problems: [{ reason: expect.stringMatching(/version|1, 2 and 3/) }],
+  });
+});

@@ -1,0 +1,48 @@
+/** Tells the writes that do nothing but add, change or remove items. Only those show for certain whether a store still has a job. */
+import type { PlainWrite } from '../../../conformance/harness/events/events.ts';
+import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
+import { type Routines, tablesOf } from '../../../conformance/harness/stores/statements.ts';
+import { keysAwaitedBy, kindOfCommands } from './commands.ts';
+
+const VERB_OF_SQL: Readonly<Record<string, PlainWrite['verb']>> = {
+  insert: 'adds',
+  update: 'changes',
+  delete: 'removes',
+};
+
+/** `shape` is the statement without its values. */
+export function plainWritesOfSql(shape: string, routines: Routines): readonly PlainWrite[] | undefined {
+  const verb = VERB_OF_SQL[/^(insert|update|delete)\b[^;]*$/i.exec(shape)?.[1]?.toLowerCase() ?? ''];
+  const [collection, ...furtherTables] = tablesOf(shape, 'write').names;
+  if (verb === undefined || collection === undefined || furtherTables.length > 0) return undefined;
+  const calledNames = shape.toLowerCase().match(/\w+(?=["`]? ?\()/g) ?? [];
+  const runsCode = [...calledNames, `trigger on ${collection}`].some((name) => routines.has(name));
+  return runsCode ? undefined : [{ collection, verb }];
+}
+
+const MOVES = /^B?(RPOPLPUSH|LMOVE)$/;
+const VERB_OF_COMMAND: readonly (readonly [RegExp, PlainWrite['verb']])[] = [
+  [/^([LR]PUSH|[SXZ]ADD|HM?SET|HSETNX|SET|SETNX|P?SETEX)$/, 'adds'],
+  [/^(P?EXPIRE|HINCRBY|ZINCRBY)$/, 'changes'],
+  [/^(B?[LR]POP|B?ZPOPM(IN|AX)|SPOP|[LSZ]REM|XACK|HDEL)$/, 'removes'],
+  [/^(DEL|UNLINK|GETDEL)$/, 'clears'],
+];
+
+function plainWritesOfCommand(words: Words): readonly PlainWrite[] | undefined {
+  const [command = '', first = '', second = ''] = words;
+  if (MOVES.test(command))
+    return [
+      { collection: first, verb: 'removes' },
+      { collection: second, verb: 'receives' },
+    ];
+  const [, verb] = VERB_OF_COMMAND.find(([commands]) => commands.test(command)) ?? [];
+  if (verb === undefined) return kindOfCommands([words]) === 'write' ? undefined : [];
+  const awaited = keysAwaitedBy(words);
+  return (awaited.length > 0 ? awaited : [first]).map((collection) => ({ collection, verb }));
+}
+
+/** `commands` are one command, or those of a transaction. */
+export function plainWritesOfRedis(commands: readonly Words[]): readonly PlainWrite[] | undefined {
+  const writes = commands.map(plainWritesOfCommand);
+  return writes.includes(undefined) ? undefined : writes.flatMap((each) => each ?? []);
+}
