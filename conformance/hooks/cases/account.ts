@@ -55,6 +55,7 @@ export class Account {
     const outcome = await answered(this.trial, hook, order);
     if (outcome === 'done') return order;
     await this.judgeRefusal(hook, order, outcome);
+    this.trial.noteNotDone(hook, order, outcome);
     const { audit, ledger } = this.trial.driver.fixture;
     const Unjudged = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
     throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);

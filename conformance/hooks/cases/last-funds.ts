@@ -23,6 +23,7 @@ async function fundsThatCanBeUsedUp(trial: HooksTrial): Promise<number> {
   for (const funds of [OPENING_FUNDS, SMALL_FUNDS]) {
     const order = largeOrder(trial, funds);
     const outcome = await answered(trial, hook, order);
+    if (outcome !== 'done' && funds === SMALL_FUNDS) trial.noteNotDone(hook, order, outcome);
     if (trial.canReserve) await ended(trial, order, 'release');
     if (outcome === 'done') return funds;
   }

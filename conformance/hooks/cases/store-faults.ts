@@ -81,6 +81,8 @@ export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Pro
   }
   if (attempts > 0) return;
   const why = `${hook.toLowerCase()} sends no statement through the relay`;
-  trial.unseen.add(`races and faults in the database, where ${why}`);
+  trial.unseen.add(
+    `races and faults in the database, where ${why}. If that hook uses the database, let it connect to \`databaseUrl\``,
+  );
   throw new NotApplicable(why);
 }

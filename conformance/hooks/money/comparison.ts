@@ -12,7 +12,8 @@ import { SETTLING_MS } from '../trial/retries.ts';
 import type { TestAccount } from './accounts.ts';
 import { type Balance, differenceOf, dueOf, movedBy, type Position, positionAfter } from './due.ts';
 
-export const BROKEN_BEFORE = '`always` in the cases before whose first call it failed already';
+export const BROKEN_BEFORE =
+  '`always` in the cases before whose first call it failed already. Begin with books in which `always` holds';
 
 /** The last call that may have moved money, with the steps that led to it. */
 interface Move {

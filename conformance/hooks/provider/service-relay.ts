@@ -5,7 +5,8 @@
  */
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import { isLiveKeyIn, liveKeyRefused } from '../../harness/mocks/forwarding.ts';
+import { refuseIfLive } from '../../harness/mocks/forwarding.ts';
+import type { CouldNotRun } from '../../io/could-not-run.ts';
 import { OpaqueStore } from '../stores/opaque/opaque-store.ts';
 import { WriteRelay } from '../stores/opaque/write-relay.ts';
 import type { Store, StoreUser } from '../stores/store.ts';
@@ -100,9 +101,20 @@ export class ServiceRelay {
   private lead(near: Socket, firstBytes: string): void {
     const [header = ''] = firstBytes.split('\r\n\r\n', 1);
     if (HTTP_1.test(header) && !WEBSOCKET.test(header)) this.provider.take(near);
-    else if (firstBytes.split(/\s/).some(isLiveKeyIn)) {
-      this.provider.problem ??= liveKeyRefused();
-      near.destroy();
-    } else this.bytes.pass(near, connectionTo(this.service, firstBytes));
+    else if (this.isRefused(firstBytes)) near.destroy();
+    else this.bytes.pass(near, connectionTo(this.service, firstBytes));
+  }
+
+  /** The opening of a WebSocket is checked like any other request. Of another protocol, only plain text can be read. */
+  private isRefused(firstBytes: string): boolean {
+    const field = (name: string): string => new RegExp(`^${name}: *(.*)`, 'im').exec(firstBytes)?.[1] ?? '';
+    const headers = { authorization: field('authorization'), host: field('host') };
+    try {
+      refuseIfLive(this.service, { headers, url: firstBytes });
+      return false;
+    } catch (refusal) {
+      this.provider.problem ??= refusal as CouldNotRun;
+      return true;
+    }
   }
 }

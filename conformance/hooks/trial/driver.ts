@@ -216,7 +216,10 @@ export class HooksDriver {
     if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
     if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
     const call = callFor(hook, order.call, fixture.canReserve);
-    transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(call))) });
+    /** A reference may be a link to the service. */
+    const shownCall = { ...call, reservationReference: fixture.withoutSecrets(call.reservationReference) };
+    if (call.parentReference) shownCall.parentReference = fixture.withoutSecrets(call.parentReference);
+    transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(shownCall))) });
     const send: Transport = (_hook, _call, timeout) => {
       timeout.addEventListener('abort', () => {
         called.hasTimedOut = true;
@@ -246,7 +249,8 @@ export class HooksDriver {
     if (hook !== 'lookUp' && isClear(heard.outcome))
       power?.committed(fixture.dataDir, `${name} answered ${heard.outcome}`);
     await this.killing;
-    transcript?.note('<', { hook: name, ...heard });
+    const shownReference = heard.reference && { reference: fixture.withoutSecrets(heard.reference) };
+    transcript?.note('<', { hook: name, ...heard, ...shownReference });
     const answered = Object.assign(called, heard);
     history.events.push({ type: 'response', called: answered });
     if (fixture.problem !== undefined) throw fixture.problem;

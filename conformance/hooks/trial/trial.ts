@@ -356,6 +356,13 @@ export class HooksTrial extends Trial {
     this.noteIfCallHasFailed(simpler);
   }
 
+  /** For a case that ends without a verdict because this call was not done. The relay may be the reason. */
+  noteNotDone(hook: HookName, order: Order, outcome: Outcome): void {
+    const { history } = this.driver;
+    const saw = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) returned "${outcome}".`;
+    if (!hasInterruption(history)) this.failedWithoutFault ??= { saw, order, history: snapshotOf(history) };
+  }
+
   private noteIfCallHasFailed({ breach, order, history }: Violation): void {
     if (isFailureOfCall(breach)) this.failedWithoutFault ??= { saw: breach.saw, order, history };
   }
@@ -411,10 +418,7 @@ export class HooksTrial extends Trial {
     const control = driver.order(isActUnique && !hasLedger ? { act } : {});
     const { outcome } = await driver.aside(() => driver.ask(refused.hook, control));
     if (outcome !== 'refused') return;
-    const { order } = refused;
-    const saw = `${nameOf(refused)}(${order.name}) returned "refused".`;
-    if (!hasInterruption(driver.history))
-      this.failedWithoutFault ??= { saw, order, history: snapshotOf(driver.history) };
+    this.noteNotDone(refused.hook, refused.order, outcome);
     throw lackOfFunds(refused, accepted, hasLedger);
   }
 

@@ -1,4 +1,5 @@
 /** Right hooks are never blamed for the relay, and the relay hides no bug. */
+import { get } from 'node:http';
 import { expect, test } from 'vitest';
 import { runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
@@ -83,4 +84,28 @@ test('a request beyond the limit of the test provider is refused by name', async
     { cases: ['hooks-plain'] },
   );
   expect([run.exitCode, flat(run)]).toEqual([2, expect.stringContaining('more than 64 MiB')]);
+});
+
+test.each(['balance', 'last-funds'])('a virtual host is also found out if hooks-%s runs alone', KNOWN, async (id) => {
+  const run = await (await serviceWith('virtual host', 'refuses after 401')).test(id);
+  expect(run.exitCode, run.text).toBe(0);
+});
+
+test('a token in a link that the hooks return as their reference reaches no output', KNOWN, async () => {
+  const run = await (await serviceWith('link as reference', 'lookup is always done')).test('plain');
+  expect(blamedIn(run.result), run.text).toEqual(['lookUp hooks/done-without-effect']);
+  expect(JSON.stringify(run)).not.toContain(TOKEN.slice(0, 8));
+});
+
+test('the opening of a WebSocket with a live key as its login is not passed on', KNOWN, async () => {
+  const { origin, hosts } = await serviceWith();
+  const headers = { connection: 'upgrade', upgrade: 'websocket' };
+  const open = (url: string) =>
+    new Promise((resolve) => get(url, { auth: 'sk_live_abcdefgh:', headers }, resolve).on('error', resolve));
+  const run = await runConformance(
+    'hooks',
+    ({ providerUrl }) => ({ post: () => open(providerUrl).then(() => 'done' as const), lookup: () => 'absent' }),
+    { provider: origin, cases: ['hooks-plain'] },
+  );
+  expect([run.exitCode, hosts, flat(run)]).toEqual([3, [], expect.stringContaining('a live key')]);
 });

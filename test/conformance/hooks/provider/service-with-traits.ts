@@ -22,7 +22,7 @@ interface Hold {
 
 export async function serviceWith(...traits: string[]) {
   const has = (trait: string) => traits.includes(trait);
-  const prefix = has('token') ? `/k/${TOKEN}` : '';
+  const prefix = has('token') || has('link as reference') ? `/k/${TOKEN}` : '';
   const funds = new Map<string, number>();
   const holds = new Map<string, Hold>();
   const hosts: string[] = [];
@@ -93,6 +93,7 @@ export async function serviceWith(...traits: string[]) {
       const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body ?? {}), signal });
       const [, value, domain] = /^([^;]*).*Domain=(.*)/.exec(response.headers.get('set-cookie') ?? '') ?? [];
       if (value && domain === new URL(url).hostname) cookie = value;
+      if (response.status === 401 && has('refuses after 401')) return { state: 'void' };
       if (!response.ok) throw new Error(`status ${response.status} from ${url}`);
       return Object(await (url.endsWith('/feed') ? response.body?.cancel() : response.json()));
     }
@@ -104,7 +105,8 @@ export async function serviceWith(...traits: string[]) {
     return {
       async reserve({ key, act }) {
         const invoice = has('upload') ? 'x'.repeat(2_000_000) : undefined;
-        return (await ask(key, 'hold', { ...act, invoice })).state === 'void' ? 'refused' : 'done';
+        if ((await ask(key, 'hold', { ...act, invoice })).state === 'void') return 'refused';
+        return has('link as reference') ? { outcome: 'done', reference: `${providerUrl}/${key}` } : 'done';
       },
       async post({ key }) {
         const { state, link: given } = await ask(key, 'read');
@@ -116,7 +118,10 @@ export async function serviceWith(...traits: string[]) {
         return reply.state === 'void' ? 'refused' : 'done';
       },
       release: ({ key }) => ask(key, 'void').then(() => 'done' as const),
-      lookup: async ({ key }) => ((await ask(key, 'read')).state === 'paid' ? 'done' : 'absent'),
+      async lookup({ key }) {
+        if (has('lookup is always done')) return 'done';
+        return (await ask(key, 'read')).state === 'paid' ? 'done' : 'absent';
+      },
     };
   };
 
