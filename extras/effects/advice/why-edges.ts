@@ -301,7 +301,8 @@ function halfDone(trace: Trace): Pattern | undefined {
 function mistakeAt(hit: CallEvent, { events, calls, writes, suspects, missing }: Trace): Pattern['code'] {
   const earlier = suspects.filter((write) => timeOf(write) <= timeOf(hit));
   const later = calls.filter((call) => timeOf(call) > timeOf(hit));
-  const last = earlier.at(-1);
+  /** It need not be a suspect: a mark moves no term of a sum. */
+  const last = writes.findLast((write) => timeOf(write) <= timeOf(hit));
   const staysAtStore = (from: CallEvent) =>
     calls.every((call) => timeOf(call) < timeOf(from) || timeOf(call) > timeOf(hit) || call.to === hit.to);
   const lacksWriteThere = missing.some(

@@ -30,7 +30,7 @@ const SYSTEMS = [
       always: moneyBy('cart'),
     }),
     'kill-after',
-    'edge/half-done',
+    'edge/separate-writes',
     'wallet>wallet-db',
   ],
   ['a stream in memory', shopAndWallet('stream-in-memory', ON_NATS), 'restart', 'edge/lost-by-broker', 'bus>wallet'],
@@ -58,10 +58,10 @@ const SYSTEMS = [
 ] as const;
 
 test.each(SYSTEMS)('%s fails', async (_, file, fault, code, edge) => {
-  const { result } = await tested({ ...file, ...only(fault) }, { jobs: 1 });
+  const { result, text } = await tested({ ...file, ...only(fault) }, { jobs: 1 });
   expect(failedIn(result)).toEqual(['EFFECT-INVARIANT.money']);
   const [reason] = result.cases.flatMap(({ reasons = [] }) => reasons);
-  expect(reason).toMatchObject({ code, facts: { edge } });
+  expect(reason, text).toMatchObject({ code, facts: { edge } });
 });
 
 /** The three programs that lose a message have one twin. */
