@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SkippingClock } from '../../../../conformance/hooks/time/skipping-clock.ts';
 
@@ -9,15 +10,28 @@ const readings = () => [
   process.hrtime()[0] * 1000,
 ];
 
-test('only the code inside is ahead, and the globals are put back', async () => {
-  const globals = () => [Date, Date.now, setTimeout, performance.now];
-  const [before, start, clock] = [globals(), readings(), new SkippingClock()];
+test('only the code inside is ahead', async () => {
+  const [start, clock] = [readings(), new SkippingClock()];
   const hours = () => readings().map((reading, index) => Math.round((reading - (start[index] ?? 0)) / HOUR));
   clock.advance(HOUR);
   const seen = [await clock.inside(() => Promise.resolve().then(hours)), hours()];
   clock.close();
   expect(seen).toEqual([Array(4).fill(1), Array(4).fill(0)]);
-  expect(globals()).toEqual(before);
+});
+
+/** It needs a process of its own, since the globals rightly stay routed in a worker that has imported the fake timers of a party. */
+test('the globals are put back', () => {
+  const source = new URL('../../../../conformance/hooks/time/skipping-clock.ts', import.meta.url);
+  const program = `import { SkippingClock } from '${source}';
+    const globals = () => [Date, Date.now, setTimeout, performance.now];
+    const before = globals();
+    const unchanged = () => globals().filter((each, index) => each === before[index]).length;
+    const clock = new SkippingClock();
+    const whileOpen = unchanged();
+    clock.close();
+    process.stdout.write(JSON.stringify([whileOpen, unchanged()]));`;
+  const printed = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', program]);
+  expect(JSON.parse(String(printed))).toEqual([0, 4]);
 });
 
 test('due timers fire once and in order, unless they were cleared, and again after a refresh', () => {
