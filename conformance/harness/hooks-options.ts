@@ -3,8 +3,10 @@
 /** Where the books of the present case are. */
 export interface BooksSetting {
   readonly dataDir: string;
-  /** The URL of the option `database`, on which no faults are injected. It is empty without that option. */
+  /** The URL of the option `database`, or of its first store, on which no faults are injected. It is empty without that option. */
   readonly databaseUrl: string;
+  /** Only if the option `database` has several stores: the same for each of them, by its name. */
+  readonly databaseUrls?: Readonly<Record<string, string>>;
   /** The URL of the option `provider`, on which no faults are injected. It is absent without that option. */
   readonly providerUrl?: string;
 }
@@ -26,12 +28,25 @@ export interface LedgerBalance {
   readonly paid?: LedgerAmount | undefined;
 }
 
+/** The balance of a processor of cards, whose accounts have no funds that could run out. */
+export interface LedgerTotals {
+  readonly free?: undefined;
+  /** The sum of the open reservations. */
+  readonly held: LedgerAmount;
+  /** The sum of the payments. */
+  readonly paid: LedgerAmount;
+}
+
 export interface Ledger {
   /** Makes an unused account with these funds. If it returns a string, a number or a bigint, that is the account's id from then on. */
   open(account: LedgerAccount & { readonly funds: number }): unknown;
-  balance(account: LedgerAccount): LedgerBalance | PromiseLike<LedgerBalance>;
+  balance(account: LedgerAccount): LedgerBalance | LedgerTotals | PromiseLike<LedgerBalance | LedgerTotals>;
   /** The act that takes this amount from the account. The default is `{ amount, currency, account }`. */
   act?(order: { readonly account: string; readonly amount: number; readonly currency: string }): object;
+  /** The most that an account can have, such as the seats of a hall. It must be 20 or more, and the default is 1,000,000. */
+  readonly maxFunds?: number | undefined;
+  /** How many payments the case `hooks-many-orders` makes on one account. The default is 110, and 0 if the hooks call another machine. */
+  readonly pastOrders?: number | undefined;
 }
 
 /** A server that the harness starts, so that it can move the server's clock: SQL's `now()`, or the TTLs of Redis. */
@@ -40,6 +55,9 @@ export interface StartedDatabase {
   /** Makes the tables, once in each process. A command gets the URL in DATABASE_URL. */
   readonly setup?: string | ((setting: { readonly databaseUrl: string }) => unknown);
 }
+
+/** Several stores by their names, such as `{ books: { kind: 'postgres', setup }, cache: { kind: 'redis' } }`. */
+export type NamedStores = Readonly<Record<string, string | StartedDatabase>>;
 
 /** An HTTP service that the harness starts, so that it can move the service's clock. No kill hits the service. */
 export interface StartedProvider {
@@ -54,8 +72,11 @@ export interface HooksOptions {
   readonly provider?: string | StartedProvider | undefined;
   /** For hooks: how many processes of a module or a command run at once. Concurrent calls go to different ones. The default is 1. */
   readonly replicas?: number | undefined;
-  /** For hooks: the URL of their store, with one host and a port, or a server to start. What they send to `databaseUrl` meets races and faults. */
-  readonly database?: string | StartedDatabase | undefined;
+  /**
+   * For hooks: the URL of their store, with one host and a port, or a server to start, or several of those by name. What the hooks, or
+   * a service that the test starts, send there meets races and faults.
+   */
+  readonly database?: string | StartedDatabase | NamedStores | undefined;
   /** For hooks: it throws, or returns false, if their books do not add up. */
   readonly always?: ((setting: BooksSetting) => unknown) | undefined;
 }
@@ -71,3 +92,14 @@ export const HOOKS_OPTIONS = [
 /** The names of those that are given. */
 export const hooksOptionsIn = (options: HooksOptions): string[] =>
   HOOKS_OPTIONS.filter((name) => options[name] !== undefined);
+
+/** The name of a store that is the whole option `database`. */
+export const UNNAMED = '';
+
+/** The stores of the option `database` with their names. It does not check them. */
+export function storesIn({ database }: HooksOptions): readonly (readonly [string, string | StartedDatabase])[] {
+  if (database === undefined) return [];
+  const names = typeof database === 'object' ? Object.keys(database ?? {}) : [];
+  const isOneStore = names.length === 0 || names.includes('kind') || names.includes('setup');
+  return isOneStore ? [[UNNAMED, database as string | StartedDatabase]] : Object.entries(database as NamedStores);
+}

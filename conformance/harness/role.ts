@@ -98,7 +98,11 @@ export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends
 
 export type { CaseRow };
 
-export type TargetExtras = HooksOptions & { readonly yesSandbox?: boolean; readonly powerLoss?: boolean };
+export type TargetExtras = HooksOptions & {
+  readonly yesSandbox?: boolean;
+  readonly powerLoss?: boolean;
+  readonly timeout?: number | string;
+};
 
 export interface TargetFile {
   readonly path: string;

@@ -1,12 +1,14 @@
 /** The gaps of one run, each with a remedy that its vendor can follow. The limits that every run has are in the manual. */
 
 import * as z from 'zod';
+import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
 import { addressText, remoteHostOf } from '../io/address.ts';
 import type { Contact } from '../io/socket-watch.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
 import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
+import { gapOfService, insideGap, mayEnterService, ONE_PROCESS_OF_SERVICE } from './provider/inside-service.ts';
 import { addressOf } from './provider/vendor-service.ts';
 import { RECORDS, type Records } from './trial/history.ts';
 import type { HooksTarget, HooksTrial, Learnt } from './trial/trial.ts';
@@ -22,6 +24,11 @@ export const learntSchema: z.ZodType<Learnt> = z
     canReverse: z.boolean().default(false),
     needsOwnHost: z.boolean().default(false),
     hasLedger: z.boolean().default(false),
+    lacksFree: z.boolean().default(false),
+    holdsService: z.boolean().default(false),
+    whyServiceIsDirect: z.string().nullable().default(null),
+    gapOfService: z.string().nullable().default(null),
+    callsOtherMachine: z.boolean().default(false),
     hasFiles: z.boolean().default(false),
     relayed: lines,
     wayToRelay: z.string().nullable().default(null),
@@ -46,6 +53,9 @@ const ONE_INSTANCE =
 const ONE_CONNECTION =
   'a concurrent call that overtakes the held call, if both share one connection, as in gRPC. A module or a command with `replicas: 2` has two';
 
+const TIME_IN_CALL =
+  'minutes that pass during a call, so a lock whose lease expires would pass, and so would a poll whose timeout is taken for a refusal. Check yourself that each write under a lease is fenced, and that a timeout throws';
+
 const BEYOND_RECORDS: Readonly<Record<Records, readonly string[]>> = {
   'test provider': [
     'what your real provider does with keys, expiry and late requests. The test provider took its place. Give the URL of a sandbox as `provider`',
@@ -66,6 +76,9 @@ const WITHOUT_REVERSE = 'compensations by the hook reverse. The case hooks-rever
 
 const NO_MONEY =
   'their own balances: none was checked, so a double debit would pass. The option `ledger` checks the money';
+
+const withoutFree = (canReverse: boolean): string =>
+  `${FREE_NOT_TESTED}, and so ${canReverse ? 'what reverse pays back, and ' : ''}two orders that compete for the last funds. If your accounts have a limit, let \`ledger.balance\` return \`free\` too`;
 
 function wayToRelay({ isElsewhere, runsInHarness, vendorService }: HooksTarget): string {
   if (vendorService !== undefined) return 'Let the hooks call `providerUrl`';
@@ -92,7 +105,7 @@ function remedyForBypass(contact: Contact, { driver: { fixture, hooked } }: Hook
       ? 'If that service keeps money, give its URL as the option `provider`, and call `providerUrl`'
       : 'If that second service keeps money too, run the suite once more with the relay before that service';
   return hooked.stores?.size
-    ? 'If that is a second store, name both stores in an effects file, or run the suite once more with the relay before that store'
+    ? 'If that is a further store, give all stores by name, as in `database: { books: …, cache: URL }`, and connect to `databaseUrls.cache`'
     : 'If that is their store, give its URL as the option `database`, and connect to `databaseUrl`';
 }
 
@@ -116,7 +129,8 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
   const { records, accounts, fixture, hasSentRequests, canReverse } = trial.driver;
   const target = trial.options.target as HooksTarget;
   const isReplicated = (target.replicas ?? 1) > 1 || target.isElsewhere === true;
-  const isOneOfPossiblyMany = !isReplicated && (fixture.stores.length > 0 || fixture.service !== undefined);
+  const hasServer = fixture.stores.length > 0 || fixture.service !== undefined;
+  const isOneOfPossiblyMany = !isReplicated && hasServer;
   const mayShareConnection = !isReplicated && fixture.relay?.asStore !== undefined;
   return {
     records,
@@ -124,6 +138,11 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     canReverse,
     needsOwnHost: trial.needsOwnHost,
     hasLedger: accounts !== undefined,
+    lacksFree: accounts?.hasFree === false,
+    holdsService: fixture.storesOfService.length > 0,
+    whyServiceIsDirect: trial.whyServiceIsDirect,
+    gapOfService: gapOfService(target),
+    callsOtherMachine: fixture.bypasses.some(({ address }) => remoteHostOf(address) !== undefined),
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
     wayToRelay: wayToRelay(target),
@@ -133,7 +152,9 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     unmovedClocks: [...trial.unmovedClocks],
     unseen: [
       ...trial.unseen,
+      ...(hasServer ? [TIME_IN_CALL] : []),
       ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : []),
+      ...(mayEnterService(target) ? [ONE_PROCESS_OF_SERVICE] : []),
       ...(mayShareConnection ? [ONE_CONNECTION] : []),
     ],
   };
@@ -149,13 +170,18 @@ function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles }: Learnt): rea
   return [`${FAULTS} on the way to ${where}: no request of the hooks has met a fault. ${wayToRelay}`];
 }
 
+function insideLeftOut({ holdsService, whyServiceIsDirect, gapOfService }: Learnt): readonly string[] {
+  if (whyServiceIsDirect !== null) return [insideGap(whyServiceIsDirect)];
+  return holdsService || gapOfService === null ? [] : [gapOfService];
+}
+
 /** The largest gap comes first. `judged` has the ids of the cases with a verdict. */
 export function notTested(learnt: Learnt, judged: readonly string[]): readonly string[] {
   const { records, hasLedger, hasFiles, canReverse, ownLinks, bypasses, unmovedClocks, unseen } = learnt;
   const faults = faultsLeftOut(learnt);
   const money = [
     ...(records === null || (records === 'answers' && hasLedger) ? [] : BEYOND_RECORDS[records]),
-    ...(hasLedger || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
+    ...(hasLedger || records === null || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
   ];
   const hasTriedToSkip = unmovedClocks.length > 0 || judged.includes('hooks-time');
   const clocks = hasTriedToSkip
@@ -167,6 +193,8 @@ export function notTested(learnt: Learnt, judged: readonly string[]): readonly s
     ...ownLinks,
     ...bypasses.toSorted(),
     ...largest.toSpliced(1, 0, ...learnt.ofFile),
+    ...insideLeftOut(learnt),
+    ...(learnt.lacksFree ? [withoutFree(canReverse)] : []),
     ...(hasFiles ? [ERRORS_OF_FILES] : []),
     ...unseen.toSorted(),
     ...(canReverse && !judged.includes('hooks-reverse') ? [WITHOUT_REVERSE] : []),

@@ -3,10 +3,11 @@
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { misspeltName, nearestText } from '../../model/nearest-name.ts';
 import { MAX_REPLICAS } from '../harness/effects-file/system-schema.ts';
-import type { HooksOptions, Ledger } from '../harness/hooks-options.ts';
+import { type HooksOptions, type Ledger, storesIn, UNNAMED } from '../harness/hooks-options.ts';
 import { isLiveHost } from '../harness/mocks/presets/index.ts';
 import type { TargetExtras } from '../harness/role.ts';
-import { OF_OPTION } from './fixture/backends.ts';
+import { variableOfStore } from './fixture/backends.ts';
+import { LEAST_FUNDS } from './money/scale.ts';
 import { runningService, type ServiceSource, serviceForEachCase, sharedService } from './provider/vendor-service.ts';
 import { sourceOfOption, sourceOfService } from './stores/sources.ts';
 import type { StoreSource } from './stores/store.ts';
@@ -22,6 +23,10 @@ function mistakeIn(ledger: Ledger): string | undefined {
   const absent = LEDGER_FUNCTIONS.filter((name) => fields[name] === undefined);
   const misspelt = Object.keys(fields).find((name) => misspeltName(name, absent) !== undefined);
   if (misspelt !== undefined) return `\`ledger\` has no field "${misspelt}": ${nearestText(misspelt, absent)}`;
+  const { maxFunds = LEAST_FUNDS, pastOrders = 0 } = ledger ?? {};
+  if (!Number.isInteger(maxFunds) || maxFunds < LEAST_FUNDS)
+    return `\`ledger.maxFunds\` is no whole number of at least ${LEAST_FUNDS}`;
+  if (!Number.isInteger(pastOrders) || pastOrders < 0) return '`ledger.pastOrders` is no whole number of at least 0';
   const needed = LEDGER_FUNCTIONS.filter((name) => name !== 'act' || !absent.includes(name));
   const wrong = needed.find((name) => typeof fields[name] !== 'function');
   return wrong && `\`ledger.${wrong}\` is no function`;
@@ -29,6 +34,17 @@ function mistakeIn(ledger: Ledger): string | undefined {
 
 const runsAlready = (option: string): Parsed<never> =>
   refused('', 'hooks that run already cannot be led to the relay', `give their command, or leave out \`${option}\``);
+
+/** Each name becomes a variable. */
+function mistakeInNames(names: readonly string[]): string | undefined {
+  const unfit = names.find((name) => !/^[a-z]\w*$/i.test(name) && !(name === UNNAMED && names.length === 1));
+  if (unfit !== undefined) return `the store "${unfit}" of \`database\` needs a name of letters, digits and _`;
+  const variables = names.map(variableOfStore);
+  const taken = variables.find(
+    (name, index) => ['DATABASE_URL', ...variables.slice(0, index)].includes(name) && index > 0,
+  );
+  return taken && `two stores of \`database\` would have the variable ${taken}`;
+}
 
 function storesOf(
   { source, isElsewhere }: HooksTarget,
@@ -38,10 +54,13 @@ function storesOf(
   if (option !== undefined && ofFile.length > 0)
     return refused('', 'the file has a database already', 'leave out the option `database`');
   if (option !== undefined && isElsewhere === true) return runsAlready('database');
-  const named =
-    option === undefined
-      ? ofFile.map((each) => [each.name, sourceOfService(each)] as const)
-      : [[OF_OPTION, sourceOfOption(option)] as const];
+  const ofOption = storesIn({ database: option });
+  const mistake = mistakeInNames(ofOption.map(([name]) => name));
+  if (mistake !== undefined) return refused('', mistake, "choose names such as 'books' and 'cache'");
+  const named = [
+    ...ofFile.map((each) => [each.name, sourceOfService(each)] as const),
+    ...ofOption.map(([name, store]) => [name, sourceOfOption(store, name)] as const),
+  ];
   const stores = new Map<string, StoreSource>();
   for (const [name, store] of named) {
     if (!store.ok) return store;
@@ -156,6 +175,7 @@ export function withOptions(target: HooksTarget, options: TargetExtras): Parsed<
     stores: stores.value,
     vendorService: service.value,
     replicas: replicas.value,
+    timeoutMs: 1000 * Number(options.timeout) || undefined,
     severalAtOnce: target.severalAtOnce && !takesTurns,
     async end() {
       for (const store of allStores) await store.end?.();

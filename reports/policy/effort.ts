@@ -1,6 +1,7 @@
 /** How hard a run has tried, and in what that falls short of a policy. `plan-members.ts` classifies the options. */
 
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
+import { LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
 import { ITS_SCRIPT } from '../../properties/results/test-form.ts';
 import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
@@ -37,6 +38,9 @@ const tidy = ({ atLeast = {}, atMost = {}, with: means = [], without, tests }: E
   ...(tests === undefined ? {} : { tests }),
 });
 
+const hasMeans = ({ with: means = [] }: Effort, name: string): boolean =>
+  means.includes(name) || (name === LEDGER_WITHOUT_FREE && means.includes(LEDGER));
+
 /** The most that both efforts reach. */
 export function commonEffort(a: Effort, b: Effort): Effort {
   const shared = (side: 'atLeast' | 'atMost', pick: (x: number, y: number) => number) =>
@@ -49,7 +53,7 @@ export function commonEffort(a: Effort, b: Effort): Effort {
   return tidy({
     atLeast: shared('atLeast', Math.min),
     atMost: shared('atMost', Math.max),
-    with: (a.with ?? []).filter((name) => b.with?.includes(name)),
+    with: [...new Set([...(a.with ?? []), ...(b.with ?? [])])].filter((name) => hasMeans(a, name) && hasMeans(b, name)),
     without: a.without && b.without && [...new Set([...a.without, ...b.without])],
     tests: a.tests &&
       b.tests && [...new Map([...a.tests, ...b.tests].map((each) => [JSON.stringify(each), each])).values()],
@@ -75,7 +79,9 @@ export function weaknesses(asked: Effort, done: Effort): readonly string[] {
       const meant = misspeltName(name, Object.keys(known));
       return [`${name} ${demand}, and this run has none${meant ? ` (the nearest known name is "${meant}")` : ''}`];
     });
-  const lacking = (asked.with ?? []).filter((name) => done.with?.includes(name) !== true);
+  const lacking = (asked.with ?? [])
+    .filter((name) => !hasMeans(done, name))
+    .map((name) => (name === LEDGER && hasMeans(done, LEDGER_WITHOUT_FREE) ? '`free` in its ledger' : name));
   const mayBeLeftOut = (fault: string): boolean =>
     asked.without === undefined || asked.without.some((each) => fault === each || fault.endsWith(`: ${each}`));
   const leftOut = (done.without ?? []).filter((fault) => !mayBeLeftOut(fault));

@@ -1,6 +1,7 @@
 /** What single members of a plan add to the effort of a run. `plan-members.ts` says which function reads which member. */
 import * as z from 'zod';
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
+import { FREE_NOT_TESTED, LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
 import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
 
@@ -17,6 +18,14 @@ function highestOf(amounts: readonly Amount[]): Effort {
   const highest = new Map<string, number>();
   for (const [name, value] of amounts) if (value > (highest.get(name) ?? 0)) highest.set(name, value);
   return { atLeast: Object.fromEntries(highest) };
+}
+
+/** The plan of a suite for hooks has the word for its ledger before any balance was read. */
+export function withLedgerAsSeen(effort: Effort, { about }: RunRecord): Effort {
+  const lacksFree = about.some(({ name, value }) => name === 'not seen' && String(value).startsWith(FREE_NOT_TESTED));
+  return lacksFree
+    ? { ...effort, with: effort.with?.map((word) => (word === LEDGER ? LEDGER_WITHOUT_FREE : word)) }
+    : effort;
 }
 
 export const isOfEffects = ({ header }: RunRecord): boolean => Object(header.plan).isPruned !== undefined;

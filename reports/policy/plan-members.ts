@@ -22,6 +22,7 @@ import {
   isSearchOfEffects,
   scenariosSchema,
   withIf,
+  withLedgerAsSeen,
 } from './member-efforts.ts';
 
 export type Members = Readonly<Record<string, Treatment>>;
@@ -57,7 +58,7 @@ const DERIVED = harmless('it only describes what follows from other members');
 
 const list = z.array(z.unknown());
 const flag = z.boolean().default(false);
-const EFFORT = compared(effortSchema, (effort) => effort);
+const EFFORT = compared(effortSchema, withLedgerAsSeen);
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
 
 const CAMPAIGN = {

@@ -1,7 +1,7 @@
 /** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
 
 import fc from 'fast-check';
-import type { HooksOptions } from '../../conformance/harness/hooks-options.ts';
+import { type HooksOptions, storesIn } from '../../conformance/harness/hooks-options.ts';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { SCHEDULED_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../../conformance/hooks/interruptions/table.ts';
 import { WAIT } from '../../conformance/hooks/schedules/drawn-faults.ts';
@@ -80,7 +80,10 @@ function orderForAnyHooks(): DrawnOrder {
   });
 }
 
-function stopsFitting({ database, ledger }: HooksOptions, hook: HookName, percent: number): readonly Faults[] {
+/** A schedule stops a call only in the first store. */
+function stopsFitting(options: HooksOptions, hook: HookName, percent: number): readonly Faults[] {
+  const { ledger } = options;
+  const [, database] = storesIn(options)[0] ?? [];
   if (database === undefined) return [];
   const kind = typeof database === 'string' ? kindOfUrl(database) : database.kind;
   const isSql = kind === 'postgres' || kind === 'mysql';

@@ -1,6 +1,6 @@
 /** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
 
-import { type HooksOptions, hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
+import { type HooksOptions, hooksOptionsIn, storesIn, UNNAMED } from '../../conformance/harness/hooks-options.ts';
 import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 
@@ -51,10 +51,9 @@ export type TargetOptions = HooksOptions & {
 
 /** The texts that may hold a password. */
 export const commandsIn = (options: TargetOptions): readonly string[] => {
-  const { database, provider } = options;
-  const ofHooks = [database, Object(database).setup, provider, Object(provider).run].filter(
-    (each) => typeof each === 'string',
-  );
+  const { provider } = options;
+  const ofStores = storesIn(options).flatMap(([, store]) => [store, Object(store).setup]);
+  const ofHooks = [...ofStores, provider, Object(provider).run].filter((each) => typeof each === 'string');
   return [...VALUED.flatMap((name) => options[name] ?? []), ...ofHooks];
 };
 
@@ -65,8 +64,18 @@ export const meansIn = (options: TargetOptions): readonly string[] => [
   ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
   ...hooksOptionsIn(options).filter((name) => name !== 'replicas' || options.replicas !== 1),
   ...(typeof options.provider === 'object' ? ['a service that the test starts'] : []),
-  ...(typeof options.database === 'object' ? ['a database server that the test starts'] : []),
+  ...meansOfStores(options),
 ];
+
+function meansOfStores(options: HooksOptions): readonly string[] {
+  const stores = storesIn(options);
+  const hasStarted = stores.some(([, store]) => typeof store === 'object');
+  const ofNamed = stores.flatMap(([name, store]) => {
+    if (name === UNNAMED) return [];
+    return [`the store ${name}`, ...(typeof store === 'object' ? [`a server for ${name} that the test starts`] : [])];
+  });
+  return [...(hasStarted ? ['a database server that the test starts'] : []), ...ofNamed];
+}
 
 /** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {

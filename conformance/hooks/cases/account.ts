@@ -1,7 +1,7 @@
 /** The orders of one account, and what they have cost it. */
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
-import { CURRENCY, newAccount } from '../money/accounts.ts';
+import { CURRENCY, type TestAccount } from '../money/accounts.ts';
 import { kitHookOf, type Order } from '../trial/history.ts';
 import { withDoubt } from '../trial/judge.ts';
 import { answered, reversalOf } from '../trial/steps.ts';
@@ -15,8 +15,8 @@ const NAME = 'account-500';
 export class Account {
   /** Of the next orders. */
   amount = 101;
-  /** With a ledger: the account of the next orders. */
-  inLedger = newAccount();
+  /** With a ledger: the account of the next orders. If it is undefined, the next order opens one. */
+  inLedger: TestAccount | undefined;
   private readonly trial: HooksTrial;
   private readonly orders: Order[] = [];
 
@@ -37,7 +37,9 @@ export class Account {
 
   order(amount = this.amount): Order {
     const act = this.trial.source.file?.sample ?? { amount, currency: CURRENCY, account: NAME };
-    return this.trial.driver.order({ act }, { account: this.inLedger, amount });
+    const charge = this.trial.driver.accounts?.chargeOf(amount, this.inLedger);
+    this.inLedger = charge?.account;
+    return this.trial.driver.order({ act }, charge);
   }
 
   async readyFor(write: Write): Promise<Order> {

@@ -8,7 +8,6 @@ import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE } from '../interruptions/table.ts';
-import { newAccount } from '../money/accounts.ts';
 import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
 import { kitHookOf, noteAnswer, type Order } from '../trial/history.ts';
 import { RULE_OF } from '../trial/judge.ts';
@@ -153,7 +152,7 @@ class BalanceCase {
 
   private newStory(write: Write): Promise<Order> {
     this.trial.driver.beginStory();
-    this.account.inLedger = newAccount();
+    this.account.inLedger = undefined;
     return this.account.readyFor(write);
   }
 

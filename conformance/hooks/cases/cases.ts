@@ -5,6 +5,7 @@ import { sleep } from '../../io/clock.ts';
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 import { applicable, atRequest } from '../interruptions/table.ts';
 import { untilIdle } from '../pause-points/idle.ts';
+import { enterService } from '../provider/inside-service.ts';
 import type { Order } from '../trial/history.ts';
 import { RULE_OF } from '../trial/judge.ts';
 import { ended, expectReleased, held, posted } from '../trial/steps.ts';
@@ -12,6 +13,7 @@ import type { Demands, HooksTarget, HooksTrial } from '../trial/trial.ts';
 import { balances } from './balances.ts';
 import { killAtWork } from './kills.ts';
 import { competeForLastFunds } from './last-funds.ts';
+import { manyOrders } from './many-orders.ts';
 import { otherActs } from './other-acts.ts';
 import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
 import { expectServiceInUse, meetFaults, meetOutage, meetSilence, unconfirmed } from './request-faults.ts';
@@ -157,6 +159,14 @@ const perHook = (id: string, title: string, run: (trial: HooksTrial, hook: HookN
   });
 
 const NEEDS_OF_HOOK = { reserve: ['holds'], post: [], release: ['holds'], lookUp: [], reverse: ['reverse'] } as const;
+
+/** The case also holds calls at the statements of a service that the suite has started. */
+const alsoInService = (each: HooksCase): HooksCase => ({
+  ...each,
+  holdsService: true,
+  run: (trial) => enterService(trial).then(() => each.run(trial)),
+});
+
 const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
   define(
     `${hook.toLowerCase()}-statements`,
@@ -181,8 +191,10 @@ export const HOOKS_CASES: readonly HooksCase[] = [
         await expectReleased(trial, await ended(trial, await held(trial), 'release'), 'hooks/hold-left');
     },
   ),
-  ...STATEMENT_CASES,
-  define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
+  ...STATEMENT_CASES.map(alsoInService),
+  alsoInService(
+    define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
+  ),
   ...perHook('meets-silence', 'gets no reply, and its request arrives late.', meetSilence),
   define('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
     const order = await held(trial);
@@ -319,4 +331,5 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     ),
     skipsTime: true,
   },
+  define('many-orders', 'One account gets many orders, and its first keys are still known.', ['ledger'], manyOrders),
 ];

@@ -1,16 +1,17 @@
 /** Two orders compete for funds that cover only one: one after the other, at once, and with one held at each pause point. */
 
-import { NotReached } from '../../io/could-not-run.ts';
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { LAST_FUNDS } from '../interruptions/table.ts';
-import { newAccount, OPENING_FUNDS } from '../money/accounts.ts';
+import { newAccount } from '../money/accounts.ts';
 import { competitorOf, takingHook } from '../money/competitor.ts';
+import { Scale } from '../money/scale.ts';
 import type { Call, Order } from '../trial/history.ts';
 import { answered, ended } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** For hooks with a limit on each payment. The orders are then as large as those of the other cases. */
-const SMALL_FUNDS = 2_700;
+/** For hooks with a limit on each payment, the orders are only about as large as those of the other cases. */
+const USUAL_AMOUNT = 1_800;
 const ROUNDS_AT_ONCE = 4;
 const MOST_POINTS = 40;
 
@@ -19,11 +20,16 @@ const largeOrder = ({ driver }: HooksTrial, funds: number): Order =>
   driver.order(undefined, { account: newAccount(funds), amount: Math.ceil((2 * funds) / 3) });
 
 async function fundsThatCanBeUsedUp(trial: HooksTrial): Promise<number> {
-  const hook = takingHook(trial.driver);
-  for (const funds of [OPENING_FUNDS, SMALL_FUNDS]) {
+  const { driver } = trial;
+  const hook = takingHook(driver);
+  const scale = driver.accounts?.scale ?? new Scale();
+  const smallFunds = Math.ceil(1.5 * scale.amountFor(USUAL_AMOUNT));
+  for (const funds of [scale.funds, smallFunds]) {
     const order = largeOrder(trial, funds);
+    await driver.prepare();
+    if (driver.accounts?.hasFree === false) throw new NotApplicable('only for a ledger whose balances have `free`');
     const outcome = await answered(trial, hook, order);
-    if (outcome !== 'done' && funds === SMALL_FUNDS) trial.noteNotDone(hook, order, outcome);
+    if (outcome !== 'done' && funds === smallFunds) trial.noteNotDone(hook, order, outcome);
     if (trial.canReserve) await ended(trial, order, 'release');
     if (outcome === 'done') return funds;
   }

@@ -80,9 +80,13 @@ export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Pro
     attempts += await interrupter.tryEach(rows, most);
   }
   if (attempts > 0) return;
+  if (trial.whyServiceIsDirect !== null) throw new NotApplicable(trial.whyServiceIsDirect);
   const why = `${hook.toLowerCase()} sends no statement through the relay`;
-  trial.unseen.add(
-    `races and faults in the database, where ${why}. If that hook uses the database, let it connect to \`databaseUrl\``,
-  );
+  /** The line on the inside of the service says more. */
+  const isLeftToService = trial.driver.fixture.service?.isStarted === true && trial.driver.accounts === undefined;
+  if (!isLeftToService)
+    trial.unseen.add(
+      `races and faults in the database, where ${why}. If that hook uses the database, let it connect to \`databaseUrl\``,
+    );
   throw new NotApplicable(why);
 }

@@ -197,7 +197,8 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const [unfitOfStores] = spec.installed.flatMap((store) => unfitStore(store, spec, isBare) ?? []);
   const unfit = unfitOfStores ?? unfitOwnService(spec) ?? unfitProvider(spec) ?? unfitLedger(spec);
   if (unfit !== undefined) return unfit;
-  if (spec.actions.length > 0) return refused('/actions', 'Hooks have no use for "actions".', 'See docs/hooks.md.');
+  if (spec.actions.length > 0)
+    return refused('/actions', 'Hooks have no use for "actions".', 'See docs/guides/existing-service.md.');
   for (const [name, { run, sql, ...more }] of Object.entries(spec.written?.always ?? {}))
     if (
       Object.keys(more).some((field) => field !== 'at' || sql === undefined) ||
@@ -218,7 +219,8 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   if (isBare) return withPreset(file);
   if (spec.server === undefined || own === undefined) return parsed(file);
   const lacks = lackIn(own);
-  if (lacks !== undefined) return refused(`/effects/${own.name}`, `As hooks it needs ${lacks}.`, 'See docs/hooks.md.');
+  if (lacks !== undefined)
+    return refused(`/effects/${own.name}`, `As hooks it needs ${lacks}.`, 'See docs/guides/existing-service.md.');
   return withBinding(file, bind(spec, own, spec.key, LATER));
 }
 

@@ -33,6 +33,11 @@ const MOST_RECOVERY_MS = 150_000;
 const SLOW_RECOVERY =
   'some faults and kills in the store, since it keeps the locks of a lost connection for long. Shorten their lease for the test, as by transactionLifetimeLimitSeconds in MongoDB';
 
+/** A case with a slow service must still end within the limit of its test, or within its share of the option `timeout`. */
+const IN_SERVICE = { mostMs: 150_000, shareOfTimeout: 0.1 } as const;
+const SLOW_SERVICE =
+  'some races and faults inside your service, for which the time of a case was too short. Start a faster build of the service, or give a longer `timeout`';
+
 export class Interrupter {
   private readonly trial: HooksTrial;
   private readonly situation: Situation;
@@ -77,6 +82,10 @@ export class Interrupter {
         if (row.rivals === undefined && trial.lockedOutMs > MOST_RECOVERY_MS) {
           trial.unseen.add(SLOW_RECOVERY);
           break;
+        }
+        if (place.source.isInService === true && !trial.hasTimeLeft(IN_SERVICE)) {
+          trial.unseen.add(SLOW_SERVICE);
+          continue;
         }
         const began = preciseTime();
         const attempt = await interrupt(trial, await this.newCall(), place, row, situation);

@@ -92,7 +92,7 @@ export const LAST_FUNDS = rival({
   name: 'rival-last-funds',
   text: 'another order competes for the last funds meanwhile',
   hooks: ['reserve', 'post'],
-  applies: ({ driver }, paused) => driver.accounts !== undefined && paused === takingHook(driver),
+  applies: ({ driver }, paused) => driver.accounts?.hasFree === true && paused === takingHook(driver),
   rivals: async ({ trial, hook, order }) => [[hook, competitorOf(trial.driver, order)]],
 });
 

@@ -7,8 +7,8 @@ import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Order } from '../trial/history.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import { type Balance, balanceIn, differenceOf, dueOf } from './due.ts';
+import { Scale } from './scale.ts';
 
-export const OPENING_FUNDS = 1_000_000;
 export const CURRENCY = 'EUR';
 const RETRY_MS = 100;
 const NAME_PREFIX = 'test-';
@@ -17,6 +17,8 @@ export type AccountId = string | number;
 
 /** The `ledger` of a test or of a file, on the books of one fixture. */
 export interface BoundLedger {
+  readonly maxFunds?: number | undefined;
+  readonly pastOrders?: number | undefined;
   open(account: string, funds: number): Promise<unknown>;
   balance(account: AccountId): Promise<unknown>;
   act(account: AccountId, amount: number): unknown;
@@ -31,7 +33,7 @@ export interface TestAccount {
   suspect?: { readonly hook: HookName; readonly order: Order } | undefined;
 }
 
-export const newAccount = (funds = OPENING_FUNDS): TestAccount => ({ funds, orders: new Map() });
+export const newAccount = (funds: number): TestAccount => ({ funds, orders: new Map() });
 
 /** What an order takes from which account. */
 export interface Charge {
@@ -61,6 +63,9 @@ function idIn(returned: unknown): AccountId | undefined {
 export class Accounts {
   /** An order has had an act that the ledger did not make, so nothing says what is due. */
   hasForeignAct = false;
+  readonly scale: Scale;
+  /** Whether the balances have `free`. The first balance decides that. */
+  hasFree: boolean | undefined;
   private readonly ledger: BoundLedger;
   private readonly charges = new Map<Order, Charge>();
   private readonly unprepared: (() => Promise<void>)[] = [];
@@ -70,6 +75,12 @@ export class Accounts {
 
   constructor(ledger: BoundLedger) {
     this.ledger = ledger;
+    this.scale = new Scale(ledger.maxFunds);
+  }
+
+  /** What an order of this usual amount takes from the account, which is a new one unless it is given. */
+  chargeOf(usualAmount: number, account = newAccount(this.scale.funds)): Charge {
+    return { account, amount: this.scale.amountFor(usualAmount) };
   }
 
   of(order: Order): Charge | undefined {
@@ -97,6 +108,12 @@ export class Accounts {
     return this.preparing;
   }
 
+  /** For a case that goes on with new orders although an account could not be opened. */
+  forgetFailure(): void {
+    this.unprepared.length = 0;
+    this.preparing = Promise.resolve();
+  }
+
   suspect(hook: HookName, order: Order): void {
     const account = this.of(order)?.account;
     if (account !== undefined) account.suspect ??= { hook, order };
@@ -121,7 +138,12 @@ export class Accounts {
   private read(id: AccountId): Promise<Balance> {
     const isIdInDoubt = !this.isOpeningChecked && !String(id).startsWith(NAME_PREFIX);
     const hint = `. \`ledger.open\` has returned ${id}, which was taken for the account's id: if it is none, return nothing`;
-    return patiently('balance', async () => balanceIn(await this.ledger.balance(id)), isIdInDoubt ? hint : '');
+    const readOnce = async (): Promise<Balance> => {
+      const balance = balanceIn(await this.ledger.balance(id), this.hasFree === true);
+      this.hasFree ??= balance.free !== undefined;
+      return balance;
+    };
+    return patiently('balance', readOnce, isIdInDoubt ? hint : '');
   }
 
   private idOf(account: TestAccount): Promise<AccountId> {
@@ -130,11 +152,12 @@ export class Accounts {
   }
 
   private async open(funds: number): Promise<AccountId> {
-    const id = await patiently('open', async () => {
+    const openOnce = async (): Promise<AccountId> => {
       const name = `${NAME_PREFIX}${randomBytes(7).toString('hex')}`;
       return idIn(await this.ledger.open(name, funds)) ?? name;
-    });
-    if (!this.isOpeningChecked || funds !== OPENING_FUNDS) await this.checkOpening(id, funds);
+    };
+    const id = await patiently('open', openOnce, this.isOpeningChecked ? '' : this.scale.hint);
+    if (!this.isOpeningChecked || funds !== this.scale.funds) await this.checkOpening(id, funds);
     this.isOpeningChecked = true;
     return id;
   }
@@ -147,7 +170,7 @@ export class Accounts {
       if (difference === undefined) return;
       if (isLastTry)
         throw new NotJudged(
-          `before any call, a new account ${difference}. Let \`ledger.open\` give it \`funds\`, and return nothing or its id; let \`ledger.balance\` count in the unit of \`funds\` and \`amount\`, which are minor units such as cents, whichever unit your acts have`,
+          `before any call, a new account ${difference}. Let \`ledger.open\` give it \`funds\`, and return nothing or its id; let \`ledger.balance\` count in the unit of \`funds\` and \`amount\`, which are minor units such as cents, whichever unit your acts have${this.scale.hint}`,
         );
     }
   }

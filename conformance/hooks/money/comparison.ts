@@ -10,7 +10,7 @@ import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Or
 import type { Breach } from '../trial/judge.ts';
 import { SETTLING_MS } from '../trial/retries.ts';
 import type { TestAccount } from './accounts.ts';
-import { type Balance, differenceOf, dueOf, movedBy, type Position, positionAfter } from './due.ts';
+import { type Balance, type Due, differenceOf, dueOf, movedBy, type Position, positionAfter } from './due.ts';
 
 export const BROKEN_BEFORE =
   '`always` in the cases before whose first call it failed already. Begin with books in which `always` holds';
@@ -42,6 +42,7 @@ export class MoneyComparison {
   private lastMove: Move | undefined;
   private isInvariantDue = false;
   private isInControlRun = false;
+  private isStopped = false;
   private lastBalance: Balance | undefined;
   private lagMs: number | undefined;
 
@@ -116,7 +117,7 @@ export class MoneyComparison {
     const position = this.positions.get(order);
     if (accounts === undefined || account === undefined || accounts.hasForeignAct || position?.state !== 'paid')
       return false;
-    if (!this.uncompared.has(account) || !this.isCertain(account.orders.keys())) return false;
+    if (this.isStopped || !this.uncompared.has(account) || !this.isCertain(account.orders.keys())) return false;
     const wasHeld = this.driver.fixture.canReserve && order.parent === undefined;
     const others = [...account.orders.keys()].flatMap((each) =>
       each === order ? [] : (this.positions.get(each) ?? []),
@@ -141,6 +142,18 @@ export class MoneyComparison {
     if (account === undefined) return;
     this.uncompared.add(account);
     accounts?.suspect(hook, order);
+  }
+
+  /** From now on, neither a balance nor an invariant fails the case. */
+  stopComparing(): void {
+    this.isStopped = true;
+  }
+
+  /** What is wrong with this account or with the invariant, as a clause. Undefined also if a call has left that in doubt. */
+  async findingIn(account: TestAccount): Promise<string | undefined> {
+    if (!this.isCertain(account.orders.keys())) return undefined;
+    const difference = await lasting(() => this.differenceIn(account));
+    return difference === undefined ? this.invariant && lasting(this.invariant) : `the account ${difference}`;
   }
 
   /** For a control run. The accounts so far, and the invariants, may be wrong for good. */
@@ -175,7 +188,7 @@ export class MoneyComparison {
     return differenceOf(this.lastBalance, due);
   }
 
-  private dueIn({ funds, orders }: TestAccount): Balance {
+  private dueIn({ funds, orders }: TestAccount): Due {
     const positions = [...orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
     return dueOf(funds, positions);
   }
@@ -191,7 +204,7 @@ export class MoneyComparison {
 
   private async compare(account: TestAccount, blame?: Omit<Breach, 'saw'>, when?: string): Promise<void> {
     const move = this.lastMoves.get(account);
-    if (move === undefined || !this.isCertain(account.orders.keys())) return;
+    if (this.isStopped || move === undefined || !this.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
     const difference = await this.confirmed(() => this.differenceIn(account));
     const { suspect } = account;
@@ -221,7 +234,7 @@ export class MoneyComparison {
 
   private async ask(audit: Audit | undefined): Promise<void> {
     const move = this.lastMove;
-    if (audit === undefined || move === undefined || !this.isCertain(this.positions.keys())) return;
+    if (this.isStopped || audit === undefined || move === undefined || !this.isCertain(this.positions.keys())) return;
     this.isInvariantDue = false;
     const wrong = await this.confirmed(audit);
     if (wrong === undefined) return;

@@ -9,7 +9,8 @@ import type { Answered } from '../trial/history.ts';
 const PARTS = ['free', 'held', 'paid'] as const;
 
 /** A part that is missing is not compared. */
-export type Balance = { readonly free: number; readonly held?: number; readonly paid?: number };
+export type Balance = { readonly free?: number; readonly held?: number; readonly paid?: number };
+export type Due = Balance & { readonly free: number };
 
 /** The money of one order. */
 export interface Position {
@@ -44,7 +45,7 @@ export function positionAfter(before: Position, { hook, outcome }: Pick<Answered
 }
 
 /** Books may count payments before or after their refunds, so `paid` is left out once there is one. */
-export function dueOf(funds: number, positions: readonly Position[]): Balance {
+export function dueOf(funds: number, positions: readonly Position[]): Due {
   const sumOf = (wanted: Position['state'], ofRefunds = false): number =>
     positions
       .filter(({ state, isRefund = false }) => state === wanted && isRefund === ofRefunds)
@@ -54,7 +55,7 @@ export function dueOf(funds: number, positions: readonly Position[]): Balance {
 }
 
 /** Continues "the account". Undefined if the balance is as it is due. */
-export function differenceOf(found: Balance, due: Balance): string | undefined {
+export function differenceOf(found: Balance, due: Due): string | undefined {
   const compared = PARTS.filter((part) => found[part] !== undefined && due[part] !== undefined);
   const textOf = (balance: Balance): string => compared.map((part) => `${part} ${balance[part]}`).join(', ');
   if (due.free < 0)
@@ -73,7 +74,7 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
 };
 
 /** What this hook must have moved, for an order of this amount, to leave such a balance. Undefined if the parts disagree. */
-export function movedBy(hook: keyof Hooks, amount: number, found: Balance, due: Balance): Circumstances['moved'] {
+export function movedBy(hook: keyof Hooks, amount: number, found: Balance, due: Due): Circumstances['moved'] {
   if (due.free < 0) return 'more than the funds';
   const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(due[part]) })).filter(
     ({ by }) => by,
@@ -85,15 +86,18 @@ export function movedBy(hook: keyof Hooks, amount: number, found: Balance, due: 
   return excesses.every((excess) => excess < 0) ? 'too little' : undefined;
 }
 
-/** It throws a sentence if the value is no balance. */
-export function balanceIn(value: unknown): Balance {
+/** It throws a sentence if the value is no balance. `hadFree`: an earlier balance of the same ledger had that part. */
+export function balanceIn(value: unknown, hadFree = false): Balance {
   const fields: Readonly<Record<string, unknown>> = Object(value);
   const missing = PARTS.filter((part) => fields[part] === undefined);
   for (const name of Object.keys(fields)) {
     const meant = misspeltName(name, missing);
     if (meant !== undefined) throw new Error(`its result has the field ${name}: call that ${meant}`);
   }
-  if (missing.includes('free')) throw new Error('its result has no field free: return one object { free, held, paid }');
+  if (missing.includes('free') && (hadFree || missing.length > 1))
+    throw new Error(
+      'its result has no field free: return one object { free, held, paid }, or always { held, paid } if your accounts have no funds',
+    );
   const amountOf = (part: string): number => {
     const text = String(fields[part] ?? 0);
     if (text.trim() !== '' && Number.isFinite(Number(text))) return Number(text);

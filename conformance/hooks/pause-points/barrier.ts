@@ -13,7 +13,7 @@ export class Barrier<Passing extends Step = Step> {
   /** A relay calls this before it passes a step on. If the step is held, the result resolves with the step's fate. */
   pass(step: Passing): Promise<Fate | undefined> | undefined {
     for (const listener of this.listeners) listener(step);
-    return this.hold?.(step);
+    return step.isOfJob === true ? undefined : this.hold?.(step);
   }
 
   /** The steps that pass while the work runs. The work sees that list grow. */

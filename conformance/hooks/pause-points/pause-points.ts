@@ -19,6 +19,8 @@ export interface Step {
   readonly isWrite: boolean;
   /** The step only continues the write before it, as a further write to one file or in one transaction does. */
   readonly continuesWrite: boolean;
+  /** A job has sent the step, so no call is held there. */
+  readonly isOfJob?: boolean;
 }
 
 /** The place before the `nth` step of a call, counted from 1. With a `label`, only the steps with that label are counted. */
@@ -49,6 +51,8 @@ export interface Pause {
 
 export interface PausePoints {
   readonly kind: PointKind;
+  /** The steps are those of the vendor's service, which takes them for a request of the hooks. */
+  readonly isInService?: boolean;
   /** The steps of a call that has just begun. */
   stepsOf(call: Promise<unknown>): Promise<readonly Step[]>;
   /** Holds a call that has just begun. Undefined if the call ends before the point. */

@@ -51,6 +51,8 @@ export class HttpRelay {
    */
   keepsHost: boolean;
   readonly ownLinks: OwnLinks;
+  /** A fault in its store may end the service, or make it hang up. The hooks then see a broken connection, as they would without the relay. */
+  mayBreakOff = false;
   /** The replies whose header the hooks have, and whose body still flows. */
   openStreams = 0;
   private readonly service: URL;
@@ -74,7 +76,7 @@ export class HttpRelay {
     return this.withoutSecrets(path.startsWith(prefix) ? path.slice(prefix.length) : path) || '/';
   }
 
-  /** `beginning` is what was read of the request's body. Undefined if the caller leaves before the reply. */
+  /** `beginning` is what was read of the request's body. Undefined if the connection ends before the reply. */
   async forward(
     request: IncomingMessage,
     beginning: Buffer,
@@ -110,7 +112,7 @@ export class HttpRelay {
       const onLeave = (): void =>
         void (sent.writableEnded && !sent.writableFinished ? sent.once('finish', stop) : stop());
       if (endsWithCaller) caller.once('close', onLeave);
-      sent.on('error', (error) => reject(noAnswerFrom(service, error)));
+      sent.on('error', (error) => (this.mayBreakOff ? resolve(undefined) : reject(noAnswerFrom(service, error))));
       sent.once('close', () => {
         caller.off('close', onLeave);
         /** The service may respond without reading the whole request. */

@@ -80,6 +80,12 @@ export class ServiceRelay {
     return this.bytes.traffic > 0 ? this.byteStore : undefined;
   }
 
+  /** Whether the service may end or hang up at any time, which is then no problem of the set-up. */
+  set mayBreakOff(may: boolean) {
+    this.http.mayBreakOff = may;
+    this.bytes.mayBeDown = may;
+  }
+
   close(): void {
     this.bytes.close();
     for (const socket of this.silent) socket.destroy();

@@ -1,23 +1,36 @@
 /** The vendor's own service as the provider. It runs already, or the harness starts it. Nothing is known of its routes. */
 import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts';
-import { CouldNotRun } from '../../io/could-not-run.ts';
+import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import type { Launch } from '../../io/launch/process.ts';
+import { isBusy } from '../../io/launch/tree.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { Program } from '../../kit/hooks/program.ts';
 import { secretsHider } from './url-secrets.ts';
+
+/** How a command of the service is started on this port, with the URLs of the stores and the clock of the case. */
+export type LaunchOf = (command: string, port: number) => Launch;
+
+/** The process of a service that the harness has started. Its port stays the same. */
+export interface ServiceProcess {
+  /** Starts the service again if it has ended. */
+  ensureRunning(): Promise<unknown>;
+  /** Only between two calls, while no reservation of the case is needed any more. */
+  restart(launchOf: LaunchOf): Promise<unknown>;
+  isBusy(): boolean;
+}
 
 export interface VendorService {
   /** For the test's own functions and commands. No fault is injected there. */
   readonly directUrl: string;
   /** The harness has started the service, so the service has the clock of the case. */
   readonly isStarted: boolean;
+  readonly process?: ServiceProcess;
   close?(): Promise<void>;
 }
 
 export interface ServiceRequest {
-  /** How a command of the service is started on this port, with the direct URLs of the stores and the clock of the case. */
-  launchOf(command: string, port: number): Launch;
+  readonly launchOf: LaunchOf;
   readonly skipsTime: boolean;
 }
 
@@ -61,15 +74,36 @@ const urlOnceStarted = (program: Program): Promise<string> =>
     throw new CouldNotRun('adapter', `the service did not start: ${error.message}`);
   });
 
+const isComputing = (program: Program | undefined): boolean => program?.pid !== undefined && isBusy(program.pid);
+
 /** The service of an effects file, which gets the folder and the stores of its case. */
 export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
   isStarted: true,
   turnName: command,
   async open({ launchOf }) {
-    const program = new Program((port) => launchOf(command, port), fixedPort, HOW_TO_LISTEN);
-    return { directUrl: await urlOnceStarted(program), isStarted: true, close: () => program.kill() };
+    let presentLaunchOf = launchOf;
+    let isClosed = false;
+    const program = new Program(
+      (port) => presentLaunchOf(command, port),
+      fixedPort ?? (await freePort()),
+      HOW_TO_LISTEN,
+    );
+    const ensureRunning = async (): Promise<unknown> => isClosed || urlOnceStarted(program);
+    async function restart(next: LaunchOf): Promise<unknown> {
+      presentLaunchOf = next;
+      await program.kill();
+      return ensureRunning();
+    }
+    function close(): Promise<void> {
+      isClosed = true;
+      return program.kill();
+    }
+    const process = { ensureRunning, restart, isBusy: () => isComputing(program) };
+    return { directUrl: await urlOnceStarted(program), isStarted: true, process, close };
   },
 });
+
+const descriptionOf = ({ env }: Launch): string => JSON.stringify([env, process.cwd()]);
 
 /** One process serves all cases that would start it in the same way. Its port stays the same, so that a ledger may keep its client. */
 class SharedService {
@@ -81,23 +115,33 @@ class SharedService {
 
   async open(command: string, { launchOf, skipsTime }: ServiceRequest): Promise<VendorService> {
     const port = await this.port;
-    const launch = launchOf(command, port);
-    const description = JSON.stringify([launch.env, process.cwd()]);
+    let launch = launchOf(command, port);
+    let isClosed = false;
     clearTimeout(this.linger);
-    if (this.users++ === 0 && this.running?.launch !== description) this.stop();
-    await this.stopping;
-    this.running ??= { program: new Program(() => launch, port, HOW_TO_LISTEN), launch: description };
+    if (this.users++ === 0 && this.running?.launch !== descriptionOf(launch)) this.stop();
+    const ensureRunning = async (): Promise<string> => {
+      await this.stopping;
+      if (isClosed) throw new CannotStart('the case is over');
+      const own = launch;
+      this.running ??= { program: new Program(() => own, port, HOW_TO_LISTEN), launch: descriptionOf(own) };
+      return urlOnceStarted(this.running.program);
+    };
+    const restart = (next: LaunchOf): Promise<string> => {
+      launch = next(command, port);
+      if (!isClosed) this.stop();
+      return ensureRunning();
+    };
     const close = async (): Promise<void> => {
+      isClosed = true;
       if (--this.users > 0) return;
       /** The clock of the case ends with the case. */
       if (skipsTime) this.stop();
       else this.linger = setTimeout(() => this.stop(), LINGER_MS);
       await this.stopping;
     };
-    const directUrl = await urlOnceStarted(this.running.program).catch((error: unknown) =>
-      close().then(() => Promise.reject(error)),
-    );
-    return { directUrl, isStarted: true, close };
+    const directUrl = await ensureRunning().catch((error: unknown) => close().then(() => Promise.reject(error)));
+    const process = { ensureRunning, restart, isBusy: () => isComputing(this.running?.program) };
+    return { directUrl, isStarted: true, process, close };
   }
 
   private stop(): void {

@@ -6,15 +6,27 @@ import { within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { Process } from '../../io/launch/process.ts';
 import { thrownOf, thrownText } from '../../io/thrown.ts';
+import { remembered } from './store.ts';
 
 /** The migrations of a real application take minutes. */
 export const MIGRATION_MS = 300_000;
 /** No test file has so many migrations, but a `setup` that is written inside a property is a new one in each run. */
 const MOST_SETUPS = 50;
 
-export function refuseTooManySetups(count: number): void {
-  if (count >= MOST_SETUPS)
-    throw new CouldNotRun('adapter', 'each `database.setup` gets a new database: define it once, outside the property');
+/** The stores that were started in this process. Two suites share a store if it has the same name and the same `setup`. */
+export class StartedStores<Started> {
+  private readonly bySetup = new Map<StartedDatabase['setup'], Map<string, Promise<Started>>>();
+
+  async of(setup: StartedDatabase['setup'], name: string, start: () => Promise<Started>): Promise<Started> {
+    if (!this.bySetup.has(setup) && this.bySetup.size >= MOST_SETUPS)
+      throw new CouldNotRun(
+        'adapter',
+        'each `database.setup` gets a new database: define it once, outside the property',
+      );
+    const byName = this.bySetup.get(setup) ?? new Map<string, Promise<Started>>();
+    this.bySetup.set(setup, byName);
+    return remembered(byName, name, start);
+  }
 }
 
 async function runCommand(text: string, databaseUrl: string): Promise<void> {

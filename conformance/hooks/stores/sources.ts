@@ -2,7 +2,7 @@
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { type InstalledService, isDatabase } from '../../harness/effects-file/spec.ts';
-import type { StartedDatabase } from '../../harness/hooks-options.ts';
+import { type StartedDatabase, UNNAMED } from '../../harness/hooks-options.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { onStartedRedis, onVendorsStore, redisForEachCase } from './opaque/sources.ts';
 import { copyForEachCase, kindOfUrl, onStartedServer, onVendorsServer } from './sql/sources.ts';
@@ -30,29 +30,31 @@ function sqlAt(url: string, title: string, ignore?: string[]): Parsed<StoreSourc
   }
 }
 
-function otherStoreAt(url: string): Parsed<StoreSource> {
+function otherStoreAt(url: string, title: string): Parsed<StoreSource> {
   const { protocol = '', hostname = '', port = '' } = URL.canParse(url) ? new URL(url) : {};
   const portNumber = Number(port) || USUAL_PORTS[protocol];
   if (hostname === '' || hostname.includes(',') || portNumber === undefined)
     return refused(
       '',
-      '`database` has no URL with one host and a port',
+      `${title} has no URL with one host and a port`,
       `${FORMS}. A file, as of SQLite, belongs in \`dataDir\``,
     );
   return parsed(onVendorsStore(url, { host: hostname.replace(/^\[|\]$/g, ''), port: portNumber }));
 }
 
-export function sourceOfOption(option: string | StartedDatabase): Parsed<StoreSource> {
+export function sourceOfOption(option: string | StartedDatabase, name: string): Parsed<StoreSource> {
+  const place = name === UNNAMED ? 'database' : `database.${name}`;
+  const title = `\`${place}\``;
   if (typeof option === 'string')
-    return kindOfUrl(option) === undefined ? otherStoreAt(option) : sqlAt(option, '`database`');
+    return kindOfUrl(option) === undefined ? otherStoreAt(option, title) : sqlAt(option, title);
   const { kind, setup = '' } = Object(option);
-  const unknown = Object.keys(Object(option)).find((name) => !FIELDS.includes(name));
-  if (unknown !== undefined) return refused('', `\`database\` has no field "${unknown}"`, FORMS);
+  const unknown = Object.keys(Object(option)).find((field) => !FIELDS.includes(field));
+  if (unknown !== undefined) return refused('', `${title} has no field "${unknown}"`, FORMS);
   if (kind !== 'postgres' && kind !== 'mysql' && kind !== 'redis')
-    return refused('', "`database.kind` is none of 'postgres', 'mysql' and 'redis'", FORMS);
+    return refused('', `\`${place}.kind\` is none of 'postgres', 'mysql' and 'redis'`, FORMS);
   if (typeof setup !== 'string' && typeof setup !== 'function')
-    return refused('', '`database.setup` is neither a function nor a command', 'give what makes your tables');
-  return parsed(kind === 'redis' ? onStartedRedis(option) : onStartedServer(kind, option.setup));
+    return refused('', `\`${place}.setup\` is neither a function nor a command`, 'give what makes your tables');
+  return parsed(kind === 'redis' ? onStartedRedis(option.setup, name) : onStartedServer(kind, option.setup, name));
 }
 
 export function sourceOfService(service: InstalledService): Parsed<StoreSource> {

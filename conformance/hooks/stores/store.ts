@@ -31,6 +31,13 @@ export interface Store extends PausePoints, Traffic {
   untilJobEnds(deadline: number): Promise<boolean>;
   /** Ends what the death of a process would end, for hooks in this process, whose connections outlive a kill. */
   cutLeftovers?(): Promise<void>;
+  /**
+   * The same store behind a second relay, which is for the vendor's service. So the steps of the service are never taken for those
+   * of the hooks, and a kill of the hooks cuts none of its connections.
+   */
+  forService(user: StoreUser): Store;
+  /** Watches the store while no call is open. What is sent meanwhile is the work of a job, and no step of a call from then on. */
+  learnJobs?(): Promise<void>;
   /** The rows of a query of the effects file. */
   rows?(sql: string, values: Values): Promise<readonly unknown[]>;
   close(): Promise<void>;
@@ -46,10 +53,14 @@ export interface StoreUser {
   namesOfOrders(): readonly string[];
   /** The line of the vendor's code that has last written to the connection from this port, if that is known. */
   lineOfLastWrite(localPort: number): string | undefined;
+  /** The user is the vendor's service, and not the hooks. */
+  readonly isService?: boolean;
 }
 
 export interface StoreRequest {
   readonly user: StoreUser;
+  /** The locks that the case has taken for its earlier stores. Two stores on one server may have the same lock. */
+  readonly locks: Set<string>;
   /** Runs the store's `setup` of the effects file on this URL. */
   setUp(url: string): Promise<void>;
   /** Only if the case skips time. A server that is started for this case alone runs there, on the clock of the case. */

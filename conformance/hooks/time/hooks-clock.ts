@@ -54,6 +54,8 @@ export class HooksClock {
   skippedMs = 0;
   private readonly local = areTimersFake() ? undefined : new SkippingClock();
   private readonly followers: Followers | undefined;
+  /** Each further server that the option `database` has started has a clock of its own. */
+  private readonly furtherFollowers: readonly Followers[];
   private readonly setting: ClockSetting;
   private readonly channels: readonly Channel[];
   /** The hooks or their service are processes, whose timers are read from outside. */
@@ -68,6 +70,8 @@ export class HooksClock {
     this.hasPrograms = !isOfFunction || service?.isStarted === true;
     this.followers =
       this.followersOfStores ?? (this.hasPrograms ? new Followers(new SharedClock(dirname(dataDir))) : undefined);
+    const ofStores = new Set(stores.flatMap(({ followers }) => followers ?? []));
+    this.furtherFollowers = [...ofStores].filter((each) => each !== this.followers);
   }
 
   /** In ms, with what was skipped. */
@@ -110,7 +114,8 @@ export class HooksClock {
   /** Resolves once the processes have started and sleep. Only then is it known whether they follow the clock. */
   async rest(): Promise<void> {
     const deadline = preciseTime() + REST_MS;
-    if (this.followers?.clock.whyNot === undefined) await this.followers?.rest(() => preciseTime() > deadline);
+    for (const each of [this.followers, ...this.furtherFollowers])
+      if (each?.clock.whyNot === undefined) await each?.rest(() => preciseTime() > deadline);
   }
 
   /** `end` counts as `now` does. */
@@ -142,6 +147,7 @@ export class HooksClock {
 
   close(): void {
     this.local?.close();
+    for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
   }
@@ -177,7 +183,7 @@ export class HooksClock {
     const wholeMs = Math.max(0, Math.ceil(ms));
     this.skippedMs += wholeMs;
     this.local?.advance(wholeMs);
-    this.followers?.clock.advance(wholeMs);
+    for (const each of [this.followers, ...this.furtherFollowers]) each?.clock.advance(wholeMs);
     let cost = this.hasPrograms ? await this.awaitPrograms() : 0;
     if (this.setting.isOfFunction) for (const job of this.local?.fireDue() ?? []) cost += await this.awaitJob(job);
     return Math.max(cost, COST.idle);

@@ -9,7 +9,7 @@ import { type HookCall, type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
 import { Fixture, type FixtureNeeds, type Hooked } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
-import { Accounts, type Charge, CURRENCY, newAccount } from '../money/accounts.ts';
+import { Accounts, type Charge, CURRENCY } from '../money/accounts.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
 import {
   type Answered,
@@ -198,7 +198,7 @@ export class HooksDriver {
     };
     const order: Order = { name: `key-${number}`, call, phase: 'new' };
     this.history.orders.push(order);
-    this.accounts?.add(order, charge ?? (beside?.act === undefined ? { account: newAccount(), amount } : undefined));
+    this.accounts?.add(order, charge ?? (beside?.act === undefined ? this.accounts.chargeOf(amount) : undefined));
     return order;
   }
 

@@ -122,6 +122,8 @@ export interface History {
   outageEndedAt?: number;
   /** When a store that may keep the locks of a lost connection has last lost one, in real ms. */
   connectionLostAt?: number;
+  /** One account has had more orders than a page of a list has. */
+  hasManyOrders?: true;
   kills: number;
 }
 

@@ -24,7 +24,7 @@ export async function posted(trial: HooksTrial): Promise<Order> {
 export function reversalOf(trial: HooksTrial, parent: Order): Order {
   const { act, compositeId, childId, handleId, reservationId } = parent.call;
   const order = trial.driver.order({
-    act: trial.driver.hasProviderRecords ? { ...act, amount: Number(act.amount) - 100 } : act,
+    act: trial.driver.hasProviderRecords ? { ...act, amount: Math.max(1, Number(act.amount) - 100) } : act,
     childId,
     holdMs: 0,
     parent: compositeId,

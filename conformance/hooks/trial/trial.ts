@@ -46,15 +46,25 @@ import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
 import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from './retries.ts';
 
-export type HooksTarget = Target & Hooked;
+export type HooksTarget = Target & Hooked & { readonly timeoutMs?: number | undefined };
 
 export interface Learnt {
   readonly records: Records | null;
   readonly canReserve: boolean;
   readonly canReverse: boolean;
   readonly hasLedger: boolean;
+  /** The balances of the ledger have no `free`. */
+  readonly lacksFree: boolean;
   /** The vendor's service refuses the relay's address in `Host`. */
   readonly needsOwnHost: boolean;
+  /** The service has worked through relays to its stores, so its statements are pause points. */
+  readonly holdsService: boolean;
+  /** Why the service has got the direct URLs of its stores after all. */
+  readonly whyServiceIsDirect: string | null;
+  /** The line under `Not tested` if neither is known. */
+  readonly gapOfService: string | null;
+  /** The hooks were seen to connect to another machine. */
+  readonly callsOtherMachine: boolean;
   /** The hooks have written to their data folder. */
   readonly hasFiles: boolean;
   /** The kinds of pause points at which a relay can inject faults. */
@@ -100,6 +110,8 @@ export interface Demands {
   /** Why the case does not apply, as far as that is known without a start. */
   whyNotStarted?(trial: HooksTrial): string | null;
   readonly skipsTime?: boolean;
+  /** The case also holds calls at the statements of the vendor's service. */
+  readonly holdsService?: boolean;
 }
 
 type Call = readonly [HookName, Order, (Plan | undefined)?];
@@ -138,8 +150,12 @@ export class HooksTrial extends Trial {
   failedWithoutFault: FailedCall | undefined;
   /** See `Learnt.needsOwnHost`. */
   needsOwnHost: boolean;
+  /** See `Learnt.whyServiceIsDirect`. */
+  whyServiceIsDirect: string | null;
   /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing to a relay of bytes. */
   readonly speaksOnlyHttp: boolean;
+  /** The hooks may be using the sandbox of a provider. */
+  readonly callsOtherMachine: boolean;
   private readonly demands: Demands;
   private readonly stopWebhooks: () => void;
   private readonly zero = preciseTime();
@@ -156,9 +172,15 @@ export class HooksTrial extends Trial {
     const { records, needsOwnHost, relayed } = learnt;
     const hasClock = demands.skipsTime === true && whyTimeStands(options, this.source) === undefined;
     /** The case that has learnt of `Host` has ended before it could see every connection. */
-    const needs = { skipsTime: hasClock, watchesSockets: records === null || needsOwnHost, needsOwnHost };
+    const watchesSockets = records === null || needsOwnHost;
+    const relaysService = demands.holdsService === true && learnt.holdsService && learnt.whyServiceIsDirect === null;
+    const needs = { skipsTime: hasClock, watchesSockets, needsOwnHost, relaysService };
     this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, needs);
     this.needsOwnHost = needsOwnHost;
+    this.whyServiceIsDirect = learnt.whyServiceIsDirect;
+    const { vendorService, isElsewhere } = options.target as HooksTarget;
+    this.callsOtherMachine =
+      learnt.callsOtherMachine || vendorService?.remoteHost !== undefined || isElsewhere === true;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
@@ -190,6 +212,9 @@ export class HooksTrial extends Trial {
   private async takeTurns(): Promise<void> {
     const { vendorService: service, stores } = this.options.target as HooksTarget;
     const isAloneAt = new Map(service && [[service.turnName, this.demands.skipsTime === true]]);
+    /** Two cases that take the same locks in different orders would wait for each other. */
+    if ([...(stores?.values() ?? [])].filter(({ isShared }) => isShared).length > 1)
+      isAloneAt.set('several stores', true);
     for (const { turnName } of stores?.values() ?? []) if (turnName !== undefined) isAloneAt.set(turnName, true);
     for (const [name, isAlone] of isAloneAt) {
       const turn = takeTurn(name, isAlone);
@@ -228,6 +253,12 @@ export class HooksTrial extends Trial {
     return this.driver.fixture.canReserve;
   }
 
+  /** For work that a case may cut short. It may take `mostMs`, or else its share of the option `timeout`. */
+  hasTimeLeft({ mostMs, shareOfTimeout }: { readonly mostMs: number; readonly shareOfTimeout: number }): boolean {
+    const { timeoutMs } = this.options.target as HooksTarget;
+    return this.now() < (timeoutMs === undefined ? mostMs : shareOfTimeout * timeoutMs);
+  }
+
   get seesBalances(): boolean {
     return (this.driver.accounts ?? this.driver.fixture.audit ?? this.freeFunds) !== undefined;
   }
@@ -263,14 +294,15 @@ export class HooksTrial extends Trial {
   }
 
   /**
-   * A service shows no records of its keys, so its ledger tells whether a lookup must find a payment. And if a lookup misses the payment of
-   * a post that was done, the ledger tells which of the two hooks is wrong.
+   * Behind a service, or with several stores, a lookup may read another place than the money is in. So the ledger tells whether it must
+   * find a payment. And if a lookup misses the payment of a post that was done, the ledger tells which of the two hooks is wrong.
    */
   private async countBefore([hook, order]: Call): Promise<Count> {
     const count = await this.review(order);
     if (hook === 'lookUp' && count.isInferred === true && count.posted === 1)
       return { ...count, isMissingInLedger: await this.money.lacksPayment(order) };
-    const asksLedger = hook === 'lookUp' && count.posted === undefined && this.driver.fixture.service !== undefined;
+    const { service, stores } = this.driver.fixture;
+    const asksLedger = hook === 'lookUp' && count.posted === undefined && (service !== undefined || stores.length > 1);
     return asksLedger && (await this.money.showsPayment(order)) ? { ...count, posted: 1 } : count;
   }
 
@@ -383,6 +415,7 @@ export class HooksTrial extends Trial {
   /** The books were compared just before a wait, and `--power-loss` has controls of its own. */
   private firstCircumstances(violation: Violation): Circumstances {
     const { breach, history, order } = violation;
+    if (history.hasManyOrders) return { after: 'many orders' };
     if (hasWaited(history)) return { after: 'wait' };
     if (!hasInterruption(history)) {
       this.noteIfCallHasFailed(violation);
@@ -419,7 +452,7 @@ export class HooksTrial extends Trial {
     const { outcome } = await driver.aside(() => driver.ask(refused.hook, control));
     if (outcome !== 'refused') return;
     this.noteNotDone(refused.hook, refused.order, outcome);
-    throw lackOfFunds(refused, accepted, hasLedger);
+    throw lackOfFunds(refused, accepted, driver.accounts?.scale);
   }
 
   override interruption = () => (this.driver.isInCall ? () => void this.driver.kill() : undefined);

@@ -11,6 +11,8 @@ export interface HooksSetting {
   readonly providerUrl: string;
   /** Only under a test with the option `database`: its URL through the harness's relay. It is the same in all cases. */
   readonly databaseUrl?: string;
+  /** Only if the option `database` has several stores: the same for each of them, by its name. `databaseUrl` is the first. */
+  readonly databaseUrls?: Readonly<Record<string, string>>;
 }
 
 /** `close` ends the connections and timers of this instance. A test calls it where it cannot kill a process. */

@@ -51,6 +51,11 @@ export class Program {
     return `http://127.0.0.1:${this.port}`;
   }
 
+  /** Of its present start. */
+  get pid(): number | undefined {
+    return this.process?.child.pid;
+  }
+
   readonly overStdio: Transport = async (hook, call, signal) => {
     const { child } = await this.up();
     const id = ++this.calls;

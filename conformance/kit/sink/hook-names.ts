@@ -5,7 +5,10 @@
 import type { Answering, AnyAct, HookCall, Hooks } from './hooks.ts';
 import { keyOf } from './provider-key.ts';
 
-/** What every hook is given. docs/hooks.md explains the fields. `Act` is the type of your acts, which the kit does not check. */
+/**
+ * What every hook is given. docs/hooks.md explains the fields. `Act` is the type of your acts, which the kit does not check. The kit's
+ * older names are there too: `reservationId`, `idempotencyKey`, `reservationReference` for `reference`, and `holdMs` for `seconds`.
+ */
 export interface HookFields<Act = AnyAct> extends HookCall<Act> {
   /** It names one hold and its effect in all hooks. */
   readonly key: string;
@@ -17,6 +20,10 @@ export interface HookFields<Act = AnyAct> extends HookCall<Act> {
 
 type Hook<Name extends keyof Hooks, Act> = Answering<HookFields<Act>, Awaited<ReturnType<NonNullable<Hooks[Name]>>>>;
 
+/**
+ * `lookup` may be spelled `lookUp`, as in the kit. With that spelling, `parentKey` is the `idempotencyKey` of the post that is reversed,
+ * and not the `key` of that post.
+ */
 export type SinkHooks<Act = AnyAct> = {
   readonly reserve?: Hook<'reserve', Act>;
   readonly post: Hook<'post', Act>;

@@ -268,7 +268,15 @@ const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
   },
 ];
 
-const ROWS = [...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
+const AFTER_MANY_ORDERS: CauseRow = {
+  codes: ['look-up-lags', 'done-without-effect', 'twice', 'overtaken', 'revived', 'posted-after-release'],
+  when: { after: ['many orders'] },
+  cause:
+    'a key is looked for in only a part of the orders of its account, such as the first page of a list or a cache of limited size',
+  fix: 'find the record by `key` itself, or read every page of the list',
+};
+
+const ROWS = [AFTER_MANY_ORDERS, ...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
 
 /** `rules` are those of all hooks. The last row gives no cause where the run shows none. */
 export const causesByCircumstances = (rules: readonly string[]): readonly Advice[] => [

@@ -87,7 +87,10 @@ export const wallet =
         purgeByTimer(key, 'released');
         return 'done';
       }),
-      lookup: ({ key }) => (booksIn(dataDir).holds[key]?.state === 'posted' ? 'done' : 'absent'),
+      lookup({ key }) {
+        const listed = Object.entries(booksIn(dataDir).holds).slice(is('reads one page') ? -100 : 0);
+        return listed.some(([each, { state }]) => each === key && state === 'posted') ? 'done' : 'absent';
+      },
       close() {
         clearInterval(sweeper);
         closed.abort();

@@ -21,6 +21,7 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'gives nothing back': ['release', 'wrong-balance', 'plain'],
   'expiry keeps the money': ['release', 'wrong-balance', 'time'],
   overdraws: ['reserve', 'wrong-balance', 'last-funds'],
+  'reads one page': ['lookUp', 'look-up-lags', 'many-orders'],
 };
 
 /** Of `programs/postgres-wallet.mjs`. */

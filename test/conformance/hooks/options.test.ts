@@ -18,6 +18,12 @@ test.each<[object, string]>([
   [{ provider: { command: './service' } }, 'no field "command"'],
   [{ replicas: 0 }, 'no whole number from 1'],
   [{ replicas: 2 }, 'give the module'],
+  [{ ledger: { ...ledger, maxFunds: 19 } }, '`ledger.maxFunds` is no whole number of at least 20'],
+  [{ ledger: { ...ledger, pastOrders: '5' } }, '`ledger.pastOrders` is no whole number'],
+  [{ database: { cache: { kind: 'oracle' } } }, '`database.cache.kind`'],
+  [{ database: { books: { kind: 'redis' }, cache: undefined } }, '`database.cache.kind`'],
+  [{ database: { 'my books': { kind: 'redis' } } }, 'needs a name of letters'],
+  [{ database: { books: { kind: 'redis' }, BOOKS: { kind: 'redis' } } }, 'the variable BOOKS_URL'],
   [{ database: { kind: 'oracle' } }, '`database.kind`'],
   [{ database: { kind: 'postgres', migrate: 'make' } }, 'no field "migrate"'],
 ])('%j is refused', (options, why) => expect(runConformance('hooks', wallet(), options)).rejects.toThrow(why));
@@ -38,7 +44,8 @@ test.each([
   'postgres://localhost/shop?host=db.invalid',
   'mysql://127.0.0.1.invalid/shop',
   'redis://cache.invalid:6379',
-])('%s needs yesSandbox', (database) => {
+  { books: 'redis://localhost', cache: 'redis://cache.invalid:6379' },
+])('%j needs yesSandbox', (database) => {
   const verdicts = [false, true].map((yesSandbox) => withOptions(Object({ source: {} }), { database, yesSandbox }).ok);
   expect(verdicts).toEqual([false, true]);
 });

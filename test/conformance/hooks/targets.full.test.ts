@@ -43,13 +43,13 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];
   expect(run('test', 'sink', target, ...share)).toMatchObject({
     code: 0,
-    text: expect.stringContaining(isWhole ? 'held: 31 passed, 8 skipped (39)' : 'held: '),
+    text: expect.stringContaining(isWhole ? 'held: 31 passed, 9 skipped (40)' : 'held: '),
   });
 });
 
 test('the Stripe preset is green through its file alone', () => {
   const { code, text } = vendor().run('test', 'sink', `hooks:${at('../../../examples/vendor/stripe.effects.json')}`);
-  expect([code, text]).toEqual([0, expect.stringMatching(/Profile +strict.*held: 29 passed, 10 skipped/s)]);
+  expect([code, text]).toEqual([0, expect.stringMatching(/Profile +strict.*held: 29 passed, 11 skipped/s)]);
 });
 
 test('doctor prints the binding, and no sample', () => {

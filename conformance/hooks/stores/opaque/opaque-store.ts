@@ -9,6 +9,8 @@ import type { WriteRelay } from './write-relay.ts';
 
 export interface RelayedStore {
   readonly relay: WriteRelay;
+  /** The second relay, which is for the vendor's service. Absent if the server is that service. */
+  readonly relayOfService?: WriteRelay;
   readonly directUrl: string;
   readonly followers?: Followers | undefined;
   /** What a report calls the server. The default is `store`. */
@@ -18,7 +20,7 @@ export interface RelayedStore {
 }
 
 const BYPASSED =
-  'no write of the hooks has passed the relay to their store, so no race or fault was tried there. Connect inside createHooks, as in `createHooks = ({ databaseUrl }) => { const client = new Client(databaseUrl); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names';
+  'no write of the hooks has passed the relay to their store, so no race or fault was tried there. Connect inside createHooks, as in `createHooks = ({ databaseUrl }) => { const client = new Client(databaseUrl); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names. Stores with names are in `databaseUrls`';
 
 /** The URL with the relay in the place of its host and port. `localhost` stays, since a certificate may be made out to that name. */
 function throughRelay(url: string, port: number): string {
@@ -32,6 +34,7 @@ export class OpaqueStore implements Store {
   readonly kind = 'store write';
   readonly ifClockStands =
     "expiry by the store's own clock, such as a TTL: that clock stood still. It moves only in a server that the test starts, as with `database: { kind: 'redis' }`";
+  readonly isInService: boolean;
   readonly url: string;
   readonly directUrl: string;
   readonly followers: Followers | undefined;
@@ -44,6 +47,7 @@ export class OpaqueStore implements Store {
     this.relayed = relayed;
     this.relay = relayed.relay;
     this.user = user;
+    this.isInService = user.isService === true;
     this.noun = relayed.noun ?? 'store';
     this.directUrl = relayed.directUrl;
     this.followers = relayed.followers;
@@ -73,6 +77,11 @@ export class OpaqueStore implements Store {
     return this.relay.isAwaitingReply;
   }
 
+  forService(user: StoreUser): Store {
+    const { relay, relayOfService = relay, directUrl, followers } = this.relayed;
+    return new OpaqueStore({ relay: relayOfService, directUrl, followers }, user);
+  }
+
   stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
     return this.relay.barrier.stepsDuring(() => this.withLaterWrites(call));
   }
@@ -82,9 +91,10 @@ export class OpaqueStore implements Store {
     const held = await relay.barrier.holdAt(point, this.withLaterWrites(call));
     if (held === undefined) return undefined;
     const line = user.lineOfLastWrite(held.step.port);
+    const write = this.isInService ? `write ${point.nth} of the service` : `its write ${point.nth}`;
     let retries: RetryWatch | undefined;
     return {
-      text: `is stopped before its write ${point.nth} to the ${this.noun}${line === undefined ? '' : ` (${line})`}`,
+      text: `is stopped before ${write} to the ${this.noun}${line === undefined ? '' : ` (${line})`}`,
       async untilOthersWait(haveEnded) {
         await untilQuiet(relay, quietTimeFor(point.usualMs), user.watchProcesses(), haveEnded);
       },

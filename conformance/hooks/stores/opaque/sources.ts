@@ -10,14 +10,21 @@ import { freePort } from '../../../io/free-port.ts';
 import type { Process } from '../../../io/launch/process.ts';
 import { realProcess } from '../../../io/real-process.ts';
 import { ServerSite } from '../server-site.ts';
-import { refuseTooManySetups, runSetup } from '../setup.ts';
+import { runSetup, StartedStores } from '../setup.ts';
 import { remembered, type StoreSource } from '../store.ts';
 import { OpaqueStore, type RelayedStore, unreachable } from './opaque-store.ts';
 import { WriteRelay } from './write-relay.ts';
 
 const CONNECT_MS = 10_000;
 
-const relaysToVendors = new Map<string, Promise<WriteRelay>>();
+type Relays = Required<Pick<RelayedStore, 'relay' | 'relayOfService'>>;
+
+const relaysTo = async (address: TcpAddress): Promise<Relays> => ({
+  relay: await WriteRelay.to(address),
+  relayOfService: await WriteRelay.to(address),
+});
+
+const relaysToVendors = new Map<string, Promise<Relays>>();
 
 /** The harness only passes writes on. It flushes, configures and kills nothing there. */
 export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSource {
@@ -28,8 +35,8 @@ export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSou
     turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
     async open({ user }) {
       if (!(await isListening(address, CONNECT_MS))) throw unreachable(directUrl);
-      const relay = await remembered(relaysToVendors, directUrl, () => WriteRelay.to(address));
-      return new OpaqueStore({ relay, directUrl }, user);
+      const relays = await remembered(relaysToVendors, directUrl, () => relaysTo(address));
+      return new OpaqueStore({ ...relays, directUrl }, user);
     },
   };
 }
@@ -40,7 +47,7 @@ async function redisAt(site: ServerSite, processes: Process[], password = ''): P
   await startRedis(site.folder, { password, settings, processes, clock: site.clockVariables });
   const login = password === '' ? '' : `default:${encodeURIComponent(password)}@`;
   const directUrl = `redis://${login}${address.host}:${address.port}`;
-  return { relay: await WriteRelay.to(address), directUrl, followers: site.followers };
+  return { ...(await relaysTo(address)), directUrl, followers: site.followers };
 }
 
 /** The Redis of an effects file. */
@@ -54,6 +61,7 @@ export function redisForEachCase(password: string | undefined): StoreSource {
       const redis = await redisAt(siteWithClock?.() ?? commonSite, processes, password);
       const close = async (): Promise<void> => {
         redis.relay.close();
+        redis.relayOfService?.close();
         for (const each of processes) await each.kill();
       };
       return new OpaqueStore({ ...redis, close }, user);
@@ -62,10 +70,9 @@ export function redisForEachCase(password: string | undefined): StoreSource {
   };
 }
 
-const redisBySetup = new Map<StartedDatabase['setup'], Promise<RelayedStore>>();
+const startedRedis = new StartedStores<RelayedStore>();
 
 async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<RelayedStore> {
-  refuseTooManySetups(redisBySetup.size);
   const site = new ServerSite({ hasClock: true });
   const processes: Process[] = [];
   try {
@@ -83,9 +90,8 @@ async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<Relay
 }
 
 /** The Redis of the option `database`. It does not keep this process alive, and stops when the process exits. */
-export const onStartedRedis = ({ setup }: StartedDatabase): StoreSource => ({
+export const onStartedRedis = (setup: StartedDatabase['setup'], name: string): StoreSource => ({
   isShared: true,
   turnName: `the Redis of process ${process.pid}`,
-  open: async ({ user }) =>
-    new OpaqueStore(await remembered(redisBySetup, setup, () => startRedisOfTests(setup)), user),
+  open: async ({ user }) => new OpaqueStore(await startedRedis.of(setup, name, () => startRedisOfTests(setup)), user),
 });

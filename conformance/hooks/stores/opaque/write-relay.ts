@@ -43,6 +43,8 @@ export class WriteRelay implements Traffic {
   error: Error | undefined;
   /** The store has refused the latest connection. */
   isDown = false;
+  /** The harness starts the server again if it ends, so a refused connection is only passed on. */
+  mayBeDown = false;
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
   private readonly connections = new Set<Connection>();
   private isInOutage = false;
@@ -114,7 +116,7 @@ export class WriteRelay implements Traffic {
       this.isDown = false;
     });
     far.once('error', ({ code }: NodeJS.ErrnoException) => {
-      this.isDown ||= code === 'ECONNREFUSED';
+      this.isDown ||= code === 'ECONNREFUSED' && !this.mayBeDown;
     });
     const sockets = new Relay(near, far);
     near.on('data', (bytes: Buffer) => sockets.inTurn(bytes.length, () => this.deal(bytes, port, connection, sockets)));

@@ -14,6 +14,8 @@ import type { StatementWatch } from './statement-watch.ts';
 export interface RelayedDatabase extends Pick<Store, 'url' | 'directUrl' | 'commandUrl'> {
   readonly engine: Engine;
   readonly statements: StatementWatch;
+  /** The second relay, which is for the vendor's service. */
+  readonly ofService: Pick<RelayedDatabase, 'url' | 'statements'>;
   /** Only if the harness has given the server its clock. */
   readonly followers?: Followers | undefined;
   connect(): Promise<Link>;
@@ -23,6 +25,8 @@ export interface RelayedDatabase extends Pick<Store, 'url' | 'directUrl' | 'comm
 
 /** The call that is stopped must still end before its timeout. */
 const LONGEST_WAIT_MS = 4_000;
+/** A job that runs less often is unlikely to meet both of the calls by which the pause points are found. */
+const JOBS_MS = 200;
 /** Hooks that send one statement so often are waiting in a loop. */
 const POLLING_REPEATS = 8;
 
@@ -32,9 +36,10 @@ const isPolling = (seen: readonly Step[]): boolean =>
 export class SqlStore implements Store {
   readonly kind = 'statement';
   readonly ifBypassed =
-    'no statement of the hooks has passed the relay to their database, so no race or fault was tried there. Open the pool inside createHooks, as in `createHooks = ({ databaseUrl }) => { const pool = new Pool({ connectionString: databaseUrl }); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names';
+    'no statement of the hooks has passed the relay to their database, so no race or fault was tried there. Open the pool inside createHooks, as in `createHooks = ({ databaseUrl }) => { const pool = new Pool({ connectionString: databaseUrl }); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names. Stores with names are in `databaseUrls`';
   readonly ifClockStands =
     "expiry by the database's own clock, such as now(), which was not moved: it moves only in a server that the test starts, as with `database: { kind, setup }`";
+  readonly isInService: boolean;
   readonly url: string;
   readonly directUrl: string;
   readonly commandUrl: string | undefined;
@@ -47,6 +52,7 @@ export class SqlStore implements Store {
   constructor(relayed: RelayedDatabase, user: StoreUser) {
     this.relayed = relayed;
     this.user = user;
+    this.isInService = user.isService === true;
     this.url = relayed.url;
     this.directUrl = relayed.directUrl;
     this.commandUrl = relayed.commandUrl;
@@ -69,11 +75,12 @@ export class SqlStore implements Store {
 
   /**
    * Waits until no other case uses the database, also none of another test file. Otherwise a job whose clock is a day ahead would end
-   * the reservations of that case, and an invariant would see its calls half done.
+   * the reservations of that case, and an invariant would see its calls half done. `taken` has the locks that the case has already.
    */
-  async awaitTurn(): Promise<this> {
+  async awaitTurn(lock: string, taken: Set<string>): Promise<this> {
     try {
-      await this.relayed.engine.awaitTurn(await this.linked());
+      if (!taken.has(lock)) await this.relayed.engine.awaitTurn(await this.linked());
+      taken.add(lock);
       this.hasTurn = true;
       this.relayed.statements.isDown = false;
       return this;
@@ -81,6 +88,19 @@ export class SqlStore implements Store {
       await this.close();
       throw new CouldNotRun('adapter', `the database cannot be reached: ${Object(error).message}`);
     }
+  }
+
+  forService(user: StoreUser): Store {
+    const { close: _, ...shared } = this.relayed;
+    shared.ofService.statements.isDown = false;
+    return new SqlStore({ ...shared, ...shared.ofService }, user);
+  }
+
+  async learnJobs(): Promise<void> {
+    const { statements } = this.relayed;
+    await this.untilWorkEnds();
+    const steps = await statements.barrier.stepsDuring(() => sleep(JOBS_MS));
+    statements.labelsOfJobs = new Set(steps.map(({ label }) => label));
   }
 
   /** The rows of a query of the file. */
@@ -96,8 +116,9 @@ export class SqlStore implements Store {
   }
 
   /** A commit that is not awaited comes after the response. */
-  stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
-    return this.relayed.statements.barrier.stepsDuring(() => call.then(() => this.untilWorkEnds()));
+  async stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
+    const steps = await this.relayed.statements.barrier.stepsDuring(() => call.then(() => this.untilWorkEnds()));
+    return steps.filter(({ isOfJob }) => isOfJob !== true);
   }
 
   async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {
@@ -107,7 +128,7 @@ export class SqlStore implements Store {
     isDecided = true;
     if (held === undefined) return undefined;
     return {
-      text: `is stopped before "${held.step.label}"`,
+      text: `is stopped before "${held.step.label}"${this.isInService ? ' inside the service' : ''}`,
       untilOthersWait: (haveEnded) => this.untilRest(quietTimeFor(point.usualMs), haveEnded),
       resume: (fate) => {
         if (fate?.fault !== undefined) this.user.beforeFault();

@@ -14,7 +14,7 @@ import { within } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { ServerSite } from '../server-site.ts';
-import { refuseTooManySetups, runSetup } from '../setup.ts';
+import { runSetup, StartedStores } from '../setup.ts';
 import { remembered, type StoreSource } from '../store.ts';
 import { type RelayedDatabase, SqlStore } from './database.ts';
 import { DatabaseRelay } from './relay.ts';
@@ -29,18 +29,20 @@ async function relayed(
   const { engine, written } = server;
   const account = await server.account();
   const destination = { engine, account, enter: () => name };
-  const statements = new StatementWatch(written);
-  const [watched, direct] = [await DatabaseRelay.open(destination, statements), await DatabaseRelay.open(destination)];
+  const [statements, statementsOfService] = [new StatementWatch(written), new StatementWatch(written)];
+  const watched = await DatabaseRelay.open(destination, statements);
+  const ofService = await DatabaseRelay.open(destination, statementsOfService);
+  const direct = await DatabaseRelay.open(destination);
   return {
     engine,
     statements,
     followers,
     url: watched.urlOf(name),
     directUrl: direct.urlOf(name),
+    ofService: { url: ofService.urlOf(name), statements: statementsOfService },
     connect: () => engine.connect(account, name),
     async close() {
-      watched.close();
-      direct.close();
+      for (const relay of [watched, ofService, direct]) relay.close();
     },
   };
 }
@@ -98,9 +100,12 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   const engine = ENGINES[written.kind];
   const wholeUrl = written.kind === 'postgres' ? withPostgresDefaults(url, process.env) : url;
   const server = serverAt(wholeUrl, title, engine);
+  const [address] = server.accounts.map((account) => account.address);
+  const place = address !== undefined && 'port' in address ? [remoteHostOf(address), address.port] : address;
+  const lock = JSON.stringify([place, server.database]);
   const open = async (): Promise<RelayedDatabase> => {
     const account = await workingAccount(engine, server);
-    const statements = new StatementWatch(written);
+    const [statements, statementsOfService] = [new StatementWatch(written), new StatementWatch(written)];
     const destination = { engine, account, enter: (asked: string) => asked };
     const scheme = url.slice(0, url.indexOf(':'));
     const urlAt = (port: DatabaseRelay): string =>
@@ -111,22 +116,26 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
       url: urlAt(await DatabaseRelay.open(destination, statements)),
       commandUrl: urlAt(await DatabaseRelay.open(destination)),
       directUrl: url,
+      ofService: {
+        url: urlAt(await DatabaseRelay.open(destination, statementsOfService)),
+        statements: statementsOfService,
+      },
       connect: () => engine.connect(account, server.database),
     };
   };
   return {
     isShared: true,
     remoteHost: server.accounts.map(({ address }) => remoteHostOf(address))[0],
-    async open({ user }) {
+    async open({ user, locks }) {
       const database = await remembered(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open);
-      return new SqlStore(database, user).awaitTurn();
+      return new SqlStore(database, user).awaitTurn(lock, locks);
     },
   };
 }
 
 interface ServerOfTests {
   readonly started: StartedServer;
-  readonly bySetup: Map<StartedDatabase['setup'], Promise<RelayedDatabase>>;
+  readonly databases: StartedStores<RelayedDatabase>;
 }
 
 const serversOfTests = new Map<DatabaseKind, Promise<ServerOfTests>>();
@@ -139,14 +148,10 @@ async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
     site.end();
     throw error;
   });
-  return { started, bySetup: new Map() };
+  return { started, databases: new StartedStores() };
 }
 
-async function migrated(
-  { started, bySetup }: ServerOfTests,
-  setup: StartedDatabase['setup'],
-): Promise<RelayedDatabase> {
-  refuseTooManySetups(bySetup.size);
+async function migrated({ started }: ServerOfTests, setup: StartedDatabase['setup']): Promise<RelayedDatabase> {
   const { server } = started;
   const name = await within(server.emptyDatabase(), START_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
@@ -156,10 +161,11 @@ async function migrated(
   return { ...database, connect: async () => server.engine.connect(await server.account(), undefined) };
 }
 
-export const onStartedServer = (kind: DatabaseKind, setup: StartedDatabase['setup']): StoreSource => ({
+export const onStartedServer = (kind: DatabaseKind, setup: StartedDatabase['setup'], name: string): StoreSource => ({
   isShared: true,
-  async open({ user }) {
+  async open({ user, locks }) {
     const server = await remembered(serversOfTests, kind, () => startServerOfTests(kind));
-    return new SqlStore(await remembered(server.bySetup, setup, () => migrated(server, setup)), user).awaitTurn();
+    const database = await server.databases.of(setup, name, () => migrated(server, setup));
+    return new SqlStore(database, user).awaitTurn(`the started ${kind}`, locks);
   },
 });

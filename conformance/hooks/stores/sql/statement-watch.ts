@@ -14,6 +14,8 @@ interface Connection {
   id?: number;
   state: 'logging in' | 'idle' | 'stopped' | 'at the server';
   isInTransaction: boolean;
+  /** Its latest statement is that of a job, and so is a commit that follows. */
+  isInJob?: boolean;
   /** When the hooks last sent something to which nothing has come back yet, such as a statement to prepare. */
   askedAt?: number | undefined;
   hangUp(): void;
@@ -31,6 +33,8 @@ export class StatementWatch {
   traffic = 0;
   /** The label of a step is the text of its statement, without values. */
   readonly barrier = new Barrier();
+  /** The labels of the statements that were seen while no call was open. */
+  labelsOfJobs: ReadonlySet<string | undefined> = new Set();
   /** The server has refused the latest connection. */
   isDown = false;
   private readonly written: WrittenDatabase;
@@ -91,7 +95,7 @@ export class StatementWatch {
 
   private async deal(statement: Statement, connection: Connection): Promise<void> {
     const shape = shapeOf(statement.text, this.written.kind);
-    const seen = this.seenIn(statement, shape);
+    const seen = this.seenIn(statement, shape, connection);
     connection.state = 'stopped';
     const { effect, reply } = (await (seen && this.barrier.pass(seen)))?.fault ?? NO_FAULT;
     connection.state = 'at the server';
@@ -105,12 +109,19 @@ export class StatementWatch {
   }
 
   /** What a driver sends to set up a connection does not count, since it depends on the state of its pool. */
-  private seenIn({ text, isInTransaction }: Statement, shape: string): Step | undefined {
+  private seenIn({ text, isInTransaction }: Statement, shape: string, connection: Connection): Step | undefined {
     if (this.written.ignore?.some((part) => text.includes(part))) return undefined;
     const kind = kindOf(shape);
     if (kind === 'upkeep' && !BEGINS.test(shape)) return undefined;
     const isWrite = kind === 'write' || kind === 'commit';
-    return { label: nameOf(shape), isWrite, continuesWrite: isInTransaction && kind === 'write' };
+    const label = nameOf(shape);
+    if (kind !== 'commit') connection.isInJob = !BEGINS.test(shape) && this.labelsOfJobs.has(label);
+    return {
+      label,
+      isWrite,
+      continuesWrite: isInTransaction && kind === 'write',
+      isOfJob: connection.isInJob === true,
+    };
   }
 }
 

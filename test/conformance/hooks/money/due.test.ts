@@ -54,7 +54,13 @@ test('what is due adds up to the funds, and is read back in every form that a dr
 
 test.each([
   [undefined, 'no field free'],
+  [{ held: 0 }, 'or always { held, paid }'],
   [[{ free: 1 }], 'one object'],
   [{ free: 1, hold: 0 }, 'call that held'],
   [{ free: '$1.00' }, 'no amount'],
 ])('%j is no balance', (value, why) => expect(() => balanceIn(value)).toThrow(why));
+
+test('a balance may lack `free`, unless an earlier one had it', () => {
+  expect(balanceIn({ held: null, paid: '7' })).toEqual({ held: 0, paid: 7 });
+  expect(() => balanceIn({ held: 0, paid: 7 }, true)).toThrow('no field free');
+});

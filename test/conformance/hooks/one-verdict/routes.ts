@@ -20,6 +20,11 @@ const BACKENDS: Readonly<Record<Route, () => Promise<Backend>>> = {
   sqlite: async () => ({ options: {} }),
   service: async () => ({ options: { provider: { run: `node '${inWallet('server.mjs')}'` } } }),
   grpc: async () => ({ options: { provider: { run: `node '${inWallet('grpc-server.mjs')}'` } } }),
+  inside: async () => ({
+    options: { ...(await BACKENDS.postgres()).options, provider: { run: `node '${inWallet('whole-server.mjs')}'` } },
+  }),
+  card: () => BACKENDS.service(),
+  seats: () => BACKENDS.service(),
   provider: async () => ({ options: { ledger: undefined } }),
   redis: async () => ({ options: { database: { kind: 'redis' } } }),
   async mongodb() {

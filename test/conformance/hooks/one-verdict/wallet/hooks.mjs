@@ -3,6 +3,7 @@
  * the bugs that do not depend on the route. As a module, the wallet reads both from WALLET_ROUTE and WALLET_DESIGN.
  */
 import { stepsAtTestProvider } from './at-test-provider.mjs';
+import { MOST_SEATS } from './books/seats.mjs';
 import { stepsOnBooks } from './on-books.mjs';
 
 const FIVE_MINUTES_MS = 5 * 60_000;
@@ -38,12 +39,13 @@ const BUGS = {
   },
 };
 
-async function openBooks(route, design, setting) {
+export async function openBooks(route, design, setting) {
   const { connect } = await import(new URL(`books/${route}.mjs`, import.meta.url).href);
   return connect(setting, design);
 }
 
 export const hooksOf = (route, design) => async (setting) => {
+  if (route === 'inside') return (await openBooks(route, design, setting)).hooks;
   const steps =
     route === 'provider'
       ? stepsAtTestProvider(setting, design)
@@ -64,6 +66,7 @@ export function ledgerOf(route, design) {
   }
   return {
     ledger: {
+      ...(route === 'seats' && { maxFunds: MOST_SEATS }),
       open: async (setting) => void (await (await booksAt(setting)).open(setting.account, setting.funds)),
       balance: async (setting) => (await booksAt(setting)).balance(setting.account),
     },

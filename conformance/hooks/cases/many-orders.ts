@@ -1,0 +1,136 @@
+/**
+ * One account gets more orders than a page of a list has. Then the case goes back to its first keys, and on to a new one. Only a wrong
+ * response about a key fails: a refusal may be a limit that is meant, and the test's own ledger may read only one page.
+ */
+import { sleep } from '../../io/clock.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
+import type { HookName } from '../../kit/sink/hooks.ts';
+import type { Charge } from '../money/accounts.ts';
+import { isClear, type Order } from '../trial/history.ts';
+import { judgeReference } from '../trial/judge.ts';
+import { PAUSES_MS } from '../trial/retries.ts';
+import { answered, ended, expectReleased } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** Few APIs have pages of more than 100 items. */
+const PAST_ORDERS = 110;
+/** The account also has a first payment, an early reservation and a last payment, and a released key may be reserved by mistake. */
+const OTHER_ORDERS = 4;
+const USUAL_AMOUNT = 1_901;
+/** The case must end within the limit of its test, or within its share of the option `timeout`. */
+const FOR_PAST = { mostMs: 120_000, shareOfTimeout: 0.1 } as const;
+
+const NO_PAST = 'an account with many orders, so a lookup that reads only one page of a list would pass';
+
+class ManyOrders {
+  private readonly trial: HooksTrial;
+  private readonly charge: Charge;
+  private paidSoFar = 0;
+
+  constructor(trial: HooksTrial, charge: Charge) {
+    this.trial = trial;
+    this.charge = charge;
+  }
+
+  async run(count: number): Promise<void> {
+    const { trial } = this;
+    const first = await ended(trial, await this.held(), 'post');
+    await trial.finish('lookUp', first);
+    const released = trial.canReserve ? await ended(trial, await this.held(), 'release') : undefined;
+    const early = trial.canReserve ? await this.held() : undefined;
+    trial.money.stopComparing();
+    await trial.driver.aside(() => this.payMany(count));
+    trial.driver.note('timer', `${this.paidSoFar} further orders of the same account are paid`);
+    trial.driver.history.hasManyOrders = true;
+    await this.revisit(first);
+    if (released !== undefined) {
+      await trial.driver.ask('reserve', released);
+      await expectReleased(trial, released, 'hooks/overtaken');
+    }
+    if (early !== undefined) await this.payAndLookUp(early);
+    const stop = `The account has had ${this.paidSoFar} further orders`;
+    await this.payAndLookUp(Object.assign(this.newOrder(), { stop }));
+    const finding = await trial.money.findingIn(this.charge.account);
+    if (finding !== undefined)
+      this.warn(
+        `${finding}. That is a bug, unless a fee or a reward is meant, or \`ledger.balance\` reads only one page`,
+      );
+  }
+
+  private newOrder(): Order {
+    return this.trial.driver.order({}, this.charge);
+  }
+
+  private async held(): Promise<Order> {
+    const order = this.newOrder();
+    if (this.trial.canReserve) await this.trial.finish('reserve', order);
+    return order;
+  }
+
+  private warn(what: string): void {
+    this.trial.warn(`after ${this.paidSoFar} further orders of one account, ${what}`);
+  }
+
+  /** Whether the hook is done with the order. Anything else only warns. */
+  private async isDone(hook: HookName, order: Order): Promise<boolean> {
+    const outcome = await answered(this.trial, hook, order);
+    if (outcome !== 'done') this.warn(`${hook} answers ${outcome}. That is right only if an account has such a limit`);
+    return outcome === 'done';
+  }
+
+  /** Whether the order was paid. If not, it keeps no reservation that the kit could still release. */
+  private async pay(order: Order): Promise<boolean> {
+    if (!this.trial.canReserve || order.phase === 'held' || (await this.isDone('reserve', order)))
+      return this.isDone('post', order);
+    await answered(this.trial, 'release', order);
+    return false;
+  }
+
+  private async payMany(count: number): Promise<void> {
+    while (this.paidSoFar < count && this.trial.hasTimeLeft(FOR_PAST)) {
+      if (!(await this.pay(this.newOrder()))) return;
+      this.paidSoFar++;
+    }
+    if (this.paidSoFar < count)
+      this.trial.unseen.add(
+        `an account with more than ${this.paidSoFar} orders, for which the time of a case was too short. Give a longer \`timeout\``,
+      );
+  }
+
+  /** A definite response is checked. The service may limit the rate of requests, so none is demanded. */
+  private async lookUp(order: Order): Promise<void> {
+    for (const pause of PAUSES_MS) {
+      if (isClear((await this.trial.call('lookUp', order)).outcome)) return;
+      await sleep(pause);
+    }
+    this.warn('lookup gives no definite response');
+  }
+
+  private async revisit(paid: Order): Promise<void> {
+    const { trial } = this;
+    await this.lookUp(paid);
+    const repeat = await trial.driver.ask('post', paid);
+    if ((await trial.review(paid)).isInferred) trial.report(judgeReference(repeat, trial.driver.history), repeat);
+    if (repeat.outcome === 'refused') this.warn('post answers refused for the first key, which is paid');
+    if (trial.canReserve) await trial.driver.ask('reserve', paid);
+    await this.lookUp(paid);
+  }
+
+  private async payAndLookUp(order: Order): Promise<void> {
+    await this.lookUp(order);
+    if (await this.pay(order)) await this.lookUp(order);
+  }
+}
+
+export async function manyOrders(trial: HooksTrial): Promise<void> {
+  const { accounts, fixture } = trial.driver;
+  const asked = fixture.ledger?.pastOrders ?? (trial.callsOtherMachine ? 0 : PAST_ORDERS);
+  if (accounts === undefined || asked === 0) {
+    trial.unseen.add(`${NO_PAST}. Allow the payments for that by \`ledger.pastOrders: ${PAST_ORDERS}\``);
+    throw new NotApplicable('`ledger.pastOrders` is 0, which is its default for hooks that call another machine');
+  }
+  const { account, amount } = accounts.chargeOf(USUAL_AMOUNT);
+  const count = Math.min(asked, account.funds - OTHER_ORDERS);
+  const affordable = Math.floor(account.funds / (count + OTHER_ORDERS));
+  await new ManyOrders(trial, { account, amount: Math.min(amount, affordable) }).run(count);
+}

@@ -1,0 +1,111 @@
+/**
+ * The statements of a service that the suite has started are pause points too, if the service works through relays to its stores.
+ * The first case that wants such points finds that out. If the service does not, it keeps the direct URLs for the rest of the run.
+ */
+import { preciseTime } from '../../io/clock.ts';
+import type { Hooked } from '../fixture/fixture.ts';
+import type { Order } from '../trial/history.ts';
+import { answered, held, posted } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** A call must still end before its timeout after it has been held, and has waited for a concurrent call. */
+const SLOWEST_CALL_MS = 2_000;
+
+const INSIDE = 'the inside of your service: none of its statements has met a race or a fault';
+
+/** Each completes "since", and ends with a remedy. */
+const WHY_DIRECT = {
+  fails:
+    'the service does not work after a restart with the URL of a relay to its store. Let it connect without TLS if its URL has none, and keep all its books and logins in that store',
+  bypasses:
+    'the service sends nothing through the relay to its store. Let it take the URL from DATABASE_URL, or from the placeholder of that store in a file',
+  isSlow: `a call takes more than ${SLOWEST_CALL_MS / 1000} s through the relay. Start a faster build of the service`,
+} as const;
+
+export const ONE_PROCESS_OF_SERVICE =
+  "a crash or a second replica of your service: it ran as one process that was never killed, so a mark or a lock in its memory passes. To test that, give the service's own code as the hooks of a second suite";
+
+export const insideGap = (whyDirect: string): string => `${INSIDE}, since ${whyDirect}`;
+
+const hasLedger = ({ ledger, source }: Hooked): boolean => (ledger ?? source.file?.spec.ledger) !== undefined;
+
+/** Without a ledger, the further orders would come out of the vendor's stock. */
+export const mayEnterService = (hooked: Hooked): boolean =>
+  hooked.vendorService?.isStarted === true && Boolean(hooked.stores?.size) && hasLedger(hooked);
+
+/** The line under `Not tested` for a run that has not tried to hold the statements of this service. */
+export function gapOfService(hooked: Hooked): string | null {
+  const { vendorService, stores, source } = hooked;
+  if (vendorService === undefined) return null;
+  if (mayEnterService(hooked)) return `${INSIDE}. The cases hooks-…-statements do that`;
+  const isFile = source.file !== undefined;
+  const steps = [
+    ...(vendorService.isStarted
+      ? []
+      : [`let the test start the service, by ${isFile ? '"run"' : '`provider: { run }`'}`]),
+    ...(stores?.size ? [] : [isFile ? 'add its store to the file' : 'give its store as `database`']),
+    ...(hasLedger(hooked) ? [] : ['give a `ledger`']),
+  ];
+  return `${INSIDE}. If the service is yours and has a database server, ${steps.join(', and ')}`;
+}
+
+/** Whether the books from before the restart are still there. No response is judged. */
+async function hasKeptBooks(trial: HooksTrial, paid: Order, ready: Order): Promise<boolean> {
+  return (
+    (await answered(trial, 'post', ready)) === 'done' &&
+    (await trial.driver.ask('lookUp', paid)).outcome === 'done' &&
+    (await trial.money.isRightOnce(paid)) &&
+    trial.money.isRightOnce(ready)
+  );
+}
+
+/** Pays a new order, and watches only its calls, since the ledger's requests lead to statements too. */
+async function troubleOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DIRECT | undefined> {
+  const { driver } = trial;
+  const order = driver.order({});
+  await driver.prepare();
+  const began = preciseTime();
+  const reserving = trial.canReserve ? answered(trial, 'reserve', order) : Promise.resolve();
+  const paying = reserving.then(() => answered(trial, 'post', order));
+  const [outcome, ...steps] = await Promise.all([
+    paying,
+    ...driver.fixture.storesOfService.map((store) => store.stepsOf(paying)),
+  ]);
+  const msOfCall = (preciseTime() - began) / (trial.canReserve ? 2 : 1);
+  if (outcome !== 'done' || !(await trial.money.isRightOnce(order))) return 'fails';
+  if (steps.flat().length === 0) return 'bypasses';
+  return msOfCall > SLOWEST_CALL_MS ? 'isSlow' : undefined;
+}
+
+/** Starts the service anew behind the relays. Returns why it cannot stay there. */
+async function troubleBehindRelays(trial: HooksTrial, paid: Order, ready: Order): Promise<string | undefined> {
+  try {
+    await trial.driver.fixture.restartService(true);
+    const trouble = (await hasKeptBooks(trial, paid, ready)) ? await troubleOfNewOrder(trial) : 'fails';
+    return trouble && WHY_DIRECT[trouble];
+  } catch {
+    return WHY_DIRECT.fails;
+  }
+}
+
+async function tryRelays(trial: HooksTrial): Promise<void> {
+  const { driver } = trial;
+  const [paid, ready] = [await posted(trial), await held(trial)];
+  const trouble = await driver.aside(() => troubleBehindRelays(trial, paid, ready));
+  /** The service may have lost these accounts. */
+  for (const order of driver.history.orders) trial.money.forget(order);
+  if (trouble === undefined) return;
+  trial.whyServiceIsDirect = trouble;
+  driver.accounts?.forgetFailure();
+  await driver.fixture.restartService(false);
+  /** The hooks may have a login that the service has lost. */
+  await driver.fixture.connection.kill();
+}
+
+/** Call this first in a case with `holdsService`. Afterwards the pause points of the service are among those of the stores. */
+export async function enterService(trial: HooksTrial): Promise<void> {
+  const { fixture, hooked } = trial.driver;
+  if (!mayEnterService(hooked) || trial.whyServiceIsDirect !== null) return;
+  if (fixture.storesOfService.length === 0) await tryRelays(trial);
+  for (const store of fixture.storesOfService) await store.learnJobs?.();
+}

@@ -1,0 +1,3 @@
+import { testColumn } from './column.ts';
+
+testColumn('seats');

@@ -1,0 +1,119 @@
+/** The statements of a service that the suite starts are pause points, unless the service cannot have a relay to its store. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
+import { blamedIn, PROGRAMS, testFile } from '../run.ts';
+import { flat } from './adapter.ts';
+
+const INSIDE = `${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`;
+const { connect } = await import(INSIDE);
+const createHooks: CreateHooks = (setting) => connect(setting).hooks;
+const ledger: Ledger = {
+  open: (setting) => connect(setting).open(setting.account, setting.funds),
+  balance: (setting) => connect(setting).balance(setting.account),
+};
+
+let directUrl = '';
+const database = {
+  kind: 'postgres',
+  setup: ({ databaseUrl }: { databaseUrl: string }) => (directUrl = databaseUrl),
+} as const;
+
+const tested = (traits: string, ids: string[], options: ConformanceOptions = {}) =>
+  runConformance('hooks', createHooks, {
+    ledger,
+    database,
+    provider: { run: `TRAITS='${traits}' node '${PROGRAMS}/wallet-service.mjs'` },
+    cases: ids.map((id) => `hooks-${id}`),
+    verbose: true,
+    ...options,
+  });
+
+const verdictsOf = ({ result }: Awaited<ReturnType<typeof tested>>) =>
+  result.cases.map(({ verdict }) => verdict.verdict);
+
+test('a capture in two commits fails, and the report names the statement', KNOWN, async () => {
+  const run = await tested('two commits', ['post-statements']);
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+  expect(flat(run)).toMatch(/is stopped before "UPDATE accounts [^"]*" inside the service/);
+});
+
+test('the same holds for the service and the store of an effects file', KNOWN, async () => {
+  const ask = (route: string, body: string) => ({ run: `curl -sf {wallet.url}/${route} -d '${body}'` });
+  const run = await testFile(
+    {
+      version: 3,
+      services: {
+        hooks: { run: 'stdio:node over-stdio.mjs ./wallet-service-hooks.mjs', env: { WALLET_URL: '{wallet.url}' } },
+        wallet: {
+          run: 'node wallet-service.mjs',
+          port: 'env:PORT',
+          env: { DATABASE_URL: '{db.url}', TRAITS: 'two commits' },
+        },
+        db: { kind: 'postgres' },
+      },
+      ledger: {
+        open: ask('open', '{"account": "{account}", "funds": {funds}}'),
+        balance: ask('balance', '{"account": "{account}"}'),
+      },
+    },
+    { cases: ['hooks-post-statements'] },
+  );
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+});
+
+test('a service that dies of a cut connection is started again, and passes', async () => {
+  const run = await tested('dies of a cut', ['post-statements', 'lookup-statements']);
+  expect(verdictsOf(run), run.text).toEqual(['passed', 'passed']);
+  expect(run.result.unseen.join()).not.toContain('the inside of your service');
+});
+
+test('the statement of a job meets no fault', async () => {
+  const run = await tested('job', ['lookup-statements']);
+  expect(verdictsOf(run), run.text).toEqual(['passed']);
+});
+
+test.each([
+  ['atomic', []],
+  ['retry-twice', ['post hooks/wrong-balance']],
+])('the writes of a service to Redis meet faults too, in the design %s', async (design, blamed) => {
+  const provider = {
+    run: `WALLET_BOOKS=redis WALLET_DESIGN=${design} node '${PROGRAMS}/../one-verdict/wallet/whole-server.mjs'`,
+  };
+  const run = await tested('', ['post-statements'], { provider, database: { kind: 'redis' } });
+  expect([blamedIn(run.result), verdictsOf(run)], run.text).toEqual([
+    blamed,
+    [blamed.length === 0 ? 'passed' : 'failed'],
+  ]);
+});
+
+test.each([
+  ['insists on TLS', 'does not work after a restart'],
+  ['books in memory', 'does not work after a restart'],
+  ['has its own URL', 'sends nothing through the relay'],
+])('a service with the trait "%s" gets the direct URL, and the gap is named', async (trait, why) => {
+  if (directUrl === '') await tested('', ['plain']);
+  /** A variable whose whole value is the direct URL would be led through the relay. */
+  vi.stubEnv('OWN_URL_OF_BOOKS', `${directUrl} `);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const run = await tested(trait, ['post-statements', 'lookup-statements', 'last-funds']);
+  expect([run.exitCode, ...verdictsOf(run)], run.text).toEqual([0, 'not applicable', 'not applicable', 'passed']);
+  expect(run.result.unseen.filter((line) => /inside of your|in the database/.test(line))).toEqual([
+    expect.stringContaining(why),
+  ]);
+});
+
+test('a service for which the time is too short passes, and the gap is named', async () => {
+  const run = await tested('', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 40 });
+  expect(run.exitCode, run.text).toBe(0);
+  expect(run.result.unseen.join()).toContain('the time of a case was too short');
+});
+
+test('without its store, a pass says that the inside of the service has met no fault', KNOWN, async () => {
+  if (directUrl === '') await tested('', ['plain']);
+  const provider = { run: `DATABASE_URL='${directUrl}' node '${PROGRAMS}/wallet-service.mjs'` };
+  const { result } = await tested('', ['plain'], { provider, database: undefined });
+  expect(result.unseen).toContainEqual(
+    expect.stringMatching(/^the inside of your service.*server, give its store as `database`$/),
+  );
+});
