@@ -106,7 +106,7 @@ const GENERIC_ENGINE = 'extras/own-models/engine';
 
 /**
  * The engines and the systems that they run, each with those that it may import besides itself. A system is its own folder and its line in
- * `runs/kinds/index.ts`, so no engine knows a system.
+ * `runs/kinds/engines.ts`, so no engine knows a system.
  */
 export const ARROWS_OF_ENGINES: Readonly<Record<string, readonly string[]>> = {
   /** A new folder of `sims/` imports no other part until it has a line here. */

@@ -22,7 +22,7 @@ import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyDraftFrom, familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK } from '../../runs/inputs/examples.ts';
 import { isSaga, isTask } from '../../runs/inputs/input-kind.ts';
-import { familyOf } from '../../runs/kinds/families.ts';
+import { familyOf } from '../../runs/kinds/definitions.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/bounds.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';

@@ -4,7 +4,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
-import { machineDefinition, machineDot, machineMermaid } from '../../extras/own-models/system/drawing.ts';
 import { startOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
@@ -17,6 +16,7 @@ import { statechart, statechartDot, withoutIdleTimers } from '../../model/machin
 import { MachineTable } from '../../model/machine/table.ts';
 import { prunedChart } from '../../model/plain/pruned.ts';
 import { ambiguity } from '../../model/registry/index.ts';
+import { machineDefinition, machineDot, machineMermaid } from '../../model/system/drawing.ts';
 import { changedTransitionsMarkdown } from '../../reports/formats/changed-transitions.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
@@ -28,7 +28,7 @@ import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
-import { familyOf } from '../../runs/kinds/families.ts';
+import { familyOf } from '../../runs/kinds/definitions.ts';
 import { note, print } from '../output/terminal.ts';
 import { shownSystem } from './extras/own-models/shown-system.ts';
 import {

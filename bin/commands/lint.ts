@@ -2,8 +2,8 @@
 import { Command } from 'commander';
 import { lintWorkflow } from '../../extras/sagas/lint/index.ts';
 import { lint } from '../../properties/lint/index.ts';
-import { isWorkflow, workflowDocumentFrom } from '../../runs/extras/sagas/workflow-file.ts';
-import { documentFrom, draftFrom } from '../../runs/inputs/documents.ts';
+import { isWorkflow } from '../../runs/extras/sagas/workflow-file.ts';
+import { documentFrom, draftFrom, workflowDocumentFrom } from '../../runs/inputs/documents.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { withReporting } from '../options/shared-options.ts';
 import { concludeLint, type LintOptions } from '../output/conclude-lint.ts';

@@ -1,11 +1,11 @@
 /** What `finality draft show` says of the machines, timers, folds, roles and properties that a composite's draft adds. */
 
-import { claimsOf } from '../../extras/own-models/system/system-model.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { CHARTS, type ChartName, MACHINES, machineOf } from '../../model/composite/machines.ts';
 import { chartOf, LOG_CLIENT } from '../../model/composite/open-part.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { MachineTable } from '../../model/machine/table.ts';
+import { claimsOf } from '../../model/system/claims.ts';
 import type { RoleDefinition } from '../../model/system/definition.ts';
 
 /** A machine whose messages carry any data has no table, and is drawn as it is written. */

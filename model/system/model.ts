@@ -281,3 +281,7 @@ export class OrderMatters extends SystemRefused {
     );
   }
 }
+
+/** The names of the parties of a role. */
+export const idsOf = (role: string, { count }: { readonly count?: number | undefined }): readonly string[] =>
+  count === undefined ? [role] : Array.from({ length: count }, (_, index) => `${role} ${index + 1}`);

@@ -3,10 +3,6 @@
  * schedule.
  */
 
-import type { SagaDraft } from '../../extras/sagas/model/draft.ts';
-import type { SagaPlan } from '../../extras/sagas/model/plan.ts';
-import type { SagaBounds } from '../../extras/sagas/system/bounds.ts';
-import * as saga from '../../extras/sagas/system/verification.ts';
 import { type ChangedTransition, cameUp, type Tables } from '../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { DelegationDraft } from '../../model/delegation/draft.ts';
@@ -28,6 +24,7 @@ import { searchableComposite } from '../../sims/systems/composite/model-checked/
 import type { DelegationBounds } from '../../sims/systems/delegation/bounds.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import * as gate from '../../sims/systems/delegation/verification.ts';
+import { ENGINES, type Scenes } from '../kinds/engines.ts';
 
 export interface Scene {
   readonly states: number;
@@ -50,7 +47,8 @@ export interface Fallen {
 export type SceneSetting = { readonly judgedBy: 'steps' | 'closure' | 'closure without A7' } & (
   | { readonly act: Act; readonly bounds: CompositeBounds }
   | { readonly task: Delegation; readonly bounds: DelegationBounds }
-  | { readonly plan: SagaPlan; readonly bounds: SagaBounds }
+  /** The `scenes` of an engine know what the act and the bounds of a further kind are. */
+  | { readonly plan: object; readonly bounds: object }
 );
 
 export interface SceneOptions extends Pick<SearchOptions, 'skipsCovered'> {
@@ -63,18 +61,25 @@ export interface SceneOptions extends Pick<SearchOptions, 'skipsCovered'> {
   readonly changes?: readonly ChangedTransition[];
 }
 
+function scenesOf(setting: SceneSetting): Scenes {
+  const engine = Object.values(ENGINES).find(({ scenes }) => scenes !== undefined && scenes.member in setting);
+  if (engine?.scenes === undefined) throw new RangeError('no engine searches this setting');
+  return engine.scenes;
+}
+
 export function judgedIn(setting: SceneSetting): readonly Property[] {
   const isBySteps = setting.judgedBy === 'steps';
   if ('act' in setting) return isBySteps ? BY_STEP : [property('T2')];
   if ('task' in setting) return isBySteps ? gate.SAFETY : gate.LIVENESS;
-  return isBySteps ? saga.SAFETY : saga.CLOSE;
+  return scenesOf(setting)[isBySteps ? 'safety' : 'liveness'];
 }
 
 /** The draft is of the same kind as the act. */
 export function searchableIn(draft: Draft | FamilyDraft, setting: SceneSetting): Searchable {
   if ('act' in setting) return searchableComposite(draft as Draft, setting.act, setting.bounds);
   if ('task' in setting) return gate.searchableTask(draft as DelegationDraft, setting.task, setting.bounds);
-  return saga.searchableSaga(draft as SagaDraft, setting.plan, setting.bounds);
+  const scenes = scenesOf(setting);
+  return scenes.searchable(draft, Object(setting)[scenes.member], setting.bounds);
 }
 
 export const exploreScene = (draft: Draft | FamilyDraft, setting: SceneSetting, options: SceneOptions): Scene =>

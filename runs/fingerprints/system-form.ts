@@ -3,14 +3,13 @@
 import { OpenSystem } from '../../extras/own-models/engine/system.ts';
 import type { ClosedProtocol } from '../../extras/own-models/protocol/model/closed-protocol.ts';
 import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
-import { idsOf } from '../../extras/own-models/system/roles.ts';
 import type { SagaPlan } from '../../extras/sagas/model/plan.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { isObjectPrototype } from '../../model/json/plain-object.ts';
 import { isOfXState } from '../../model/machine/written-parts.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
-import { usualCapacity } from '../../model/system/model.ts';
+import { idsOf, usualCapacity } from '../../model/system/model.ts';
 import { parametersOf } from '../../model/system/parameters.ts';
 import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';

@@ -9,6 +9,7 @@ import { type Draft, parseDraft, switchesWithoutEffect, underProfile } from '../
 import { editedTables } from '../../model/composite/machines.ts';
 import { bySchema } from '../../model/files/document.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
+import { readWorkflowDocument, type WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import { faultsFrom, readScenario, type Scenario } from '../../sims/composite/scenario.ts';
 import type { CorpusSchedule } from '../../sims/run/corpus.ts';
@@ -17,7 +18,7 @@ import type { System } from '../../sims/system.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../input-error.ts';
-import { readAnyFailure, systemNamed } from '../kinds/index.ts';
+import { readAnyFailure, systemNamed } from '../kinds/engines.ts';
 import { notice } from '../notices.ts';
 import { FAILURE_FILE, fileFrom } from './document-file.ts';
 import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.ts';
@@ -33,6 +34,9 @@ export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>
 
 export const documentFrom = (path: string, value?: object): CompositeDocument =>
   readFrom(path, readCompositeDocument, value);
+
+export const workflowDocumentFrom = (file: string, value?: object): WorkflowDocument =>
+  readFrom(file, readWorkflowDocument, value);
 
 /** A file of ours as its schema says it; `absent` where one that is not there is as good as that. */
 export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {

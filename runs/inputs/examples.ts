@@ -1,5 +1,4 @@
 import { packaged } from '../../conformance/io/package-files.ts';
-import type { WorkflowExample } from '../../extras/sagas/model/mutations.ts';
 import type { Example } from '../../model/delegation/mutations.ts';
 
 export { packaged };
@@ -10,7 +9,5 @@ export const taskExample = (name: Example): string => packaged(`examples/a2a/${n
 export const EVERY_KIND_OF_TASK: readonly string[] = (
   ['purchase', 'price-list', 'report-upload', 'transfers', 'hotel'] as const
 ).map(taskExample);
-/** A workflow of `examples/workflows`. */
-export const workflowExample = (name: WorkflowExample): string => packaged(`examples/workflows/${name}.workflow.json`);
 
 export const MAIL_EXAMPLE = packaged('examples/invoice-mail.composite.json');

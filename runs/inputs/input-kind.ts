@@ -1,10 +1,9 @@
 /** Which kind of model a command's FILE and `--draft` ask for. */
 
 import { isWorkflow } from '../extras/sagas/workflow-file.ts';
-import { isDocumentName } from '../files.ts';
-import { familyOf } from '../kinds/families.ts';
+import { familyOf } from '../kinds/definitions.ts';
 import { kindOf } from './document-file.ts';
-import { isDraftFile } from './drafts/draft-file.ts';
+import { isDraftFile, isOwnModel } from './drafts/draft-file.ts';
 
 /** An *own model* is a system or a protocol that the user has written in code. The others are documents. */
 export type InputKind = 'own model' | 'saga' | 'delegated task' | 'composite';
@@ -14,8 +13,6 @@ export function inputKindOf(file: string, draft: string): InputKind {
   if (isSaga(file, draft)) return 'saga';
   return isTask(file, draft) ? 'delegated task' : 'composite';
 }
-
-export const isOwnModel = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
 
 /** A saga is known by the format of its file, or by the draft that is asked for. So is a delegated task. */
 export const isSaga = (file: string, draft: string): boolean => isWorkflow(file) || kindOfDraft(draft) === 'saga';

@@ -14,8 +14,7 @@ import {
 } from '../../model/system/parameters.ts';
 import { usageError } from '../input-error.ts';
 import { thrownBy } from './drafts/closing.ts';
-import { suffixesOf } from './drafts/draft-file.ts';
-import { isOwnModel } from './input-kind.ts';
+import { isOwnModel, suffixesOf } from './drafts/draft-file.ts';
 
 export interface SettingOptions {
   /** Values for the parameters of a system, as `{ nodes: 4 }` or as `['nodes=4']`. */

@@ -1,9 +1,9 @@
 /** Documents, drafts and protocols that are given as values get a file name, by which the readers know their kind. */
 
 import { fileURLToPath } from 'node:url';
-import { isSystem } from '../../extras/own-models/system/system-model.ts';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
+import { isSystem } from '../../model/system/definition-schema.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import type { Inline } from '../inputs/composite-file.ts';

@@ -16,7 +16,7 @@ import { isDraftFile } from '../inputs/drafts/draft-file.ts';
 import { failureJson } from '../inputs/failure-input.ts';
 import { isWalk, type Named, readWalk } from '../inputs/read-walk.ts';
 import { draftOf, systemFrom, systemUnder } from '../inputs/recorded-system.ts';
-import { readAnyFailure, systemNamed } from '../kinds/index.ts';
+import { readAnyFailure, systemNamed } from '../kinds/engines.ts';
 import { headerOf } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { draftGiven, type Input, isPath, pathOf } from './given.ts';

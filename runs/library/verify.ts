@@ -27,6 +27,7 @@ import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { isOwnModel } from '../inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import {
   boundsFrom,
@@ -35,7 +36,7 @@ import {
   refuseBesideTwoComposites,
   refuseUnknownFaults,
 } from '../inputs/exploration.ts';
-import { isOwnModel, isSaga, isTask } from '../inputs/input-kind.ts';
+import { isSaga, isTask } from '../inputs/input-kind.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';

@@ -16,7 +16,7 @@ import { type ReadPlan, writtenIn } from '../../sims/run/plan.ts';
 import { runTape } from '../../sims/run/run.ts';
 import type { System } from '../../sims/system.ts';
 import { badInput } from '../input-error.ts';
-import { readAnyPlan } from '../kinds/index.ts';
+import { readAnyPlan } from '../kinds/engines.ts';
 import { notice } from '../notices.ts';
 import { VERSION } from '../version.ts';
 

@@ -11,7 +11,7 @@ import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
 import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/controls.ts';
 import { exploreScene, type Scene, type SceneOptions, type SceneSetting } from '../authors/scenes.ts';
 import { type Shown, type ShownJob, shownBy } from '../authors/shown.ts';
-import { systemOf } from '../kinds/index.ts';
+import { systemOf } from '../kinds/engines.ts';
 
 export interface SceneJob extends SceneOptions {
   readonly kind: 'scene';

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { joined, RunReader, type RunRecord, runLines } from '../../reports/run/index.ts';
 import { Seal } from '../../reports/run/seal.ts';
-import { readAnyFailure } from '../../runs/kinds/index.ts';
+import { readAnyFailure } from '../../runs/kinds/engines.ts';
 import { anyRun } from '../reports/formats/any-run.ts';
 import { storedFiles } from './stored.ts';
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openedFailure } from '../../bin/commands/explore/opened-failure.ts';
 import { baselineSchema, formatted, PLAIN, policySchema, RUN_FORMATS, type RunRecord } from '../../reports/index.ts';
-import { readAnyFailure, systemNamed } from '../../runs/kinds/index.ts';
+import { readAnyFailure, systemNamed } from '../../runs/kinds/engines.ts';
 import { runFrom } from '../../runs/store/run-file.ts';
 import { VERSION } from '../../runs/version.ts';
 import { judgeReplay } from '../../sims/run/failure.ts';

@@ -9,7 +9,7 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
-import { readAnyFailure } from '../../../runs/kinds/index.ts';
+import { readAnyFailure } from '../../../runs/kinds/engines.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Scenario } from '../../../sims/composite/scenario.ts';
 import type { Explorable } from '../../../sims/model-checker/explorable.ts';

@@ -4,13 +4,14 @@ import { nearestText } from '../../../model/nearest-name.ts';
 import {
   type Behaviour,
   type Fault,
+  idsOf,
   type Party,
   type PartyEvent,
   type PartyOutput,
   type Reaction,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import { type Cast, castOf, idsOf } from '../system/roles.ts';
+import { type Cast, castOf } from '../system/roles.ts';
 import { ABANDONED, ANSWER, call } from './party-wiring.ts';
 
 export class AddedRoles {

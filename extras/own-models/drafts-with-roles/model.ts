@@ -8,8 +8,18 @@ import { chartOf, isAddressed, outputsIn } from '../../../model/composite/open-p
 import { PROMISED } from '../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../model/outputs.ts';
-import type { Claim, Condition, Model, Party, PartyView, Said, World } from '../../../model/system/model.ts';
-import { repeatsOf, usualCapacity } from '../../../model/system/model.ts';
+import { claimsOf } from '../../../model/system/claims.ts';
+import {
+  type Claim,
+  type Condition,
+  type Model,
+  type Party,
+  type PartyView,
+  repeatsOf,
+  type Said,
+  usualCapacity,
+  type World,
+} from '../../../model/system/model.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
 import { SECOND } from '../../../sims/composite/engine-letters.ts';
@@ -26,7 +36,6 @@ import { isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/comp
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import type { Judging } from '../engine/judging.ts';
 import { caveatsOf } from '../system/sightings.ts';
-import { claimsOf } from '../system/system-model.ts';
 import { AddedRoles } from './added-roles.ts';
 import { Happenings } from './happenings.ts';
 import { type Futures, Inbox } from './inbox.ts';

@@ -3,6 +3,7 @@
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type Parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
+import { claimsOf } from '../../../model/system/claims.ts';
 import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, actSchema, misfitOf, withChildren } from '../../../sims/composite/act.ts';
@@ -20,7 +21,6 @@ import { claimProperty } from '../engine/compiled.ts';
 import { type OpenScenario, openScenarioSchema } from '../engine/scenario.ts';
 import type { OpenSimulator } from '../engine/simulator.ts';
 import { OpenSystem } from '../engine/system.ts';
-import { claimsOf } from '../system/system-model.ts';
 import { compositeJudging, compositeModel, type Setting } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;

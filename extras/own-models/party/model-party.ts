@@ -3,10 +3,10 @@
 import { nodesOf } from '../../../model/system/chart.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
-import type { Behaviour, PartyEvent, Reaction, StateView } from '../../../model/system/model.ts';
+import { type Behaviour, idsOf, type PartyEvent, type Reaction, type StateView } from '../../../model/system/model.ts';
 import { handlingOf } from '../system/active-handlers.ts';
 import type { MachineBehaviour } from '../system/machine-behaviour.ts';
-import { castOf, idsOf } from '../system/roles.ts';
+import { castOf } from '../system/roles.ts';
 import { type ModelTimer, type Stimulus, stimulusKey, timerKey } from './stimulus.ts';
 
 export interface ModelPromise {

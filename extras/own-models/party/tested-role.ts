@@ -1,7 +1,7 @@
 /** A role of a system, with all that a test of a program needs of it. The search runs when something first asks for it. */
 import { handles } from '../../../model/machine/dead-handlers.ts';
+import { claimsOf } from '../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
-import { claimsOf } from '../system/system-model.ts';
 import { Comparison, type RoleInSystem } from './comparison.ts';
 import { ModelParty, PartyMachine, type Seat, seatsOf } from './model-party.ts';
 import { type Path, transitionsIn } from './paths.ts';

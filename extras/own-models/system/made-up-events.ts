@@ -1,10 +1,9 @@
 /** Takes an observer through the events that it has seen in some other order, or with other data. */
 import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate';
-import type { PartyEvent } from '../../../model/system/model.ts';
+import { idsOf, type PartyEvent } from '../../../model/system/model.ts';
 import type { MadeUp } from './made-up.ts';
 import { type Observer, VIOLATED } from './observer.ts';
 import { PlayedMachine } from './played-machine.ts';
-import { idsOf } from './roles.ts';
 import { stateNameOf } from './state-view.ts';
 
 const EVENTS_OF_WALK = 12;

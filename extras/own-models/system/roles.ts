@@ -1,4 +1,5 @@
 /** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
+
 import type { AnyStateNode } from 'xstate';
 import { watchingAmbient } from '../../../model/machine/ambient.ts';
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
@@ -11,6 +12,7 @@ import {
   type Fault,
   type Happening,
   type IdleHandler,
+  idsOf,
   type Member,
   type Party,
   type PartyCondition,
@@ -50,9 +52,6 @@ export interface Surroundings {
 }
 
 type Roles = Readonly<Record<string, RoleDefinition>>;
-
-export const idsOf = (role: string, { count }: Pick<RoleDefinition, 'count'>): readonly string[] =>
-  count === undefined ? [role] : Array.from({ length: count }, (_, index) => `${role} ${index + 1}`);
 
 /** Throws `SystemRefused`. */
 export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {

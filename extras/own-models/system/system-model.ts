@@ -4,10 +4,10 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { refusedWith } from '../../../model/json/schema-problems.ts';
 import { remarksIn } from '../../../model/machine/surplus.ts';
 import { literalsIn } from '../../../model/machine/written-parts.ts';
-import type { SystemDefinition, SystemProperty } from '../../../model/system/definition.ts';
+import { claimsOf } from '../../../model/system/claims.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { definitionSchema, MAX_PARTIES } from '../../../model/system/definition-schema.ts';
 import {
-  type Claim,
   type Condition,
   type Model,
   OrderMatters,
@@ -19,10 +19,6 @@ import { furtherFaultsOf, withEventOf } from './further-faults.ts';
 import { observersOf, refuseUnknownEvents, withObservers } from './observed-parties.ts';
 import { castOf } from './roles.ts';
 import { caveatsOf } from './sightings.ts';
-
-/** A draft may have roles too, but it extends another draft. */
-export const isSystem = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && 'roles' in value && !('extends' in value);
 
 const REMEDY = 'see docs/extras/own-models/own-systems.md';
 
@@ -120,31 +116,4 @@ function remade(definition: SystemDefinition, name: string, isMutant: boolean): 
   const model = systemModel(definition, name, isMutant);
   if (model.ok) return model.value;
   throw new SystemRefused(model.problems[0]?.reason ?? '');
-}
-
-const RULES = {
-  always: 'holds in every state',
-  sometimes: 'holds in some state of some schedule',
-  leadsTo: 'comes to hold, once faults have ended',
-} as const;
-
-export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly Claim[] {
-  return Object.entries(properties).map(([id, property]) => {
-    const {
-      kind,
-      from,
-      within,
-      rule = `"${id}" ${within === undefined ? RULES[kind] : `comes to hold within ${within} ms`}`,
-    } = property;
-    if (within !== undefined && !hasTime)
-      throw new SystemRefused(`${id} has a deadline, which needs a system with \`time: { latency }\``);
-    return {
-      id,
-      rule,
-      kind,
-      holds: property,
-      ...(from && { from }),
-      ...(within !== undefined && { within }),
-    } as unknown as Claim;
-  });
 }

@@ -65,3 +65,6 @@ const WHY_NOT: Partial<Record<ExploredProperty['property'], string>> = {
   'SAGA-CONTAINED': 'no step of the workflow is a composite',
   'SAGA-DISCHARGED': 'no step of the workflow is a task of another organization',
 };
+
+/** What a comparison of two drafts searches. */
+export const SAGA_SCENES = { member: 'plan', safety: SAFETY, liveness: CLOSE, searchable: searchableSaga };

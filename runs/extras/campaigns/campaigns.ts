@@ -18,7 +18,7 @@ import type { ReadPlan, WholePlan } from '../../../sims/run/plan.ts';
 import type { SentDraft, System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit-code.ts';
 import { systemFrom } from '../../inputs/recorded-system.ts';
-import { systemNamed, systemOf } from '../../kinds/index.ts';
+import { systemNamed, systemOf } from '../../kinds/engines.ts';
 import { canAddUp, readPlanOf } from '../../store/earlier-parts.ts';
 import { VERSION } from '../../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';

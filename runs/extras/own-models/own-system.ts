@@ -5,19 +5,21 @@ import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { EACH_PIECE, type Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { systemPieces } from '../../../extras/own-models/system/pieces.ts';
-import { isSystem, readSystem, systemModel } from '../../../extras/own-models/system/system-model.ts';
+import { readSystem, systemModel } from '../../../extras/own-models/system/system-model.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
+import { isSystem } from '../../../model/system/definition-schema.ts';
 import type { Model } from '../../../model/system/model.ts';
 import { settingsOf } from '../../../model/system/parameters.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { orThrow, usageError } from '../../input-error.ts';
-import { codeFromFile, fileOfDraft, isDraftFile, protocolFromValue } from '../../inputs/drafts/draft-file.ts';
+import { fileOfDraft, isDraftFile } from '../../inputs/drafts/draft-file.ts';
 import { type Loaded, loadedValue } from '../../inputs/drafts/in-process.ts';
 import { definitionWith, isSetting } from '../../inputs/settings.ts';
 import { refuseUnfitXState } from '../../inputs/xstate-version.ts';
+import { codeFromFile, protocolFromValue } from './own-file.ts';
 
 /** A system as its file has it. */
 export interface OwnDefinition {

@@ -1,5 +1,6 @@
 /** Reads the workflow of a saga, and the draft that runs it. */
 
+import { packaged } from '../../../conformance/io/package-files.ts';
 import { lintWorkflow } from '../../../extras/sagas/lint/index.ts';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { WorkflowExample } from '../../../extras/sagas/model/mutations.ts';
@@ -10,10 +11,9 @@ import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
 import { holdToLint, type ReadingOptions } from '../../inputs/composite-file.ts';
+import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { isDraftFile } from '../../inputs/drafts/draft-file.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
-import { workflowExample } from '../../inputs/examples.ts';
-import { workflowDocumentFrom } from './workflow-file.ts';
 
 export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions): SagaPlan {
   const document = workflowDocumentFrom(file, options.inline?.document);
@@ -27,9 +27,9 @@ export function sagaUnder(file: string, options: ReadingOptions & { readonly dra
   return sagaFrom(file, draft, options);
 }
 
-/** A workflow of the package, as a saga. */
+/** A workflow of `examples/workflows`, as a saga. */
 export const sagaExample = (name: WorkflowExample): SagaPlan =>
-  sagaFrom(workflowExample(name), { name: 'saga-reference' }, {});
+  sagaFrom(packaged(`examples/workflows/${name}.workflow.json`), { name: 'saga-reference' }, {});
 
 /** The machines of a draft file are made for `plans` at once, and for any other workflow when that is run. */
 export function sagaSystemFrom(draft: string, plans: readonly SagaPlan[], definition?: object): SagaSystem {

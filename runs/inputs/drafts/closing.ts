@@ -1,19 +1,12 @@
 /** Closes the machines of a draft or protocol definition to tables, which are data and can be sent to other threads. */
 
-import { type ClosedProtocol, closedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
-import type { ProtocolDefinition } from '../../../extras/own-models/protocol/model/definition.ts';
-import { deadHandlersIn } from '../../../extras/own-models/protocol/model/names.ts';
-import { EACH_PIECE, type Incomplete, withoutEachPiece } from '../../../extras/own-models/protocol/model/pieces.ts';
-import { whenWarnings } from '../../../extras/own-models/protocol/model/when-reads.ts';
-import { isSystem } from '../../../extras/own-models/system/system-model.ts';
 import { type Acts, type ClosedForActs, closedForActs } from '../../../model/family/closing.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
-import { OMIT } from '../../../model/machine/omissions.ts';
 import { TOO_DEEP } from '../../../model/machine/redraw.ts';
-import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { familyOf } from '../../kinds/families.ts';
+import { isSystem } from '../../../model/system/definition-schema.ts';
+import { familyOf, READERS } from '../../kinds/definitions.ts';
 import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
 
 export interface DraftText {
@@ -27,11 +20,7 @@ export interface DraftText {
 
 /** What is data in a definition, and its machines as tables; a protocol of one's own; or what is wrong. */
 export type DraftAnswer =
-  | {
-      readonly protocol: ClosedProtocol;
-      readonly warnings: readonly string[];
-      readonly incomplete?: readonly Incomplete[];
-    }
+  | { readonly protocol: object; readonly warnings: readonly string[] }
   | ClosedForActs
   | ClosedDraft
   | OpenDraft
@@ -44,7 +33,10 @@ type Context = Omit<DraftText, 'text'> & DraftContext;
 /** Throws what the definition's own code throws, and `MachineRefused`. */
 export function closedDefinition(value: unknown, context: Context): DraftAnswer {
   if (isSystem(value)) return { isOpen: true };
-  if (isProtocol(value)) return protocolOf(value, context);
+  if (isProtocol(value) && READERS.protocol !== undefined) {
+    context.say('@making the charts of the protocol');
+    return READERS.protocol(value, context.more);
+  }
   const family = familyOf(Object(value).extends);
   return family === undefined ? closedDraft(value, context) : closedForActs(family, value, context);
 }
@@ -52,22 +44,6 @@ export function closedDefinition(value: unknown, context: Context): DraftAnswer 
 /** A protocol that lacks one of its charts is told so, and is not read as a draft. */
 export const isProtocol = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && ('participant' in value || 'coordinator' in value);
-
-function protocolOf(definition: unknown, { more, say }: Context): DraftAnswer {
-  say('@making the charts of the protocol');
-  const omitted = more.find((each) => each.startsWith(OMIT))?.slice(OMIT.length);
-  const isEachAsked = omitted === EACH_PIECE;
-  const closed = closedProtocol(definition, isEachAsked ? undefined : omitted);
-  if (!closed.ok) return closed;
-  const protocol = closed.value;
-  const written = definition as ProtocolDefinition;
-  const warnings = [
-    ...deadHandlersIn(written).map(({ text }) => text),
-    ...whenWarnings(written),
-    ...surplusNotes(written),
-  ];
-  return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
-}
 
 /** `text`: that of the file, in which the line of an unknown name is looked for. */
 export function problemOf(error: MachineRefused, text = ''): InputProblem {

@@ -1,6 +1,5 @@
 /** What the definition of a composite's draft comes to: tables for the tuned engines, functions for the open one, or both. */
 
-import { compositeModel } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import type { Duration } from '../../../model/composite/draft.ts';
 import {
   type Added,
@@ -23,8 +22,7 @@ import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
-import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { READERS } from '../../kinds/definitions.ts';
 
 export interface ClosedDraft {
   readonly definition: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>;
@@ -122,7 +120,7 @@ export function closedDraft(
   if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
   /** What is wrong with a role shows when its parties are made. */
-  if (draft.ok) compositeModel({ ...draft.value, open }, { act: plainAct(2), bounds: CALM, mode: 'run' });
+  if (draft.ok) READERS.roles?.({ ...draft.value, open });
   return { ...answer, open };
 }
 

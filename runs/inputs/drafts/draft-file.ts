@@ -6,24 +6,18 @@
 import { spawnSync } from 'node:child_process';
 import { basename, dirname, resolve } from 'node:path';
 import { builtFile, IS_SOURCE, packaged } from '../../../conformance/io/package-files.ts';
-import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
-import type { SentProtocol } from '../../../extras/own-models/protocol/system.ts';
-import { isSystem } from '../../../extras/own-models/system/system-model.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type DraftDefinition, draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { textOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
-import { OMIT } from '../../../model/machine/omissions.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
-import { withImported } from '../../fingerprints/imported-files.ts';
-import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
 import { FILE_DETAILS, switchesNamedIn } from './file-details.ts';
-import { definitionIn, type Loaded, loadedValue } from './in-process.ts';
+import { definitionIn, loadedValue } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
 const MOST_MEMORY = 1024;
@@ -34,6 +28,9 @@ const BUSY = 10;
 
 export const isDraftFile = (name: string): boolean => NAME.test(name);
 
+/** An *own model* is a system or a protocol that the user has written in code. All other models are documents. */
+export const isOwnModel = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
+
 /** The file that such a name is about; none where it is no file, or one of Git's, which never changes. */
 export function fileOfDraft(name: string): readonly string[] {
   const { path, revision } = NAME.exec(name)?.groups ?? {};
@@ -43,7 +40,7 @@ export function fileOfDraft(name: string): readonly string[] {
 /** What follows the file in such a name: `nodes=4` and `omit=PIECE` in `./mine.ts+nodes=4+omit=PIECE`. */
 export const suffixesOf = (name: string): readonly string[] => NAME.exec(name)?.groups?.more?.split('+').slice(1) ?? [];
 
-interface Named {
+export interface NamedFile {
   readonly path: string;
   /** With its revision, as a draft is named. */
   readonly file: string;
@@ -51,7 +48,7 @@ interface Named {
   readonly bytes: Parsed<Uint8Array>;
 }
 
-export function fileNamed(name: string): Named {
+export function fileNamed(name: string): NamedFile {
   const { path = '', revision } = NAME.exec(name)?.groups ?? {};
   const more = suffixesOf(name);
   if (revision === undefined) return { path, file: path, more, bytes: readBytes(path, LIMITS.draftBytes) };
@@ -82,11 +79,6 @@ export function draftFromFile(name: string, reader = readerProgram(), keepsChart
 export function draftFromValue(name: string, definition: object, keepsCharts = false): Parsed<Draft> {
   const [path = '', ...more] = name.split('+');
   return draftIn(saidHere(definition, path, more, undefined, { keepsCharts }), { path, file: path, more });
-}
-
-export function protocolFromValue(name: string, definition: object): Parsed<SentProtocol> {
-  const [path = '', ...more] = name.split('+');
-  return protocolIn(saidHere(definition, path, more), { path, file: path, more });
 }
 
 /** A file that has come to its end in a process of its own, and whose functions are needed in this one. */
@@ -124,7 +116,7 @@ export function saidHere(
 const withoutProblems = (answer: DraftAnswer): Parsed<Said> =>
   'problems' in answer ? { ok: false, problems: answer.problems } : parsed(answer);
 
-function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<Draft> {
+function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<Draft> {
   if (!answer.ok) return answer;
   if ('protocol' in answer.value)
     return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
@@ -153,59 +145,10 @@ function withDetails(
   return draft;
 }
 
-type Code =
-  | (SentProtocol & { readonly incomplete?: readonly Incomplete[] | undefined })
-  | (Loaded & Pick<Named, 'file' | 'more'>);
-
-/** A system or protocol of one's own: `./mine.ts`, or with a piece left out `./mine.ts+omit=participant.working.PREPARE`. */
-export function codeFromFile(name: string): Parsed<Code> {
-  const { path, file, more, bytes } = fileNamed(name);
-  if (!bytes.ok) return bytes;
-  const text = textOf(bytes.value, LIMITS.draftBytes);
-  if (!text.ok) return text;
-  const here = (): Parsed<Code> => {
-    const loaded = definitionIn(path, text.value);
-    return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
-  };
-  /** That saves a process, which would only say that the file must be run here. */
-  const early = looksLikeSystem(path, text.value) ? here() : undefined;
-  if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
-  const answer = said({ path, more, bytes: bytes.value }, readerProgram());
-  return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
-}
-
-/** A file may also take its system from another one, as in `export default twoPhase(8)`. */
-function looksLikeSystem(path: string, text: string): boolean {
-  const definesSystem = (source: string): boolean => /\b(defineSystem|withParameters)\b/.test(source);
-  if (definesSystem(text)) return true;
-  if (/\b(defineProtocol|defineDraft)\b/.test(text)) return false;
-  const imported = withImported([path]).slice(1);
-  return imported.some((file) => definesSystem(textOfFile(file)));
-}
-
-function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<Named, 'bytes'>): Parsed<SentProtocol> {
-  if (!answer.ok) return answer;
-  if (!('protocol' in answer.value))
-    return refused(
-      '',
-      'it exports a draft, not a protocol of its own',
-      `check a draft with finality verify --draft ${path}, or finality compare`,
-    );
-  const strange = more.find((each) => !each.startsWith(OMIT));
-  if (strange !== undefined)
-    return refused(
-      `+${strange}`,
-      'a protocol has no switches and no mutations, and no parameters',
-      `leave it out, or use +${OMIT}…; --children sets the number of participants`,
-    );
-  for (const text of answer.value.warnings) notice(`warning: ${file}: ${text}`);
-  return parsed({ name: [file, ...more].join('+'), ...answer.value });
-}
-
-type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;
+export type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;
 
 export function said(
-  { path, more, bytes }: Omit<Named, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
+  { path, more, bytes }: Omit<NamedFile, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
   reader: readonly string[],
   acts?: DraftText['acts'],
 ): Parsed<Said> {

@@ -9,7 +9,7 @@ import type { EditedMachine } from '../../../model/machine/unaffected.ts';
 import { EXIT } from '../../exit.ts';
 import { isDocumentName } from '../../files.ts';
 import { orThrow } from '../../input-error.ts';
-import { familyOf } from '../../kinds/families.ts';
+import { familyOf } from '../../kinds/definitions.ts';
 import { notice } from '../../notices.ts';
 import { refuseUnfitXState } from '../xstate-version.ts';
 import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';

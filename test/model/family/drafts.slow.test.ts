@@ -15,7 +15,7 @@ import { SAGA_STATE_NAMES } from '../../../model/saga/state-names.ts';
 import { EVERY_KIND_OF_STEP } from '../../../runs/authors/family-settings.ts';
 import { exploreScene } from '../../../runs/authors/scenes.ts';
 import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
-import { systemOf } from '../../../runs/kinds/index.ts';
+import { systemOf } from '../../../runs/kinds/engines.ts';
 import { NOTICES } from '../../../runs/notices.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { runTape } from '../../../sims/run/run.ts';

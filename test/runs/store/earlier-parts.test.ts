@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { systemNamed } from '../../../runs/kinds/index.ts';
+import { systemNamed } from '../../../runs/kinds/engines.ts';
 import { countedBy } from '../../../runs/store/earlier-parts.ts';
 import { VERSION } from '../../../runs/version.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readAnyFailure } from '../../../runs/kinds/index.ts';
+import { readAnyFailure } from '../../../runs/kinds/engines.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Scenario } from '../../../sims/composite/scenario.ts';
 import { type Failure as AnyFailure, judgeReplay, replayResult } from '../../../sims/run/failure.ts';

@@ -9,7 +9,7 @@ import { openSystemOf, ownFrom, systemDefinitionIn } from '../../../../runs/extr
 import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
 import { formOfSystem } from '../../../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../../../runs/input-error.ts';
-import { isOwnModel } from '../../../../runs/inputs/input-kind.ts';
+import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { refuseIdle } from '../../../../runs/library/given.ts';
 import { inSlices } from '../../../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';

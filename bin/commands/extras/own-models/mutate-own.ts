@@ -18,7 +18,7 @@ import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
 import { formOfSystem } from '../../../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../../../runs/input-error.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
-import { isOwnModel } from '../../../../runs/inputs/input-kind.ts';
+import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { inSlices } from '../../../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../../../runs/store/results.ts';

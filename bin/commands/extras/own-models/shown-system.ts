@@ -1,7 +1,7 @@
 /** `finality draft show FILE` for a system of one's own: what it assumes, what it claims, and a chart of each role. */
 
-import { machineDefinition, machineDot, machineMermaid } from '../../../../extras/own-models/system/drawing.ts';
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
+import { machineDefinition, machineDot, machineMermaid } from '../../../../model/system/drawing.ts';
 import { tableText } from '../../../../reports/index.ts';
 import type { Made } from '../../../../runs/extras/own-models/own-system.ts';
 

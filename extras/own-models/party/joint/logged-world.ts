@@ -1,7 +1,6 @@
 /** The states of all parties at one point of an order of their logs, as a condition sees them. */
 import type { SystemDefinition } from '../../../../model/system/definition.ts';
-import type { PartyView, World } from '../../../../model/system/model.ts';
-import { idsOf } from '../../system/roles.ts';
+import { idsOf, type PartyView, type World } from '../../../../model/system/model.ts';
 import { missingText } from './causes.ts';
 import type { Entry, Histories } from './histories.ts';
 

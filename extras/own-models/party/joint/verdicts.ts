@@ -1,10 +1,11 @@
 /** Judges the logs of several parties together: their messages, the observers, and the `always` properties. */
+
+import { claimsOf } from '../../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import type { Claim } from '../../../../model/system/model.ts';
 import { eventTypesOf } from '../../system/observed-events.ts';
 import { chartsOf, observersOf } from '../../system/observed-parties.ts';
 import type { Observer } from '../../system/observer.ts';
-import { claimsOf } from '../../system/system-model.ts';
 import { Causes, missingText, receiptText } from './causes.ts';
 import type { Entry, Histories } from './histories.ts';
 import { JudgedOrder, SHOWN_STEPS, type ShownStep } from './judged-order.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { tunedExploration } from '../../../../bin/commands/explore/exploration.ts';
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
 import type { ExploredPlace } from '../../../../properties/results/exploration.ts';
-import { systemNamed } from '../../../../runs/kinds/index.ts';
+import { systemNamed } from '../../../../runs/kinds/engines.ts';
 import { CALM } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { compositeExplorable } from '../../../../sims/systems/composite/model-checked/explorable.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';

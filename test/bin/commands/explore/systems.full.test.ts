@@ -13,7 +13,7 @@ import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
 import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
 import { systemFrom } from '../../../../runs/inputs/recorded-system.ts';
-import { systemNamed } from '../../../../runs/kinds/index.ts';
+import { systemNamed } from '../../../../runs/kinds/engines.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 
 const made = (system: object) => ownSystemFrom('inline-system.ts', system) as OpenSystem;

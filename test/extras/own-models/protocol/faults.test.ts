@@ -13,7 +13,7 @@ import {
 import { parsed } from '../../../../model/input.ts';
 import { checksOf } from '../../../../reports/index.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
-import { readAnyFailure } from '../../../../runs/kinds/index.ts';
+import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign.ts';
 import { judgeReplay, recordedSteps } from '../../../../sims/run/failure.ts';

@@ -12,8 +12,8 @@ import {
 import { ProtocolSystem, type SentProtocol } from '../../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
-import { codeFromFile } from '../../../../runs/inputs/drafts/draft-file.ts';
-import { readAnyFailure } from '../../../../runs/kinds/index.ts';
+import { codeFromFile } from '../../../../runs/extras/own-models/own-file.ts';
+import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { judgeReplay } from '../../../../sims/run/failure.ts';

@@ -1,7 +1,7 @@
 /** The limits say 256 children: everything must carry that far. */
 import { describe, expect, it } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
-import { readAnyFailure } from '../../../../runs/kinds/index.ts';
+import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS, type Scenario } from '../../../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';

@@ -8,8 +8,9 @@ import { comparedText } from '../../../../../extras/own-models/party/json-form.t
 import { PartyMachine } from '../../../../../extras/own-models/party/model-party.ts';
 import { TestedRole } from '../../../../../extras/own-models/party/tested-role.ts';
 import { systemPieces } from '../../../../../extras/own-models/system/pieces.ts';
-import { isSystem, systemModel } from '../../../../../extras/own-models/system/system-model.ts';
+import { systemModel } from '../../../../../extras/own-models/system/system-model.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../../model/system/definition.ts';
+import { isSystem } from '../../../../../model/system/definition-schema.ts';
 import { type Reaction, SystemRefused } from '../../../../../model/system/model.ts';
 import type { ConformanceResult } from '../../../../../properties/results/result.ts';
 import { DEFAULT_RUNS } from '../../../../../runs/extras/own-models/party.ts';

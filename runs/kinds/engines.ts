@@ -1,13 +1,16 @@
-/** Every system that can be run: a new one is its own folder, its name in `sims/run/kind.ts`, and its line here. */
+/** Every system that the engines can run, by the name under which plans and failure files know it. Workers load only this list. */
 
 import { OPEN_COMPOSITE } from '../../extras/own-models/drafts-with-roles/system.ts';
 import { OPEN } from '../../extras/own-models/engine/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from '../../extras/own-models/protocol/system.ts';
-import { SAGA_FAMILY, type SagaDraft } from '../../extras/sagas/model/draft.ts';
+import type { SagaDraft } from '../../extras/sagas/model/draft.ts';
 import { SAGA, SagaSystem } from '../../extras/sagas/system/system.ts';
+import { SAGA_SCENES } from '../../extras/sagas/system/verification.ts';
 import type { Draft } from '../../model/composite/draft.ts';
-import { type DelegationDraft, GATE_FAMILY } from '../../model/delegation/draft.ts';
+import type { DelegationDraft } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
+import type { Property } from '../../properties/property.ts';
+import type { Searchable } from '../../sims/model-checker/assembly.ts';
 import { kindOfFailure, type ReadFailure, readFailure } from '../../sims/run/failure-file.ts';
 import { systemInThread } from '../../sims/run/in-thread.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
@@ -15,21 +18,43 @@ import { type ReadPlan, readPlan } from '../../sims/run/plan.ts';
 import type { SentDraft, System } from '../../sims/system.ts';
 import { COMPOSITE, CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { DELEGATION, DelegationSystem } from '../../sims/systems/delegation/system.ts';
-import { familyOf } from './families.ts';
+import { familyOf } from './definitions.ts';
 
-const KINDS = [COMPOSITE, DELEGATION, PROTOCOL, SAGA, OPEN, OPEN_COMPOSITE] as unknown as readonly SystemKind[];
+/** How the model checker searches a kind of act in a comparison. */
+export interface Scenes {
+  /** The member of a setting that has the act. */
+  readonly member: string;
+  readonly safety: readonly Property[];
+  readonly liveness: readonly Property[];
+  searchable(draft: object, act: unknown, bounds: object): Searchable;
+}
+
+interface Engine {
+  readonly kind: object;
+  /** Makes the system of a draft that has come from another thread. Absent if the system is made of functions. */
+  readonly received?: (draft: object) => object;
+  readonly scenes?: Scenes;
+}
+
+export const ENGINES: Readonly<Partial<Record<SystemKind['name'], Engine>>> = {
+  composite: { kind: COMPOSITE, received: (draft) => new CompositeSystem(draft as Draft) },
+  'delegated task': { kind: DELEGATION, received: (draft) => new DelegationSystem(draft as DelegationDraft) },
+  protocol: { kind: PROTOCOL, received: (draft) => new ProtocolSystem(draft as SentProtocol) },
+  saga: { kind: SAGA, received: (draft) => new SagaSystem(draft as SagaDraft), scenes: SAGA_SCENES },
+  system: { kind: OPEN },
+  'open composite': { kind: OPEN_COMPOSITE },
+};
+
+const KINDS = Object.values(ENGINES).map(({ kind }) => kind as SystemKind);
 
 /** The system of a draft as a thread was sent it. */
 export function systemOf(draft: SentDraft): System {
   const kept = systemInThread(draft);
   if (kept !== undefined) return kept;
-  const base = typeof draft === 'string' ? '' : (draft.base ?? '');
-  if (familyOf(base) === GATE_FAMILY) return new DelegationSystem(draft as DelegationDraft) as System;
-  if (familyOf(base) === SAGA_FAMILY) return new SagaSystem(draft as SagaDraft) as System;
-  if (typeof draft !== 'string')
-    return ('protocol' in draft
-      ? new ProtocolSystem(draft as SentProtocol)
-      : new CompositeSystem(draft as Draft)) as unknown as System;
+  if (typeof draft !== 'string') {
+    const name = familyOf(draft.base)?.kind ?? ('protocol' in draft ? 'protocol' : 'composite');
+    return ENGINES[name]?.received?.(draft) as System;
+  }
   const named = systemNamed(draft);
   if (!named.ok) throw new RangeError(`there is no draft ${draft}`);
   return named.value;

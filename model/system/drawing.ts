@@ -1,6 +1,6 @@
 /** Draws a machine as its author has written it: nested and parallel states, with guards, messages and timers. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { actionOf, nodesOf, transitionsOf, triggerOf } from '../../../model/system/chart.ts';
+import { actionOf, nodesOf, transitionsOf, triggerOf } from './chart.ts';
 
 const MAX_SOURCE = 80;
 

@@ -1,0 +1,35 @@
+/** Closes the machines of a protocol's file to tables, which are data and can be sent to other threads. */
+
+import type { InputProblem } from '../../../../model/input.ts';
+import { OMIT } from '../../../../model/machine/omissions.ts';
+import { surplusNotes } from '../../../../model/machine/redraws.ts';
+import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
+import type { ProtocolDefinition } from './definition.ts';
+import { deadHandlersIn } from './names.ts';
+import { EACH_PIECE, type Incomplete, withoutEachPiece } from './pieces.ts';
+import { whenWarnings } from './when-reads.ts';
+
+export interface ProtocolAnswer {
+  readonly protocol: ClosedProtocol;
+  readonly warnings: readonly string[];
+  readonly incomplete?: readonly Incomplete[];
+}
+
+/** `more`: what follows the name of the file, such as `omit=PIECE`. */
+export function protocolAnswer(
+  definition: unknown,
+  more: readonly string[],
+): ProtocolAnswer | { readonly problems: readonly InputProblem[] } {
+  const omitted = more.find((each) => each.startsWith(OMIT))?.slice(OMIT.length);
+  const isEachAsked = omitted === EACH_PIECE;
+  const closed = closedProtocol(definition, isEachAsked ? undefined : omitted);
+  if (!closed.ok) return closed;
+  const protocol = closed.value;
+  const written = definition as ProtocolDefinition;
+  const warnings = [
+    ...deadHandlersIn(written).map(({ text }) => text),
+    ...whenWarnings(written),
+    ...surplusNotes(written),
+  ];
+  return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };
+}

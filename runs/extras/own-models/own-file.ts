@@ -1,0 +1,71 @@
+/** Runs the file of a system or a protocol of one's own. */
+
+import type { ProtocolAnswer } from '../../../extras/own-models/protocol/model/closing.ts';
+import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
+import type { SentProtocol } from '../../../extras/own-models/protocol/system.ts';
+import { textOf } from '../../../model/files/encoding.ts';
+import type { Parsed } from '../../../model/input.ts';
+import { LIMITS, parsed, refused } from '../../../model/input.ts';
+import { OMIT } from '../../../model/machine/omissions.ts';
+import { isSystem } from '../../../model/system/definition-schema.ts';
+import { withImported } from '../../fingerprints/imported-files.ts';
+import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
+import type { NamedFile, Said } from '../../inputs/drafts/draft-file.ts';
+import { fileNamed, readerProgram, said, saidHere } from '../../inputs/drafts/draft-file.ts';
+import type { Loaded } from '../../inputs/drafts/in-process.ts';
+import { definitionIn } from '../../inputs/drafts/in-process.ts';
+import { notice } from '../../notices.ts';
+
+export function protocolFromValue(name: string, definition: object): Parsed<SentProtocol> {
+  const [path = '', ...more] = name.split('+');
+  return protocolIn(saidHere(definition, path, more), { path, file: path, more });
+}
+
+type Code =
+  | (SentProtocol & { readonly incomplete?: readonly Incomplete[] | undefined })
+  | (Loaded & Pick<NamedFile, 'file' | 'more'>);
+
+/** A system or protocol of one's own: `./mine.ts`, or with a piece left out `./mine.ts+omit=participant.working.PREPARE`. */
+export function codeFromFile(name: string): Parsed<Code> {
+  const { path, file, more, bytes } = fileNamed(name);
+  if (!bytes.ok) return bytes;
+  const text = textOf(bytes.value, LIMITS.draftBytes);
+  if (!text.ok) return text;
+  const here = (): Parsed<Code> => {
+    const loaded = definitionIn(path, text.value);
+    return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
+  };
+  /** That saves a process, which would only say that the file must be run here. */
+  const early = looksLikeSystem(path, text.value) ? here() : undefined;
+  if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
+  const answer = said({ path, more, bytes: bytes.value }, readerProgram());
+  return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
+}
+
+/** A file may also take its system from another one, as in `export default twoPhase(8)`. */
+function looksLikeSystem(path: string, text: string): boolean {
+  const definesSystem = (source: string): boolean => /\b(defineSystem|withParameters)\b/.test(source);
+  if (definesSystem(text)) return true;
+  if (/\b(defineProtocol|defineDraft)\b/.test(text)) return false;
+  const imported = withImported([path]).slice(1);
+  return imported.some((file) => definesSystem(textOfFile(file)));
+}
+
+function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<SentProtocol> {
+  if (!answer.ok) return answer;
+  if (!('protocol' in answer.value))
+    return refused(
+      '',
+      'it exports a draft, not a protocol of its own',
+      `check a draft with finality verify --draft ${path}, or finality compare`,
+    );
+  const strange = more.find((each) => !each.startsWith(OMIT));
+  if (strange !== undefined)
+    return refused(
+      `+${strange}`,
+      'a protocol has no switches and no mutations, and no parameters',
+      `leave it out, or use +${OMIT}…; --children sets the number of participants`,
+    );
+  for (const text of answer.value.warnings) notice(`warning: ${file}: ${text}`);
+  return parsed({ name: [file, ...more].join('+'), ...(answer.value as ProtocolAnswer) });
+}

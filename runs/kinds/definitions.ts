@@ -1,0 +1,38 @@
+/** What reads the definitions of each kind of model. The process that runs a draft file loads only this list. */
+
+import { compositeModel } from '../../extras/own-models/drafts-with-roles/model.ts';
+import { protocolAnswer } from '../../extras/own-models/protocol/model/closing.ts';
+import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
+import type { Draft } from '../../model/composite/draft.ts';
+import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import type { Family } from '../../model/family/family.ts';
+import type { InputProblem } from '../../model/input.ts';
+import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+
+/** The drafts whose machines are built for a document. */
+export const FAMILIES = Object.values({
+  gate: GATE_FAMILY,
+  saga: SAGA_FAMILY,
+}) as readonly Family[];
+
+/** Undefined for any name but that of a draft of a family. */
+export const familyOf = (name: unknown): Family | undefined =>
+  FAMILIES.find(({ prefix }) => typeof name === 'string' && name.startsWith(prefix));
+
+interface Readers {
+  /** Closes what `defineProtocol` returns. `more`: what follows the name of the file. */
+  protocol?(
+    definition: unknown,
+    more: readonly string[],
+  ):
+    | { readonly protocol: object; readonly warnings: readonly string[] }
+    | { readonly problems: readonly InputProblem[] };
+  /** Makes the parties of a draft that adds roles, and throws what is wrong with them. */
+  roles?(draft: Draft): void;
+}
+
+export const READERS: Readers = {
+  protocol: protocolAnswer,
+  roles: (draft) => compositeModel(draft, { act: plainAct(2), bounds: CALM, mode: 'run' }),
+};
