@@ -89,7 +89,8 @@ const EDGES = [
 const PURE_IN_RUNS = [
   'runs/authoring.ts',
   'runs/authors',
-  'runs/kinds',
+  'runs/kinds/definitions.ts',
+  'runs/kinds/engines.ts',
   'runs/workers',
   'runs/extras/own-models/generic-searches.ts',
   'runs/extras/own-models/open-comparison.ts',

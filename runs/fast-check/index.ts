@@ -20,7 +20,8 @@ import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.t
 import type { DelegationScenario } from '../../sims/systems/delegation/scenario.ts';
 import { DELEGATION } from '../../sims/systems/delegation/system.ts';
 import { usageError } from '../input-error.ts';
-import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
+import { simulationInputFrom } from '../kinds/index.ts';
+import type { SimulationInput } from '../kinds/kind.ts';
 import type { PlanRun } from '../library/fault-plan.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
 import { onDemand } from '../library/on-demand.ts';

@@ -6,7 +6,7 @@ import type { SystemKind } from '../../sims/run/kind.ts';
 import type { CompositePlanEntry } from '../../sims/systems/composite/plan-entries.ts';
 import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.ts';
 import { usageError } from '../input-error.ts';
-import { simulationInputFrom } from '../inputs/simulation-input.ts';
+import { simulationInputFrom } from '../kinds/index.ts';
 import { PlanRun, type PlanSubject, planSubjectOf } from '../library/fault-plan.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
 import { plansOf } from './plans.ts';

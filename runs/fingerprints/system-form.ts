@@ -1,9 +1,5 @@
 /** The normal form of the test in a system, a protocol or a draft: all but the design, which is what is tested. */
 
-import { OpenSystem } from '../../extras/own-models/engine/system.ts';
-import type { ClosedProtocol } from '../../extras/own-models/protocol/model/closed-protocol.ts';
-import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
-import type { SagaPlan } from '../../extras/sagas/model/plan.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { isObjectPrototype } from '../../model/json/plain-object.ts';
@@ -11,10 +7,7 @@ import { isOfXState } from '../../model/machine/written-parts.ts';
 import type { RoleDefinition, SystemDefinition } from '../../model/system/definition.ts';
 import { idsOf, usualCapacity } from '../../model/system/model.ts';
 import { parametersOf } from '../../model/system/parameters.ts';
-import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
-import type { ReadPlan } from '../../sims/run/plan.ts';
-import { isDocumentName } from '../files.ts';
 import { asked, digestOfAll, filesOfOptions } from './asked-files.ts';
 import { meaningOf } from './closure.ts';
 import { inDepth } from './in-depth.ts';
@@ -22,7 +15,9 @@ import { scriptsOf } from './internals.ts';
 import { formOf, shortDigest } from './test-form.ts';
 
 /** The design with what follows from it, names, and a symmetry that the engine tests. */
-const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked|spare)', 'roles.*.(machine|durable|symmetric)');
+export const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked|spare)', 'roles.*.(machine|durable|symmetric)');
+
+type Invariant = Readonly<Record<'stands' | 'without', readonly string[]>>;
 
 type Entry = readonly [name: string, digest: string];
 
@@ -39,7 +34,7 @@ function entriesOf(name: string, value: unknown, file: string): readonly Entry[]
 }
 
 /** Items under their names, so that their order does not count. Undefined if there are none. */
-function named<Item>(
+export function digestsByName<Item>(
   items: readonly Item[],
   entryOf: (item: Item, index: number) => readonly [string, unknown],
   file = '',
@@ -52,7 +47,7 @@ function named<Item>(
 }
 
 /** `readsOthers` only turns a warning off. */
-const withoutMark = (happening: object): object =>
+export const withoutMark = (happening: object): object =>
   'when' in happening
     ? Object.fromEntries(Object.entries(happening).filter(([field]) => field !== 'readsOthers'))
     : happening;
@@ -63,11 +58,11 @@ function ofRole(name: string, role: RoleDefinition, file: string): object {
   return {
     ...role,
     count,
-    input: named(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)], file),
-    invokes: named(Object.entries(role.invokes ?? {}), (entry) => entry, file),
-    spontaneous: named(spontaneous, byType, file),
-    faults: named(faults, byType, file),
-    ends: typeof role.ends === 'function' ? named([role.ends], (ends) => ['where', ends], file) : role.ends,
+    input: digestsByName(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)], file),
+    invokes: digestsByName(Object.entries(role.invokes ?? {}), (entry) => entry, file),
+    spontaneous: digestsByName(spontaneous, byType, file),
+    faults: digestsByName(faults, byType, file),
+    ends: typeof role.ends === 'function' ? digestsByName([role.ends], (ends) => ['where', ends], file) : role.ends,
   };
 }
 
@@ -100,8 +95,8 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
     network: { ...network, loses, repeats, timely, reorders: order === 'none', extraCapacity },
     faults: Object.fromEntries(Object.entries(faults).filter(([, times]) => JSON.stringify(times) !== '{}')),
     ...(within && Object.fromEntries(entriesOf('within', within, file))),
-    properties: named(Object.entries(properties), (entry) => entry, file),
-    observers: named(
+    properties: digestsByName(Object.entries(properties), (entry) => entry, file),
+    observers: digestsByName(
       Object.entries(definition.observers ?? {}),
       ([name, machine]) => [name, ofObserver(machine)],
       file,
@@ -110,41 +105,23 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
   return formOf(members, LEFT_OUT);
 }
 
-function formOfProtocol(protocol: ClosedProtocol): TestForm {
-  const [events, mishaps] = [protocol.events, protocol.mishaps].map((all) =>
-    named(all, (each) => [each.name, withoutMark(each)]),
-  );
-  const properties = named(protocol.properties, ({ id, rule: _, ...conditions }) => [id, conditions]);
-  return formOf({ ...protocol, events, mishaps, properties }, LEFT_OUT);
-}
-
 /**
  * The document is the test of a draft of one's own, whose switches the judges read. Under a draft whose name says all, the document is
  * what is tested, and only its invariants count.
  */
 export function formOfDraft(draft: Draft | FamilyDraft, document?: unknown): TestForm | undefined {
-  const { invariants: all, ...rest }: Partial<SagaPlan> = Object(document);
+  const { invariants: all, ...rest }: { readonly invariants?: readonly Invariant[] } = Object(document);
   const invariants =
     all &&
     formOf({
-      invariants: named(all, (each) => [[...each.stands, 'without', ...each.without].join(' ').slice(0, 128), each]),
+      invariants: digestsByName(all, (each) => [
+        [...each.stands, 'without', ...each.without].join(' ').slice(0, 128),
+        each,
+      ]),
     });
   const { written } = draft;
   if (written === undefined) return invariants;
   const open = 'open' in draft ? draft.open : {};
   const own = formOfDefinition({ roles: {}, properties: {}, ...open } as SystemDefinition, draft.name, true);
   return { ...formOf({ 'extends or switches': written.from, document: rest }), ...invariants, ...own };
-}
-
-export function formOfSystem(system: object, document?: unknown): TestForm | undefined {
-  if (system instanceof ProtocolSystem) return formOfProtocol(system.sent.protocol);
-  if (system instanceof OpenSystem) return system.definition && formOfDefinition(system.definition, system.name);
-  return 'draft' in system ? formOfDraft(system.draft as Draft | FamilyDraft, document) : undefined;
-}
-
-/** Of a scenario file, all but the faults and limits that the effort of a campaign bounds. */
-export function formOfCampaign({ system, plan }: ReadPlan, faults = ''): TestForm | undefined {
-  if (!isDocumentName(faults)) return formOfSystem(system, plan.act);
-  const bounded = pathsLike(`scenario.(faults|${SCENARIO_LIMITS.join('|')})`);
-  return { ...formOfSystem(system, plan.act), ...formOf({ scenario: plan.scenarios }, bounded) };
 }

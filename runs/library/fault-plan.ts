@@ -18,7 +18,7 @@ import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import { taskPlanLanguage } from '../../sims/systems/delegation/simulated/planned-faults.ts';
 import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
 import { orThrow, usageError } from '../input-error.ts';
-import type { SimulationInput } from '../inputs/simulation-input.ts';
+import type { SimulationInput } from '../kinds/kind.ts';
 import { firstViolation, propertiesNamed, stepsOf } from './single-run.ts';
 
 /** A list of entries. A YAML file must be a mapping, so the list may also be the only field, `plan`. */

@@ -22,7 +22,8 @@ import { provableComposite } from '../../sims/systems/composite/proved/provable.
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 import { TakenTransitions } from '../authors/claims/taken-transitions.ts';
 import { ownFrom } from '../extras/own-models/own-system.ts';
-import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
+import { formOfSystem } from '../extras/own-models/system-form.ts';
+import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';

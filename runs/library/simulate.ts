@@ -1,9 +1,5 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
 
-import { someTrySucceeds } from '../../conformance/io/bounded-tries.ts';
-import { OpenSystem } from '../../extras/own-models/engine/system.ts';
-import { vacuityWarnings } from '../../extras/own-models/engine/vacuity.ts';
-import { SystemRefused } from '../../model/system/model.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
 import { journaled } from '../../sims/run/block-journal.ts';
@@ -18,15 +14,14 @@ import { traceLines } from '../../sims/run/trace-lines.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { shownName } from '../files.ts';
-import { formOfCampaign } from '../fingerprints/system-form.ts';
+import { formOfCampaign } from '../fingerprints/campaign-form.ts';
 import { usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
-import { isOwnModel } from '../inputs/drafts/draft-file.ts';
-import { isTask } from '../inputs/input-kind.ts';
 import { draftOf } from '../inputs/recorded-system.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
-import { type SimulationInput, simulationInputFrom } from '../inputs/simulation-input.ts';
+import { kindRecordedAs, modelKindOf } from '../kinds/index.ts';
+import type { SimulationInput } from '../kinds/kind.ts';
 import { notice } from '../notices.ts';
 import { headerOf, type OpenRun } from '../store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/results.ts';
@@ -41,7 +36,6 @@ export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', min
 
 /** Small enough for a kill, a budget or a shard to cost little. */
 const BLOCK_RUNS = 2_000;
-const MIN_RUNS_FOR_VACUITY = 1_000;
 
 export interface TraceOptions extends SettingOptions {
   /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
@@ -144,15 +138,9 @@ export function runOfPlan(
 }
 
 function subjectOf(asked: Given, options: TraceOptions): SimulationInput {
-  const { file, draft } = asked;
-  if (isTask(file, draft)) refuseIdle(options, 'a delegated task', (option) => option === 'despiteLint');
-  if (isOwnModel(file))
-    refuseIdle(
-      options,
-      "a system or protocol of one's own",
-      (option) => option === 'despiteLint' || option === 'draft',
-    );
-  return simulationInputFrom(file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
+  const kind = modelKindOf(asked.file, asked.draft);
+  refuseIdle(options, kind.called, (option) => kind.idleInSimulation.includes(option));
+  return kind.simulation(asked.file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
 }
 
 export function planFrom(asked: Given, options: PlanOptions): ReadPlan {
@@ -201,18 +189,7 @@ export async function runCampaign(
     });
   });
   if (idle !== undefined && !interrupted) notice(`note: ${idle}`);
-  const { model, tables } = system instanceof OpenSystem ? system.compiled : {};
-  for (const warning of model?.warnings?.() ?? []) notice(`warning: ${warning}`);
-  const blindSpot = found.length === 0 ? model?.blindSpot?.() : undefined;
-  const certain = blindSpot && model?.blindSpot?.(true);
-  if (certain !== undefined) throw new SystemRefused(certain);
-  if (blindSpot !== undefined) notice(`warning: in these runs ${blindSpot}`);
-  /** A few runs reach too few states, and a campaign whose blocks all come from records has reached none here. */
-  const hasManyStates =
-    tables !== undefined && result.runs >= MIN_RUNS_FOR_VACUITY && tables.rows.length > tables.parties.length;
-  if (hasManyStates && found.length === 0)
-    for (const warning of vacuityWarnings(tables, someTrySucceeds).values())
-      notice(`warning: after these runs ${warning}`);
+  kindRecordedAs(plan.kind).afterCampaign?.(system, result.runs, found.length > 0);
   if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
   const report = { kind: 'campaign', result, interrupted } as const;
   const failures = found.map(({ failure }) => failure);

@@ -22,8 +22,9 @@ import { verifying } from '../../sims/systems/composite/model-checked/verificati
 import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
 import { ownSystemFrom } from '../extras/own-models/own-system.ts';
+import { formOfSystem } from '../extras/own-models/system-form.ts';
 import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from '../extras/sagas/saga.ts';
-import { formOfDraft, formOfSystem } from '../fingerprints/system-form.ts';
+import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { type Count, choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';

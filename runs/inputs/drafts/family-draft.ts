@@ -76,3 +76,7 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
   if (draft.written === undefined) notice(`note: ${name} is ${draft.name}`);
   return draft;
 }
+
+/** The name of a built-in draft tells its kind. That of a file does not, even if it begins like one. */
+export const kindOfDraft = (draft: string): Family['kind'] | undefined =>
+  isDraftFile(draft) ? undefined : familyOf(draft)?.kind;

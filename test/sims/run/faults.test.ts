@@ -1,7 +1,7 @@
 /** The simulators of composites, tasks and sagas count their faults, and a fault that was asked for must strike. */
 import { describe, expect, test } from 'vitest';
 import { checksOf } from '../../../reports/index.ts';
-import { simulationInputFrom } from '../../../runs/inputs/simulation-input.ts';
+import { simulationInputFrom } from '../../../runs/kinds/index.ts';
 import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { blockValue, readBlock } from '../../../sims/run/block-journal.ts';
 import { addBlocks, type BlockResult, Campaign } from '../../../sims/run/campaign.ts';

@@ -4,7 +4,7 @@ import { EXIT } from '../../../../runs/exit-code.ts';
 import { enqueueCampaign } from '../../../../runs/extras/campaigns/campaigns.ts';
 import { type DatabaseChoice, withDatabase } from '../../../../runs/extras/campaigns/database.ts';
 import { install } from '../../../../runs/extras/campaigns/tables.ts';
-import { formOfCampaign } from '../../../../runs/fingerprints/system-form.ts';
+import { formOfCampaign } from '../../../../runs/fingerprints/campaign-form.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { given } from '../../../../runs/library/given.ts';
 import { type PlanOptions, planFrom } from '../../../../runs/library/simulate.ts';

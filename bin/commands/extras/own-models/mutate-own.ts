@@ -14,8 +14,8 @@ import {
   protocolMutants,
   systemMutants,
 } from '../../../../runs/extras/own-models/protocol-pieces.ts';
+import { formOfSystem } from '../../../../runs/extras/own-models/system-form.ts';
 import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
-import { formOfSystem } from '../../../../runs/fingerprints/system-form.ts';
 import { orThrow, usageError } from '../../../../runs/input-error.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';

@@ -1,0 +1,65 @@
+/** A system or a protocol that the user has written in code, and the drafts of composites that add roles or properties. */
+
+import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
+import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
+import { OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { openScenariosNamed } from '../../../extras/own-models/engine/scenario.ts';
+import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { vacuityWarnings } from '../../../extras/own-models/engine/vacuity.ts';
+import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
+import { SystemRefused } from '../../../model/system/model.ts';
+import type { System } from '../../../sims/system.ts';
+import { EXIT } from '../../exit.ts';
+import { orThrow } from '../../input-error.ts';
+import { compositeFrom } from '../../inputs/composite-file.ts';
+import { isOwnModel } from '../../inputs/drafts/draft-file.ts';
+import type { GenericEngine, ModelKind } from '../../kinds/kind.ts';
+import { notice } from '../../notices.ts';
+import { ownSystemFrom } from './own-system.ts';
+import { formOfSystem } from './system-form.ts';
+
+const MIN_RUNS_FOR_VACUITY = 1_000;
+
+function noteBlindSpots(system: System, runs: number, hasFailures: boolean): void {
+  if (!(system instanceof OpenSystem)) return;
+  const { model, tables } = system.compiled;
+  for (const warning of model.warnings?.() ?? []) notice(`warning: ${warning}`);
+  if (hasFailures) return;
+  const blindSpot = model.blindSpot?.();
+  const certain = blindSpot && model.blindSpot?.(true);
+  if (certain !== undefined) throw new SystemRefused(certain);
+  if (blindSpot !== undefined) notice(`warning: in these runs ${blindSpot}`);
+  /** A few runs reach too few states, and a campaign whose blocks all come from records has reached none here. */
+  if (runs < MIN_RUNS_FOR_VACUITY || tables.rows.length <= tables.parties.length) return;
+  for (const warning of vacuityWarnings(tables, someTrySucceeds).values())
+    notice(`warning: after these runs ${warning}`);
+}
+
+export const OWN_KIND: ModelKind = {
+  name: 'own model',
+  called: "a system or protocol of one's own",
+  recordedAs: ['protocol', 'system'],
+  accepts: isOwnModel,
+  idleInSimulation: ['despiteLint', 'draft'],
+  simulation(file, { faults, inline }) {
+    const own = ownSystemFrom(file, inline?.document);
+    const system = own as unknown as System;
+    const scenarios = orThrow('', openScenariosNamed(faults), EXIT.usage);
+    if (!(own instanceof ProtocolSystem)) return { kind: 'system', system, act: {}, scenarios };
+    return { kind: 'protocol', system, act: { participants: own.sent.protocol.participants }, scenarios };
+  },
+  afterCampaign: noteBlindSpots,
+  recordedSystem: ({ draft, definition, foundIn }) => ownSystemFrom(draft, definition, foundIn) as unknown as System,
+  formOf: formOfSystem,
+};
+
+export const GENERIC_ENGINE: GenericEngine = {
+  simulation(file, asked, options) {
+    const named = orThrow('', openScenariosNamed(options.faults), EXIT.usage);
+    const { act, draft } = compositeFrom(file, asked, options);
+    const system = new OpenCompositeSystem(draft) as System;
+    notice(`note: TB is not judged: ${NO_CLOCK}`);
+    return { kind: 'open composite', system, act, scenarios: scenariosFor(draft, act, named) };
+  },
+  system: (draft) => new OpenCompositeSystem(draft) as System,
+};

@@ -1,0 +1,27 @@
+/** The workflow of a saga, under a draft of sagas. */
+
+import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
+import { sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
+import type { System } from '../../../sims/system.ts';
+import { EXIT } from '../../exit.ts';
+import { orThrow } from '../../input-error.ts';
+import { kindOf } from '../../inputs/document-file.ts';
+import { kindOfDraft } from '../../inputs/drafts/family-draft.ts';
+import type { ModelKind } from '../../kinds/kind.ts';
+import { sagaSystemFrom, sagaUnder } from './saga.ts';
+
+export const SAGA_KIND: ModelKind = {
+  name: 'saga',
+  called: 'a saga',
+  recordedAs: ['saga'],
+  accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
+  idleInSimulation: [],
+  simulation(file, options) {
+    const act = sagaUnder(file, options);
+    const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
+    const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
+    return { kind: 'saga', system: system as System, act, scenarios };
+  },
+  recordedSystem: ({ draft, acts, definition }) =>
+    sagaSystemFrom(draft, acts as readonly SagaPlan[], definition) as System,
+};

@@ -1,0 +1,33 @@
+/** A composite act under a draft of the Internet-Draft. */
+
+import type { System } from '../../sims/system.ts';
+import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import { usageError } from '../input-error.ts';
+import { compositeFrom } from '../inputs/composite-file.ts';
+import { draftFrom, scenariosFrom } from '../inputs/documents.ts';
+import type { GenericEngine, ModelKind } from './kind.ts';
+
+/** Refuses a draft that needs the generic engine if the list of kinds has none. */
+export function required(engine: GenericEngine | undefined): GenericEngine {
+  if (engine === undefined) throw usageError('a draft with roles or properties of its own needs extras/own-models');
+  return engine;
+}
+
+export const compositeKind = ({ genericEngine }: { readonly genericEngine?: GenericEngine }): ModelKind => ({
+  name: 'composite',
+  called: 'a composite',
+  recordedAs: ['composite', 'open composite'],
+  accepts: () => true,
+  idleInSimulation: [],
+  simulation(file, options) {
+    const asked = draftFrom(options.draft, options.inline?.definition);
+    if (asked.open !== undefined) return required(genericEngine).simulation(file, asked, options);
+    const scenarios = scenariosFrom(options.faults);
+    const { act, draft } = compositeFrom(file, asked, options);
+    return { kind: 'composite', system: new CompositeSystem(draft) as System, act, scenarios };
+  },
+  recordedSystem: ({ kind, draft, definition }) =>
+    kind === 'open composite'
+      ? required(genericEngine).system(draftFrom(draft, definition, true))
+      : (new CompositeSystem(draftFrom(draft, definition)) as System),
+});

@@ -1,0 +1,27 @@
+/** A task that one organization delegates to another, under a draft of the delegation gate. */
+
+import type { System } from '../../sims/system.ts';
+import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
+import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
+import { EXIT } from '../exit.ts';
+import { orThrow } from '../input-error.ts';
+import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
+import { kindOf } from '../inputs/document-file.ts';
+import { kindOfDraft } from '../inputs/drafts/family-draft.ts';
+import type { ModelKind } from './kind.ts';
+
+export const TASK_KIND: ModelKind = {
+  name: 'delegated task',
+  called: 'a delegated task',
+  recordedAs: ['delegated task'],
+  accepts: (file, draft) => kindOfDraft(draft) === 'delegated task' || kindOf(file) === 'task',
+  idleInSimulation: ['despiteLint'],
+  simulation(file, { draft, faults, inline }) {
+    const act = delegationFrom(file, inline?.document);
+    const system = delegationSystemFrom(draft, [act], inline?.definition);
+    const scenarios = orThrow('', delegationScenariosNamed(faults), EXIT.usage);
+    return { kind: 'delegated task', system: system as System, act, scenarios };
+  },
+  recordedSystem: ({ draft, acts, definition }) =>
+    delegationSystemFrom(draft, acts as readonly Delegation[], definition) as System,
+};

@@ -1,0 +1,31 @@
+/** Every kind of model. The README beside this file says what a new one needs. */
+
+import type { SystemKind } from '../../sims/run/kind.ts';
+import { GENERIC_ENGINE, OWN_KIND } from '../extras/own-models/kind.ts';
+import { SAGA_KIND } from '../extras/sagas/kind.ts';
+import { compositeKind } from './composite.ts';
+import { TASK_KIND } from './delegated-task.ts';
+import type { ModelKind, SimulationInput, SimulationOptions } from './kind.ts';
+
+export const COMPOSITE_KIND: ModelKind = compositeKind({
+  genericEngine: GENERIC_ENGINE,
+});
+
+/** The first kind that accepts an input gets it, so the order is behaviour. */
+export const MODEL_KINDS: readonly ModelKind[] = Object.values({
+  own: OWN_KIND,
+  saga: SAGA_KIND,
+  task: TASK_KIND,
+  composite: COMPOSITE_KIND,
+});
+
+/** The kind that a command's FILE and `--draft` ask for. */
+export const modelKindOf = (file: string, draft = ''): ModelKind =>
+  MODEL_KINDS.find((kind) => kind.accepts(file, draft)) ?? COMPOSITE_KIND;
+
+export const kindRecordedAs = (name: SystemKind['name'] | undefined): ModelKind =>
+  MODEL_KINDS.find(({ recordedAs }) => recordedAs.some((each) => each === name)) ?? COMPOSITE_KIND;
+
+/** Reads what `sim` is asked to run. From here on, all kinds of input are treated alike. */
+export const simulationInputFrom = (file: string, options: SimulationOptions): SimulationInput =>
+  modelKindOf(file, options.draft).simulation(file, options);

@@ -1,0 +1,59 @@
+/** What the commands know of a kind of model. */
+
+import type { Draft } from '../../model/composite/draft.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
+import type { SystemKind } from '../../sims/run/kind.ts';
+import type { AnyScenario, System } from '../../sims/system.ts';
+import type { ReadingOptions } from '../inputs/composite-file.ts';
+
+export interface SimulationInput {
+  /** The name by which plans and records know the engine and the kind of act. */
+  readonly kind: SystemKind['name'];
+  /** The machines and the properties. */
+  readonly system: System;
+  /** The one transaction that they carry out. */
+  readonly act: unknown;
+  /** The faults under which they do. */
+  readonly scenarios: readonly AnyScenario[];
+}
+
+export interface SimulationOptions extends ReadingOptions {
+  readonly draft: string;
+  readonly faults: string;
+}
+
+/** What a record, a saved failure or a queued job says of its system. */
+export interface Recorded {
+  readonly kind: SystemKind['name'] | undefined;
+  /** The name of a built-in draft or of a file, and the draft's definition if it was given as a value. */
+  readonly draft: string;
+  readonly definition: object | undefined;
+  /** The transactions that were run. */
+  readonly acts: readonly unknown[];
+  /** The name that the system had in a saved failure. */
+  readonly foundIn: string | undefined;
+}
+
+export interface ModelKind {
+  readonly name: string;
+  /** As in "--draft would do nothing for …". */
+  readonly called: string;
+  /** The names by which plans and records know its systems. */
+  readonly recordedAs: readonly SystemKind['name'][];
+  /** Whether a command's FILE and `--draft` ask for this kind. */
+  accepts(file: string, draft: string): boolean;
+  /** The options of `sim` that it refuses. */
+  readonly idleInSimulation: readonly string[];
+  simulation(file: string, options: SimulationOptions): SimulationInput;
+  /** Gives notice of what the runs of a campaign could not have found. */
+  afterCampaign?(system: System, runs: number, hasFailures: boolean): void;
+  recordedSystem(recorded: Recorded): System;
+  /** What a policy holds later runs to. The default is the form of the system's draft. */
+  formOf?(system: System): TestForm | undefined;
+}
+
+/** Runs a composite whose draft adds roles or properties. */
+export interface GenericEngine {
+  simulation(file: string, draft: Draft, options: SimulationOptions): SimulationInput;
+  system(draft: Draft): System;
+}
