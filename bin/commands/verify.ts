@@ -1,15 +1,15 @@
 /** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
 
 import { Command, Option } from 'commander';
-import { SAGA_MISHAPS } from '../../extras/sagas/system/bounds.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
+import { MODEL_KINDS } from '../../runs/kinds/index.ts';
+import { verify } from '../../runs/library/verify.ts';
 import {
   VERIFY_DEFAULTS as DEFAULTS,
   ORDERS,
   SYSTEM_RUNS,
   type VerifyOptions,
-  verify,
-} from '../../runs/library/verify.ts';
+} from '../../runs/library/verify-options.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
 import { type Reporting, setOption, typed, withReporting } from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
@@ -66,8 +66,7 @@ assumptions that the draft makes. A violation under --without is shown as a warn
 
 The search of a system of one's own is cross-checked by ${SYSTEM_RUNS} seeded runs, or as many as --runs says. A violation there counts.
 
-A workflow has other names: ${SAGA_MISHAPS.join(', ')}.
-Its errors and bounces are searched only if they are named. Its messages may be late, repeated or lost in any case.
+${MODEL_KINDS.flatMap(({ allowHelp }) => allowHelp ?? []).join('\n\n')}
 
 Exit codes: 0 complete, and every required property passed; 1 a property is violated, or the lint refuses the document;
 2 not complete, or a required property was not exercised; 64 usage; 65 bad input; 70 internal error; 130 interrupted: what

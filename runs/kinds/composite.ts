@@ -30,4 +30,6 @@ export const compositeKind = ({ genericEngine }: { readonly genericEngine?: Gene
     kind === 'open composite'
       ? required(genericEngine).system(draftFrom(draft, definition, true))
       : (new CompositeSystem(draftFrom(draft, definition)) as System),
+  searches: async () =>
+    (await import('./composite-searches.ts')).compositeSearches(() => required(genericEngine).searches()),
 });

@@ -24,4 +24,5 @@ export const TASK_KIND: ModelKind = {
   },
   recordedSystem: ({ draft, acts, definition }) =>
     delegationSystemFrom(draft, acts as readonly Delegation[], definition) as System,
+  searches: async () => (await import('./task-searches.ts')).TASK_SEARCHES,
 };

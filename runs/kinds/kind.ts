@@ -5,6 +5,7 @@ import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { ReadingOptions } from '../inputs/composite-file.ts';
+import type { GenericSearches, Searches } from './searches.ts';
 
 export interface SimulationInput {
   /** The name by which plans and records know the engine and the kind of act. */
@@ -50,10 +51,14 @@ export interface ModelKind {
   recordedSystem(recorded: Recorded): System;
   /** What a policy holds later runs to. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
+  searches(): Promise<Searches>;
+  /** For the help of `verify`, if `--allow` has other names than for a composite. */
+  readonly allowHelp?: string;
 }
 
 /** Runs a composite whose draft adds roles or properties. */
 export interface GenericEngine {
   simulation(file: string, draft: Draft, options: SimulationOptions): SimulationInput;
   system(draft: Draft): System;
+  searches(): Promise<GenericSearches>;
 }

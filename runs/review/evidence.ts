@@ -2,7 +2,8 @@
 import type { ReviewEvidence } from '../../properties/results/findings.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { packaged, STRICT_EXAMPLE } from '../inputs/examples.ts';
-import { type VerifyOptions, verificationOf } from '../library/verify.ts';
+import { verificationOf } from '../library/verify.ts';
+import type { VerifyOptions } from '../library/verify-options.ts';
 
 export interface Search {
   /** The property that is violated, and that the repair restores. */

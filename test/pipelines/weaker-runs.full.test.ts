@@ -8,7 +8,8 @@ import { type EffectsOptions, testEffects } from '../../runs/extras/effects.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import { simulate } from '../../runs/library/simulate.ts';
-import { type VerifyOptions, verify } from '../../runs/library/verify.ts';
+import { verify } from '../../runs/library/verify.ts';
+import type { VerifyOptions } from '../../runs/library/verify-options.ts';
 import { SCENARIOS } from '../../sims/composite/scenario.ts';
 import { example, folder } from '../bin/folder.ts';
 

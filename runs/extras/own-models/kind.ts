@@ -51,6 +51,7 @@ export const OWN_KIND: ModelKind = {
   afterCampaign: noteBlindSpots,
   recordedSystem: ({ draft, definition, foundIn }) => ownSystemFrom(draft, definition, foundIn) as unknown as System,
   formOf: formOfSystem,
+  searches: async () => (await import('./searches.ts')).OWN_SEARCHES,
 };
 
 export const GENERIC_ENGINE: GenericEngine = {
@@ -62,4 +63,5 @@ export const GENERIC_ENGINE: GenericEngine = {
     return { kind: 'open composite', system, act, scenarios: scenariosFor(draft, act, named) };
   },
   system: (draft) => new OpenCompositeSystem(draft) as System,
+  searches: async () => (await import('./searches.ts')).GENERIC_SEARCHES,
 };

@@ -1,0 +1,85 @@
+/** The searches of a system or a protocol of one's own, and of a draft that adds roles or properties. */
+
+import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
+import { verifyingOpenDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
+import { NO_DEADLOCK } from '../../../extras/own-models/engine/deadlock-verdict.ts';
+import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import type { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
+import { MOST_PARTICIPANTS } from '../../../extras/own-models/protocol/system.ts';
+import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
+import { classified } from '../../../reports/policy/plan-members.ts';
+import type { Limits } from '../../../sims/model-checker/verification.ts';
+import type { Verified } from '../../../sims/model-checker/verified.ts';
+import { usageError } from '../../input-error.ts';
+import { integerFrom } from '../../inputs/documents.ts';
+import type { GenericSearches, Search, Searches } from '../../kinds/searches.ts';
+import type { VerifySettings } from '../../library/verify-options.ts';
+import { refuseAllBut, SYSTEM_RUNS } from '../../library/verify-options.ts';
+import { ownSystemFrom } from './own-system.ts';
+import { formOfSystem } from './system-form.ts';
+
+export const OWN_SEARCHES: Searches = {
+  verifier({ file, inline }, options) {
+    const own = ownSystemFrom(file, inline.document);
+    if (own instanceof OpenSystem) {
+      refuseAllBut(options, "a system of one's own", ['symmetry', 'liveness', 'closure', 'deadlock', 'runs']);
+      return (settings, limits) => openSearch(own, { ...settings, runs: options.runs ?? SYSTEM_RUNS }, limits);
+    }
+    refuseAllBut(options, "a protocol of one's own", ['children', 'symmetry', 'deadMessages']);
+    return (settings, limits) => protocolSearch(own, settings, limits);
+  },
+};
+
+export const GENERIC_SEARCHES: GenericSearches = {
+  verifying: (draft, act, bounds, options) =>
+    verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }),
+};
+
+/** `check` cannot judge the traces of an own model, because its properties are in its own file. */
+const withoutTraces = (verified: Verified): Verified => ({ ...verified, traces: [] });
+
+function openSearch(
+  system: OpenSystem,
+  { symmetry, closure, deadlock = false, runs }: VerifySettings,
+  limits: Limits,
+): Search {
+  if (deadlock && system.properties.some(({ id }) => id === NO_DEADLOCK.id))
+    throw usageError(`--deadlock adds the property ${NO_DEADLOCK.id}: give the one in ${system.name} another name`);
+  const settings = { symmetry, liveness: closure, ...limits };
+  const crossCheckRuns = integerFrom('--runs', runs, 0, 1_000_000);
+  return {
+    plan: classified('verification', {
+      draft: system.name,
+      settings: { ...settings, runs: crossCheckRuns, ...(deadlock && { deadlock }) },
+    }),
+    test: formOfSystem(system),
+    reported: withoutTraces,
+    slices: verifyingOpen(system, {
+      ...settings,
+      crossCheckRuns,
+      deadlock: deadlock ? 'fails' : 'warns',
+      namesIdleHandlers: true,
+      refusesHiddenState: true,
+      madeUpTries: someTrySucceeds,
+    }),
+  };
+}
+
+function protocolSearch(
+  system: ProtocolSystem,
+  { children, symmetry, deadMessages }: VerifySettings,
+  limits: Limits,
+): Search {
+  const participants =
+    children === undefined
+      ? system.sent.protocol.participants
+      : integerFrom('--children', children, 1, MOST_PARTICIPANTS);
+  const settings = { participants, symmetry, deadMessages, ...limits };
+  return {
+    plan: classified('verification', { draft: system.name, settings }),
+    test: formOfSystem(system),
+    reported: withoutTraces,
+    slices: verifyingProtocol(system, settings),
+  };
+}

@@ -1,0 +1,123 @@
+/** The searches of a composite. */
+
+import type { VerificationResult } from '../../properties/results/result.ts';
+import { quoted, withOptions } from '../../reports/index.ts';
+import { classified } from '../../reports/policy/plan-members.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import type { ClosureScope } from '../../sims/model-checker/closure.ts';
+import type { Limits } from '../../sims/model-checker/verification.ts';
+import type { Verified } from '../../sims/model-checker/verified.ts';
+import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
+import { formOfDraft } from '../fingerprints/system-form.ts';
+import { usageError } from '../input-error.ts';
+import { choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { STRICT_EXAMPLE } from '../inputs/examples.ts';
+import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
+import type { Given } from '../library/given.ts';
+import { refuseIdle } from '../library/given.ts';
+import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
+import { ORDERS, VERIFY_DEFAULTS } from '../library/verify-options.ts';
+import { notice } from '../notices.ts';
+import type { GenericSearches, Search, Searches } from './searches.ts';
+
+/** Each costs some kilobytes: it holds every step with everything that is said on it. */
+const MAX_GRAPH_STATES = 400_000;
+
+type LoadGeneric = () => Promise<GenericSearches>;
+
+export const compositeSearches = (generic: LoadGeneric): Searches => ({
+  verifier(asked, options) {
+    refuseIdle(options, 'a composite', (option) => option === 'deadlock');
+    const reported = (verified: Verified): Verified => {
+      if (verified.withoutEffect !== undefined) notice(`note: ${verified.withoutEffect}`);
+      return { ...verified, result: withEndlessRunsRepeated(verified.result, asked, options) };
+    };
+    return async (settings, limits) => ({ ...(await compositeSearch(settings, limits, generic)), reported });
+  },
+});
+
+async function compositeSearch(
+  options: VerifySettings,
+  { mostStates, mostBytes }: Limits,
+  generic: LoadGeneric,
+): Promise<Search> {
+  refuseUnknownFaults(options.allow);
+  const asked = draftFrom(options.draft, options.inline.definition);
+  const isOpen = asked.written?.isOpen === true;
+  /** Roles multiply the states, and the example has three children. */
+  const sized = isOpen && options.file === STRICT_EXAMPLE ? { children: 2, ...options } : options;
+  const { act, draft } = exploredAct(options.file, asked, sized);
+  const bounds = boundsFrom(options, draft);
+  const settings = {
+    order: ORDERS[choiceFrom('--order', options.order, ['steps', 'registry', 'depth'])],
+    symmetry: options.symmetry,
+    deadMessages: options.deadMessages,
+    packed: options.packing,
+    mostStates,
+    mostGraphStates: MAX_GRAPH_STATES,
+    closure: closureFrom(options, bounds.composites),
+    runs: integerFrom('--runs', options.runs, 0, 1_000_000),
+    mostBytes,
+    ...(options.proofs === false && { searchAlone: true as const }),
+  };
+  const plan = classified('verification', { draft: draft.name, act, bounds, settings });
+  const test = formOfDraft(draft, act);
+  const unchecked = draft.written?.unchecked;
+  const model = modelWords(options.file, act);
+  if (draft.open === undefined)
+    return { plan, test, model, unchecked, slices: verifying(draft, act, bounds, settings) };
+  if (bounds.composites === 2 || options.without !== undefined)
+    throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
+  const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
+  return {
+    plan,
+    test,
+    model,
+    unchecked,
+    slices: (await generic()).verifying(draft, act, bounds, { ...settings, oneKindAtATime }),
+  };
+}
+
+function modelWords(file: string, { compositeId, children }: Act): string {
+  const document = file === STRICT_EXAMPLE ? 'the built-in example' : `the composite ${compositeId}`;
+  const names = children.map(({ child }) => child);
+  if (names.length === 1) return `${document}, with the child ${names[0]}`;
+  return `${document}, with the children ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+function closureFrom({ liveness, closure, without }: VerifySettings, composites: number): ClosureScope {
+  const isWithinBounds = liveness === true || without !== undefined;
+  if (isWithinBounds && composites === 2) refuseBesideTwoComposites('--liveness');
+  if (isWithinBounds && !closure)
+    throw usageError('--no-closure beside --liveness or --without: leave one of them out');
+  if (!isWithinBounds) return { kind: closure ? 'small' : 'left out' };
+  const dropped = without === undefined ? [] : without.split(',').map((each) => each.trim());
+  const unknown = dropped.find((each) => !['A5', 'A6', 'A7'].includes(each));
+  if (unknown !== undefined)
+    throw usageError(`--without ${without}: ${unknown} is none of A5, A6, A7 (--allow stop drops A4)`);
+  const fairness = { A5: !dropped.includes('A5'), A6: !dropped.includes('A6'), A7: !dropped.includes('A7') };
+  return { kind: 'within the bounds', fairness };
+}
+
+/** A trace is finite, so `check` cannot see in it that a run never ends. Only the search shows that again. */
+function withEndlessRunsRepeated(
+  result: VerificationResult,
+  { file, draft }: Given,
+  options: VerifyOptions,
+): VerificationResult {
+  const { children, allow, logAccess, liveness, without, despiteLint } = options;
+  const flags = withOptions({
+    draft,
+    children: children?.toString(),
+    allow,
+    'log-access': logAccess,
+    liveness,
+    without,
+    'despite-lint': despiteLint,
+  });
+  const document = file === STRICT_EXAMPLE ? '' : `${quoted(file)} `;
+  const replay = `finality verify ${document}${flags.options}`;
+  const isEndlessTrace = (failure: VerificationResult['failures'][number]): boolean =>
+    failure.timeline?.goesOn === true && failure.replay.startsWith('finality check');
+  return { ...result, failures: result.failures.map((each) => (isEndlessTrace(each) ? { ...each, replay } : each)) };
+}

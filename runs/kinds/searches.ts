@@ -1,0 +1,45 @@
+/** What the commands that search know of a kind of model. The engines behind this are loaded only by those commands. */
+
+import type { Draft } from '../../model/composite/draft.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
+import type { PlanOf } from '../../reports/policy/plan-members.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import type { Slices } from '../../sims/model-checker/slices.ts';
+import type { Limits } from '../../sims/model-checker/verification.ts';
+import type { Verified } from '../../sims/model-checker/verified.ts';
+import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification.ts';
+import type { Given } from '../library/given.ts';
+import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
+
+export interface Search {
+  /** What the record says was asked. */
+  readonly plan: PlanOf<'verification'>;
+  readonly test?: TestForm | undefined;
+  /** What is explored, in words. */
+  readonly model?: string;
+  readonly slices: Slices<Verified>;
+  /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
+  readonly unchecked?: readonly string[] | undefined;
+  /** Makes of what the search has found what is reported and saved. */
+  readonly reported?: (verified: Verified) => Verified;
+}
+
+/** Reads the model, and prepares its search. */
+export type Verifier = (settings: VerifySettings, limits: Limits) => Search | Promise<Search>;
+
+export interface Searches {
+  /** Refuses the options that would do nothing for this kind. */
+  verifier(asked: Given, options: VerifyOptions): Verifier;
+}
+
+/** The same for a composite whose draft adds roles or properties. */
+export interface GenericSearches {
+  /** `oneKindAtATime`: one search for each kind of fault. */
+  verifying(
+    draft: Draft,
+    act: Act,
+    bounds: CompositeBounds,
+    options: VerificationOptions & { readonly oneKindAtATime: boolean },
+  ): Slices<Verified>;
+}
