@@ -1,6 +1,7 @@
 /** `finality prove`: the properties of a draft, for any number of children and faults. */
 import { Command, Option } from 'commander';
-import { CROSS_CHECK_RUNS, MAX_VIEWS, type ProveOptions, prove } from '../../runs/library/prove.ts';
+import { CROSS_CHECK_RUNS, MAX_VIEWS, prove } from '../../runs/library/prove.ts';
+import type { ProveOptions } from '../../runs/library/prove-options.ts';
 import { type Reporting, typed, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 

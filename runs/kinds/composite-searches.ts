@@ -7,18 +7,32 @@ import type { Act } from '../../sims/composite/act.ts';
 import type { ClosureScope } from '../../sims/model-checker/closure.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
 import type { Verified } from '../../sims/model-checker/verified.ts';
+import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
+import {
+  defaultFaults,
+  eachUpTo,
+  faultNames,
+  faultsText,
+  withBothAccesses,
+} from '../../sims/systems/composite/proved/faults.ts';
+import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
+import { compositeFrom } from '../inputs/composite-file.ts';
 import { choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
 import type { Given } from '../library/given.ts';
 import { refuseIdle } from '../library/given.ts';
+import type { ProveOptions } from '../library/prove-options.ts';
+import { refuseProof } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
 import { ORDERS, VERIFY_DEFAULTS } from '../library/verify-options.ts';
 import { notice } from '../notices.ts';
-import type { GenericSearches, Search, Searches } from './searches.ts';
+import type { AskedProof, GenericSearches, Search, Searches } from './searches.ts';
+import { namingUntaken } from './untaken-transitions.ts';
 
 /** Each costs some kilobytes: it holds every step with everything that is said on it. */
 const MAX_GRAPH_STATES = 400_000;
@@ -34,6 +48,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
     };
     return async (settings, limits) => ({ ...(await compositeSearch(settings, limits, generic)), reported });
   },
+  proof: compositeProof,
 });
 
 async function compositeSearch(
@@ -120,4 +135,32 @@ function withEndlessRunsRepeated(
   const isEndlessTrace = (failure: VerificationResult['failures'][number]): boolean =>
     failure.timeline?.goesOn === true && failure.replay.startsWith('finality check');
   return { ...result, failures: result.failures.map((each) => (isEndlessTrace(each) ? { ...each, replay } : each)) };
+}
+
+function compositeProof({ file, draft: name, inline }: Given, options: ProveOptions): AskedProof {
+  const read = draftFrom(name, inline.definition);
+  if (read.written?.isOpen === true)
+    refuseProof(
+      `${name}: a draft with roles, with data or with messages between children`,
+      'a view holds only the coordinator, the log and one child, each as a finite table',
+    );
+  const { act, draft } =
+    options.document === undefined
+      ? { act: plainAct(1), draft: read }
+      : compositeFrom(file, read, { ...options, inline });
+  const { allow } = options;
+  const logAccess =
+    options.logAccess === undefined ? undefined : choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
+  if (/=([2-9]|1\d)/.test(allow ?? ''))
+    notice(`note: --allow ${allow}: in a proof each fault may occur any number of times`);
+  const allowed = (names: string): readonly CompositeBounds[] => {
+    const bounds = eachUpTo(boundsFrom({ allow: names, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1);
+    return logAccess === undefined ? withBothAccesses(bounds, draft) : [bounds];
+  };
+  const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
+  return {
+    test: formOfDraft(draft, options.document === undefined ? undefined : act),
+    provable: namingUntaken(provableComposite(draft, act, faults), read),
+    faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
+  };
 }

@@ -7,9 +7,11 @@ import type { Act } from '../../sims/composite/act.ts';
 import type { Slices } from '../../sims/model-checker/slices.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
 import type { Verified } from '../../sims/model-checker/verified.ts';
+import type { Provable, Proved } from '../../sims/prover/proving.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification.ts';
 import type { Given } from '../library/given.ts';
+import type { ProveOptions } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
 
 export interface Search {
@@ -28,9 +30,20 @@ export interface Search {
 /** Reads the model, and prepares its search. */
 export type Verifier = (settings: VerifySettings, limits: Limits) => Search | Promise<Search>;
 
+/** `faults` and `test`: what a policy holds later runs to. */
+export interface AskedProof {
+  readonly provable: Provable;
+  readonly faults: readonly string[];
+  readonly test: TestForm | undefined;
+  /** In place of the prover's own run. */
+  readonly proving?: (mostViews: number, runs: number) => Slices<Proved>;
+}
+
 export interface Searches {
   /** Refuses the options that would do nothing for this kind. */
   verifier(asked: Given, options: VerifyOptions): Verifier;
+  /** Refuses a model that cannot be proved. */
+  proof(asked: Given, options: ProveOptions): AskedProof;
 }
 
 /** The same for a composite whose draft adds roles or properties. */

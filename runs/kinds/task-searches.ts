@@ -3,18 +3,26 @@
 import { classified } from '../../reports/policy/plan-members.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
 import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
+import { provableGate } from '../../sims/systems/delegation/provable.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
+import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
+import type { Given } from '../library/given.ts';
+import { refuseIdle } from '../library/given.ts';
+import type { ProveOptions } from '../library/prove-options.ts';
+import { OF_COMPOSITES } from '../library/prove-options.ts';
 import type { VerifySettings } from '../library/verify-options.ts';
 import { refuseAllBut } from '../library/verify-options.ts';
-import type { Search, Searches } from './searches.ts';
+import type { AskedProof, Search, Searches } from './searches.ts';
+import { namingUntaken } from './untaken-transitions.ts';
 
 export const TASK_SEARCHES: Searches = {
   verifier(_asked, options) {
     refuseAllBut(options, 'a delegated task', ['draft', 'liveness', 'closure']);
     return taskSearch;
   },
+  proof: taskProof,
 };
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: VerifySettings, limits: Limits): Search {
@@ -29,4 +37,15 @@ function taskSearch({ file, draft: name, inline, liveness, closure }: VerifySett
     unchecked: draft.written?.unchecked,
     slices,
   };
+}
+
+function taskProof({ file, draft, inline }: Given, options: ProveOptions): AskedProof {
+  refuseIdle(options, 'a delegated task', (option) => OF_COMPOSITES.includes(option));
+  const tasks = (options.document === undefined ? EVERY_KIND_OF_TASK : [file]).map((each) =>
+    delegationFrom(each, inline.document),
+  );
+  const gate = delegationSystemFrom(draft, tasks, inline.definition).draft;
+  const provable = namingUntaken(provableGate(gate, tasks), gate);
+  const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
+  return { provable, test, faults: provable.settings.map(({ name }) => name) };
 }

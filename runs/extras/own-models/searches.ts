@@ -5,6 +5,7 @@ import { verifyingOpenDraft } from '../../../extras/own-models/drafts-with-roles
 import { NO_DEADLOCK } from '../../../extras/own-models/engine/deadlock-verdict.ts';
 import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { provableProtocol, provingProtocol } from '../../../extras/own-models/protocol/provable.ts';
 import type { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { MOST_PARTICIPANTS } from '../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
@@ -13,10 +14,14 @@ import type { Limits } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verified.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
-import type { GenericSearches, Search, Searches } from '../../kinds/searches.ts';
+import type { AskedProof, GenericSearches, Search, Searches } from '../../kinds/searches.ts';
+import type { Given } from '../../library/given.ts';
+import { refuseIdle } from '../../library/given.ts';
+import type { ProveOptions } from '../../library/prove-options.ts';
+import { OF_COMPOSITES, refuseProof } from '../../library/prove-options.ts';
 import type { VerifySettings } from '../../library/verify-options.ts';
 import { refuseAllBut, SYSTEM_RUNS } from '../../library/verify-options.ts';
-import { ownSystemFrom } from './own-system.ts';
+import { ownFrom, ownSystemFrom } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
 
 export const OWN_SEARCHES: Searches = {
@@ -29,6 +34,7 @@ export const OWN_SEARCHES: Searches = {
     refuseAllBut(options, "a protocol of one's own", ['children', 'symmetry', 'deadMessages']);
     return (settings, limits) => protocolSearch(own, settings, limits);
   },
+  proof: protocolProof,
 };
 
 export const GENERIC_SEARCHES: GenericSearches = {
@@ -81,5 +87,24 @@ function protocolSearch(
     test: formOfSystem(system),
     reported: withoutTraces,
     slices: verifyingProtocol(system, settings),
+  };
+}
+
+function protocolProof({ file, inline }: Given, options: ProveOptions): AskedProof {
+  const system = ownFrom(file, inline.document);
+  if (!(system instanceof ProtocolSystem))
+    refuseProof(
+      `${file}: a system of one's own`,
+      'a proof needs participants that meet only through a coordinator, as defineProtocol has them',
+    );
+  refuseIdle(options, "a protocol of one's own", (option) => ['draft', ...OF_COMPOSITES].includes(option));
+  if (!system.sent.protocol.properties.some((property) => 'never' in property))
+    refuseProof(`${file}: a protocol without a "never" property`, 'only those are proved');
+  const provable = provableProtocol(system);
+  return {
+    provable,
+    test: formOfSystem(system),
+    faults: provable.settings.map(({ name }) => name),
+    proving: (mostViews, runs) => provingProtocol(system, mostViews, runs),
   };
 }

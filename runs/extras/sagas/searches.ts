@@ -5,6 +5,7 @@ import { classified } from '../../../reports/policy/plan-members.ts';
 import type { Limits } from '../../../sims/model-checker/verification.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
 import type { Search, Searches } from '../../kinds/searches.ts';
+import { refuseProof } from '../../library/prove-options.ts';
 import type { VerifySettings } from '../../library/verify-options.ts';
 import { refuseAllBut } from '../../library/verify-options.ts';
 import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from './saga.ts';
@@ -14,6 +15,7 @@ export const SAGA_SEARCHES: Searches = {
     refuseAllBut(options, 'a saga', ['draft', 'allow', 'closure', 'despiteLint']);
     return sagaSearch;
   },
+  proof: () => refuseProof('a saga', 'its steps are not interchangeable'),
 };
 
 function sagaSearch(options: VerifySettings, limits: Limits): Search {

@@ -1,0 +1,30 @@
+/** The options of `prove`, for all kinds of model. */
+
+import { usageError } from '../input-error.ts';
+import type { Count } from '../inputs/documents.ts';
+import type { DraftInput, Input } from './given.ts';
+import type { RunOptions } from './outcome.ts';
+
+export interface ProveOptions extends RunOptions {
+  /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
+  readonly draft?: DraftInput;
+  /** A composite, for its profile and join rule; a delegated task; or a protocol of one's own. */
+  readonly document?: Input;
+  /** The faults, joined by commas, or `none`. Each strikes any number of times. */
+  readonly allow?: string;
+  /** Whether an access to the log is one step (`atomic`), or three (`split`): the request, the effect and the reply. */
+  readonly logAccess?: 'atomic' | 'split';
+  /** Give up an invariant that has more views than this. */
+  readonly maxViews?: Count;
+  /** Seeded runs under the same faults, which cross-check the proof; 0: none. */
+  readonly runs?: Count;
+  /** Go on with a document that the lint refuses. */
+  readonly despiteLint?: boolean;
+}
+
+/** Options that only a composite has. */
+export const OF_COMPOSITES: readonly string[] = ['allow', 'logAccess', 'despiteLint'];
+
+export function refuseProof(what: string, why: string): never {
+  throw usageError(`${what} cannot be proved: ${why}. finality verify checks it up to a bound`);
+}
