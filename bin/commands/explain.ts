@@ -1,7 +1,7 @@
 /** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says, and what here stands for it. */
 import { Command } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
-import { NO_DEADLOCK } from '../../extras/own-models/engine/deadlock-verdict.ts';
+import { NO_DEADLOCK } from '../../extras/own-models/engine/no-deadlock.ts';
 import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
 import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';

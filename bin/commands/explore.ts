@@ -1,20 +1,17 @@
 /** `finality explore [FILE]`: a page on which one goes through an act step by step. */
+
 import { Command, Option } from 'commander';
-import { OpenPlaces } from '../../extras/own-models/engine/places.ts';
-import { protocolExplorable } from '../../extras/own-models/protocol/explorable.ts';
-import { ProtocolSystem } from '../../extras/own-models/protocol/system.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit-code.ts';
-import { ownSystemFrom } from '../../runs/extras/own-models/own-system.ts';
 import { systemReason } from '../../runs/files.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
 import { integerFrom, tunedDraftFrom } from '../../runs/inputs/documents.ts';
-import { isDraftFile, isOwnModel } from '../../runs/inputs/drafts/draft-file.ts';
+import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseUnknownFaults } from '../../runs/inputs/exploration.ts';
 import { failureJson, isFailure } from '../../runs/inputs/failure-input.ts';
-import { isTask } from '../../runs/inputs/input-kind.ts';
 import { systemFrom } from '../../runs/inputs/recorded-system.ts';
+import { TASK_KIND } from '../../runs/kinds/delegated-task.ts';
 import { systemNamed } from '../../runs/kinds/engines.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
@@ -25,7 +22,8 @@ import { ALLOWANCE_HELP } from '../options/exploration-options.ts';
 import { typed } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
 import { note, print } from '../output/terminal.ts';
-import { type Exploration, openExploration, tunedExploration } from './explore/exploration.ts';
+import { firstAnswer } from './adapters.ts';
+import { type Exploration, tunedExploration } from './explore/exploration.ts';
 import { openedFailure } from './explore/opened-failure.ts';
 import { ExplorationServer } from './explore/server.ts';
 
@@ -39,8 +37,7 @@ interface ExploreOptions {
   readonly json?: boolean;
 }
 
-/** Options that mean something for a protocol of one's own, and for a failure. */
-const FOR_PROTOCOLS = ['children', 'port', 'json'];
+/** Options that mean something for a failure. */
 const FOR_FAILURES = ['draft', 'port', 'json'];
 
 export function exploreCommand(): Command {
@@ -86,8 +83,8 @@ Examples:
 async function explore(file: string, options: ExploreOptions, command: Command): Promise<number> {
   const port = integerFrom('--port', options.port, 0, 65_535);
   const named = (recorded: string, kind: SystemKind['name']) => systemOf(recorded, kind, options.draft);
-  const failure = isFailure(file) ? failureFrom(file, named, command) : undefined;
-  const exploration = failure?.exploration ?? explorationFrom(file, options, command);
+  const failure = isFailure(file) ? await failureFrom(file, named, command) : undefined;
+  const exploration = failure?.exploration ?? (await explorationFrom(file, options, command));
   const server = new ExplorationServer({ port, assets: pageAssets(), named });
   const page = server.add(exploration, failure?.taken, failure?.origin);
   const address = await server.start().catch((error: NodeJS.ErrnoException) => {
@@ -111,28 +108,18 @@ function systemOf(recorded: string, kind: SystemKind['name'], asked: string | un
   return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);
 }
 
-function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], command: Command) {
+async function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], command: Command) {
   refuseIdle(typed(command), 'a failure', (option) => !FOR_FAILURES.includes(option));
   const { path, json } = failureJson(file);
-  const opened = json.ok ? openedFailure(json.value, named) : json;
+  const opened = json.ok ? await openedFailure(json.value, named) : json;
   return orThrow(path, opened);
 }
 
-function explorationFrom(file: string, options: ExploreOptions, command: Command): Exploration {
-  if (isOwnModel(file)) {
-    refuseIdle(typed(command), "a system or protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
-    const system = ownSystemFrom(file);
-    if (!(system instanceof ProtocolSystem)) {
-      refuseIdle(typed(command), "a system of one's own", (option) => option === 'children');
-      return openExploration(new OpenPlaces(system));
-    }
-    const { participants } = system.sent.protocol;
-    const { children } = options;
-    const count = children === undefined ? participants : integerFrom('--children', children, 1, 8);
-    return tunedExploration(protocolExplorable(system, count));
-  }
+async function explorationFrom(file: string, options: ExploreOptions, command: Command): Promise<Exploration> {
+  const own = await firstAnswer('explore', (explorer) => explorer.exploration(file, typed(command)));
+  if (own !== undefined) return own;
   const name = options.draft ?? 'reference';
-  if (isTask(file, name))
+  if (TASK_KIND.accepts(file, name))
     throw usageError(
       `${file}: delegated tasks cannot be explored by hand; finality verify explores every schedule of one`,
     );

@@ -1,13 +1,24 @@
 /** The searches of a composite. */
 
+import type { Parsed } from '../../model/input.ts';
+import { parsed } from '../../model/input.ts';
+import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { quoted, withOptions } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import type { Act } from '../../sims/composite/act.ts';
+import { misfitOf } from '../../sims/composite/act.ts';
 import type { ClosureScope } from '../../sims/model-checker/closure.ts';
+import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
 import type { Verified } from '../../sims/model-checker/verified.ts';
+import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import {
+  compositeBounds,
+  compositeExplorable,
+  compositeSettingSchema,
+} from '../../sims/systems/composite/model-checked/explorable.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import {
@@ -18,6 +29,7 @@ import {
   withBothAccesses,
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
+import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
@@ -31,7 +43,8 @@ import { refuseProof } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
 import { ORDERS, VERIFY_DEFAULTS } from '../library/verify-options.ts';
 import { notice } from '../notices.ts';
-import type { AskedProof, GenericSearches, Search, Searches } from './searches.ts';
+import type { AskedProof, GenericSearches, Search, Searches, Walkable } from './searches.ts';
+import { isOfGenericEngine, unfitForWalk } from './searches.ts';
 import { namingUntaken } from './untaken-transitions.ts';
 
 /** Each costs some kilobytes: it holds every step with everything that is said on it. */
@@ -49,6 +62,8 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
     return async (settings, limits) => ({ ...(await compositeSearch(settings, limits, generic)), reported });
   },
   proof: compositeProof,
+  walkable: async (saved, system) =>
+    isOfGenericEngine(saved) ? (await generic()).walkable(saved, system) : compositeWalkable(saved, system),
 });
 
 async function compositeSearch(
@@ -163,4 +178,14 @@ function compositeProof({ file, draft: name, inline }: Given, options: ProveOpti
     provable: namingUntaken(provableComposite(draft, act, faults), read),
     faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
   };
+}
+
+function compositeWalkable({ setting }: SavedWalk, system: System): Parsed<Walkable> {
+  if (!(system instanceof CompositeSystem)) return unfitForWalk(system);
+  const read = compositeSettingSchema.safeParse(setting);
+  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+  const misfit = misfitOf(read.data.act, system.draft.switches.profile);
+  if (misfit !== undefined) return { ok: false, problems: [misfit] };
+  const bounds = compositeBounds(read.data);
+  return bounds.ok ? parsed({ explorable: compositeExplorable(system.draft, read.data.act, bounds.value) }) : bounds;
 }

@@ -1,6 +1,7 @@
 /** What the commands know of a kind of model. */
 
 import type { Draft } from '../../model/composite/draft.ts';
+import type { Property } from '../../properties/property.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
@@ -51,6 +52,8 @@ export interface ModelKind {
   recordedSystem(recorded: Recorded): System;
   /** What a policy holds later runs to. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
+  /** Properties that its engine adds to those of a model. */
+  readonly builtInProperties?: readonly Property[];
   searches(): Promise<Searches>;
   /** For the help of `verify`, if `--allow` has other names than for a composite. */
   readonly allowHelp?: string;

@@ -1,13 +1,20 @@
 /** What the commands that search know of a kind of model. The engines behind this are loaded only by those commands. */
 
 import type { Draft } from '../../model/composite/draft.ts';
+import type { Parsed } from '../../model/input.ts';
+import { refused } from '../../model/input.ts';
+import type { Observation } from '../../model/observation.ts';
+import type { ReplayResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { PlanOf } from '../../reports/policy/plan-members.ts';
 import type { Act } from '../../sims/composite/act.ts';
+import type { Explorable } from '../../sims/model-checker/explorable.ts';
+import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
 import type { Slices } from '../../sims/model-checker/slices.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
 import type { Verified } from '../../sims/model-checker/verified.ts';
 import type { Provable, Proved } from '../../sims/prover/proving.ts';
+import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification.ts';
 import type { Given } from '../library/given.ts';
@@ -39,11 +46,23 @@ export interface AskedProof {
   readonly proving?: (mostViews: number, runs: number) => Slices<Proved>;
 }
 
+/** What a saved schedule of a search is played on: the specialised model checker, or a system of another engine. */
+export type Walkable =
+  | { readonly explorable: Explorable }
+  | { readonly open: System; replayed(): { readonly result: ReplayResult; readonly trace: readonly Observation[] } };
+
+export const isOfGenericEngine = ({ setting }: SavedWalk): boolean => setting.engine === 'open';
+
+export const unfitForWalk = ({ name }: System): Parsed<never> =>
+  refused('/draft', `${name} is a draft of delegated tasks`, 'name a draft of composites, or a protocol');
+
 export interface Searches {
   /** Refuses the options that would do nothing for this kind. */
   verifier(asked: Given, options: VerifyOptions): Verifier;
   /** Refuses a model that cannot be proved. */
   proof(asked: Given, options: ProveOptions): AskedProof;
+  /** Absent if its searches save no schedules. `system` is the one that was asked for, which may be of another kind. */
+  walkable?(saved: SavedWalk, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
 }
 
 /** The same for a composite whose draft adds roles or properties. */
@@ -55,4 +74,5 @@ export interface GenericSearches {
     bounds: CompositeBounds,
     options: VerificationOptions & { readonly oneKindAtATime: boolean },
   ): Slices<Verified>;
+  walkable(saved: SavedWalk, system: System): Parsed<Walkable>;
 }

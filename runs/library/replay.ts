@@ -1,6 +1,5 @@
 /** The schedule of a saved failure, run again against today's machines or another draft. */
 
-import { replayedOpenWalk } from '../../extras/own-models/engine/replayed-walk.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
@@ -41,7 +40,7 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   refuseOverwriting(undefined, options);
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
   const draft = options.draft === undefined ? undefined : draftGiven(options.draft);
-  const played = json.ok ? playedAgain(json.value, draft) : json;
+  const played = json.ok ? await playedAgain(json.value, draft) : json;
   if (!played.ok) throw cannotReplay(path ?? 'the failure', played.problems, json.ok ? json.value : undefined);
   const { system, result, trace } = played.value;
   const draftFiles = filesOfOptions({ draft: draft?.definition === undefined ? (draft?.name ?? '') : '' });
@@ -62,7 +61,7 @@ interface Played {
   readonly trace: readonly Observation[];
 }
 
-function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | undefined): Parsed<Played> {
+async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | undefined): Promise<Parsed<Played>> {
   let asked: System | undefined;
   /** A failure file may come from anywhere, so a draft file that it names runs only if the caller names it too. */
   const named: Named = (recorded, kind) => {
@@ -73,13 +72,13 @@ function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | unde
   };
   const chosen = (recorded: System): System => (asked === undefined ? recorded : systemUnder(asked, recorded));
   if (isWalk(value)) {
-    const read = readWalk(value, (recorded, kind) => {
+    const read = await readWalk(value, (recorded, kind) => {
       const system = named(recorded, kind);
       return system.ok ? parsed(chosen(system.value)) : system;
     });
     if (!read.ok) return read;
     const { value: walk } = read;
-    const played = 'open' in walk ? replayedOpenWalk(walk.open, walk.saved) : replayedWalk(walk.explorable, walk.saved);
+    const played = 'open' in walk ? walk.replayed() : replayedWalk(walk.explorable, walk.saved);
     return parsed({ ...played, system: walk.system });
   }
   const read = readAnyFailure(value, named);

@@ -1,4 +1,5 @@
 /** What the releases stored opens whole, and is never taken for a pass of this release. */
+
 import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -106,8 +107,8 @@ describe.each(['930e9c1', '9d641e7'] as const)('the files of %s', (release) => {
     expect(replayed).toMatchObject({ verdict: 'STILL FAILS', violation: { property: failure.property } });
   });
 
-  test('a failure of a composite opens in explore', () => {
-    const opened = openedFailure(json('failures/T1-c2c5da166d.json'), systemNamed);
+  test('a failure of a composite opens in explore', async () => {
+    const opened = await openedFailure(json('failures/T1-c2c5da166d.json'), systemNamed);
     expect(opened.ok && opened.value.origin).toContain('This is the failure T1-c2c5da166d.');
   });
 

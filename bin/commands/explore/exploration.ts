@@ -1,6 +1,5 @@
 /** What the server needs of the thing that is explored, whichever engine runs it. */
 
-import type { OpenPlaces } from '../../../extras/own-models/engine/places.ts';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import type { explorerPage } from '../../../reports/index.ts';
@@ -8,7 +7,7 @@ import { meaningOf } from '../../../runs/clause-text.ts';
 import type { Explorable } from '../../../sims/model-checker/explorable.ts';
 import { Places } from '../../../sims/model-checker/place.ts';
 import { type SavedWalk, savedWalk } from '../../../sims/model-checker/saved-walk.ts';
-import { BUDGETS, NearestViolation } from './nearest-violation.ts';
+import { NearestViolation } from './nearest-violation.ts';
 
 type Surroundings = Parameters<typeof explorerPage>[1];
 
@@ -31,20 +30,6 @@ export function tunedExploration(explorable: Explorable): Exploration & { readon
     ahead: (taken, budget) => nearest.from(taken, budget),
     saved: (taken) => savedWalk(explorable, places.walks.along(taken) ?? []),
     words: wordsOf(places),
-  };
-}
-
-export function openExploration(places: OpenPlaces): Exploration {
-  const { properties, compiled } = places.system;
-  const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
-  return {
-    at: (taken) => places.at(taken),
-    ahead: (taken, budget) => {
-      const ahead = places.ahead(taken, budget);
-      return ahead.kind === 'unknown' ? { ...ahead, canGoFurther: budget < BUDGETS.further } : ahead;
-    },
-    saved: (taken) => places.saved(taken),
-    words: { meaningOf: (id) => properties.find((each) => each.id === id)?.rule, protocol: { parties } },
   };
 }
 

@@ -1,13 +1,6 @@
 /** A saved failure as a place in an exploration: one that was explored, or one that was simulated. */
 
-import { followedRun } from '../../../extras/own-models/engine/followed-run.ts';
-import { OpenPlaces } from '../../../extras/own-models/engine/places.ts';
-import { walkAgain as openWalkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
-import type { OpenScenario } from '../../../extras/own-models/engine/scenario.ts';
-import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import type { Observation } from '../../../model/observation.ts';
-import { eventWords } from '../../../properties/event-words.ts';
 import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
 import { readAnyFailure } from '../../../runs/kinds/engines.ts';
 import type { Act } from '../../../sims/composite/act.ts';
@@ -18,76 +11,41 @@ import { walkAgain } from '../../../sims/model-checker/replayed-walk.ts';
 import type { Successor } from '../../../sims/model-checker/successors.ts';
 import { Walks } from '../../../sims/model-checker/walk.ts';
 import type { Failure } from '../../../sims/run/failure.ts';
-import { cutAt, runTape } from '../../../sims/run/run.ts';
-import type { AnyScenario, System } from '../../../sims/system.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { type Exploration, openExploration, tunedExploration } from './exploration.ts';
-
-export interface OpenedFailure {
-  readonly exploration: Exploration;
-  readonly taken: readonly number[];
-  /** Which failure it is, and whether all of it is there. */
-  readonly origin: string;
-}
+import { firstAnswer } from '../adapters.ts';
+import { tunedExploration } from './exploration.ts';
+import { type OpenedFailure, originOf, originOfWalk, playedAgain } from './played-failure.ts';
 
 /** Steps that are looked at. */
 const MOST_FOLLOWED = 200_000;
 
-export function openedFailure(value: unknown, named: Named): Parsed<OpenedFailure> {
+export async function openedFailure(value: unknown, named: Named): Promise<Parsed<OpenedFailure>> {
+  const cannotOpen = (): Parsed<never> =>
+    refused('/format', `a failure of the format ${Object(value).format} cannot be walked through`, 'replay it instead');
   if (isWalk(value)) {
-    const read = readWalk(value, named);
+    const read = await readWalk(value, named);
     if (!read.ok) return read;
-    const { saved } = read.value;
-    const origin = (parted: number | undefined): string =>
-      `This is the failure ${saved.id}.${parted === undefined ? '' : ` From step ${parted} on it goes another way than it is in the file.`}`;
-    if ('open' in read.value) {
-      const places = new OpenPlaces(read.value.open, saved.setting);
-      const { walk, parted } = openWalkAgain(places.space, saved.schedule);
-      return parsed({ exploration: openExploration(places), taken: places.numbersOf(walk), origin: origin(parted) });
+    const walk = read.value;
+    if ('open' in walk) {
+      const opened = await firstAnswer('explore', (explorer) => explorer.openedWalk(walk.open, walk.saved));
+      return opened === undefined ? cannotOpen() : parsed(opened);
     }
-    const { explorable } = read.value;
-    const { steps, parted } = walkAgain(explorable, saved.schedule);
-    return parsed({ ...along(explorable, steps), origin: origin(parted?.step) });
+    const { steps, parted } = walkAgain(walk.explorable, walk.saved.schedule);
+    return parsed({ ...along(walk.explorable, steps), origin: originOfWalk(walk.saved, parted?.step) });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
   const { failure, system } = read.value;
   if (system instanceof CompositeSystem) return simulated(failure as Failure<Act, Scenario>, system);
-  if (system instanceof OpenSystem) return parsed(simulatedOpen(failure as Failure<object, OpenScenario>, system));
-  return refused('/format', `a failure of the format ${failure.format} cannot be walked through`, 'replay it instead');
+  const opened = await firstAnswer('explore', (explorer) => explorer.openedRun(system, failure));
+  return opened === undefined ? cannotOpen() : parsed(opened);
 }
 
 function along(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
   const exploration = tunedExploration(explorable);
   return { exploration, taken: exploration.places.walks.numbersOf(steps) };
-}
-
-function simulatedOpen(failure: Failure<object, OpenScenario>, system: OpenSystem): OpenedFailure {
-  const { cut, isFixed } = playedAgain(failure, system);
-  const places = new OpenPlaces(system);
-  const { walk, stray } = followedRun(places, cut);
-  return {
-    exploration: openExploration(places),
-    taken: places.numbersOf(walk),
-    origin: originOf(failure.id, isFixed, stray),
-  };
-}
-
-/** The trace of a failure up to its violation. */
-function playedAgain<A, S extends AnyScenario>({ act, scenario, tape, property }: Failure<A, S>, system: System<A, S>) {
-  const run = runTape(system, act, scenario, tape);
-  const violation = run.violations.find((each) => each.property === property) ?? run.violations[0];
-  return { cut: violation === undefined ? run.trace : cutAt(run, violation), isFixed: violation === undefined };
-}
-
-function originOf(id: string, isFixed: boolean, stray: Observation | undefined): string {
-  const missing =
-    stray === undefined
-      ? ''
-      : ` This is its beginning, because an exploration of one act without a clock does not show "${stray.party}: ${eventWords(stray)}" next.`;
-  return `This is the failure ${id}.${isFixed ? ' It violates nothing under this draft.' : ''}${missing}`;
 }
 
 function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Parsed<OpenedFailure> {

@@ -2,6 +2,7 @@
  * The pages of an exploration over HTTP, for the person at this machine only: it listens on loopback, and refuses requests
  * that were sent to another name, so that no web page can reach it by a name of its own.
  */
+
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { readDocument } from '../../../model/files/document.ts';
@@ -134,7 +135,7 @@ export class ExplorationServer {
     const file = await fileIn(bytes, request.headers['content-type'] ?? '');
     if (file === undefined) return plain(400, 'the request contains no file named "failure"');
     const value = readDocument(file, { name: 'saved failure', kind: /failure$/, read: parsed });
-    const failure = value.ok ? openedFailure(value.value, this.options.named) : value;
+    const failure = value.ok ? await openedFailure(value.value, this.options.named) : value;
     if (!failure.ok) return plain(422, problemText(failure.problems));
     const { exploration, taken, origin } = failure.value;
     return { ...plain(303, ''), headers: { location: this.add(exploration, taken, origin) } };

@@ -1,25 +1,19 @@
 /** A deadlock as a schedule, and as the warning or the verdict that `verify` makes of it. */
+
 import { eventText } from '../../../model/system/data.ts';
 import type { Deadlock } from '../../../properties/results/result.ts';
 import { scheduleOf } from '../../../properties/sentences.ts';
 import { unlessDropped } from '../../../sims/model-checker/pace.ts';
 import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
 import { boundedBecause } from '../../../sims/model-checker/verified.ts';
-import { claimProperty } from './compiled.ts';
 import { counterexampleOf } from './counterexamples.ts';
 import { deadlocksIn, EndStates } from './deadlocks.ts';
 import type { Judged } from './liveness-verdicts.ts';
+import { NO_DEADLOCK } from './no-deadlock.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
 import type { OpenSystem } from './system.ts';
 import { Walk } from './walk.ts';
-
-export const NO_DEADLOCK = claimProperty({
-  id: 'NO-DEADLOCK',
-  rule: 'no party still waits when nothing more happens',
-  kind: 'always',
-  holds: () => true,
-});
 
 export interface DeadlockCheck {
   readonly found?: Deadlock & { readonly walk: Walk };

@@ -10,8 +10,9 @@ import type { SavedWalk, TakenStep } from '../../../sims/model-checker/saved-wal
 import { finished } from '../../../sims/model-checker/slices.ts';
 import { observationLine } from '../../../sims/run/failure.ts';
 import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
-import { NO_DEADLOCK, walkToDeadlock } from './deadlock-verdict.ts';
+import { walkToDeadlock } from './deadlock-verdict.ts';
 import { deadlocksIn } from './deadlocks.ts';
+import { NO_DEADLOCK } from './no-deadlock.ts';
 import { Search } from './search.ts';
 import { optionsOf, Space } from './space.ts';
 import type { OpenSystem } from './system.ts';

@@ -11,16 +11,11 @@ import { beyondWithinWarning, runsBeyondWithin } from './beyond-within.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
 import { counterexampleOf, walkToBreach } from './counterexamples.ts';
 import { crossChecking } from './cross-check.ts';
-import {
-  checkingDeadlocks,
-  type DeadlockCheck,
-  deadlockVerdict,
-  deadlockWarnings,
-  NO_DEADLOCK,
-} from './deadlock-verdict.ts';
+import { checkingDeadlocks, type DeadlockCheck, deadlockVerdict, deadlockWarnings } from './deadlock-verdict.ts';
 import { lacksRoom } from './hidden.ts';
 import { refuseHiddenState } from './hidden-state.ts';
 import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
+import { NO_DEADLOCK } from './no-deadlock.ts';
 import { type Limits, Search } from './search.ts';
 import { Space } from './space.ts';
 import { OpenSystem } from './system.ts';

@@ -3,6 +3,7 @@
 import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import { OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
 import { openScenariosNamed } from '../../../extras/own-models/engine/scenario.ts';
 import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { vacuityWarnings } from '../../../extras/own-models/engine/vacuity.ts';
@@ -36,7 +37,6 @@ function noteBlindSpots(system: System, runs: number, hasFailures: boolean): voi
 }
 
 export const OWN_KIND: ModelKind = {
-  name: 'own model',
   called: "a system or protocol of one's own",
   recordedAs: ['protocol', 'system'],
   accepts: isOwnModel,
@@ -51,6 +51,7 @@ export const OWN_KIND: ModelKind = {
   afterCampaign: noteBlindSpots,
   recordedSystem: ({ draft, definition, foundIn }) => ownSystemFrom(draft, definition, foundIn) as unknown as System,
   formOf: formOfSystem,
+  builtInProperties: [NO_DEADLOCK],
   searches: async () => (await import('./searches.ts')).OWN_SEARCHES,
 };
 

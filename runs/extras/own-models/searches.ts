@@ -1,20 +1,30 @@
 /** The searches of a system or a protocol of one's own, and of a draft that adds roles or properties. */
 
 import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
+import { systemOfSaved } from '../../../extras/own-models/drafts-with-roles/searches.ts';
+import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { verifyingOpenDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
-import { NO_DEADLOCK } from '../../../extras/own-models/engine/deadlock-verdict.ts';
+import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
+import { replayedOpenWalk } from '../../../extras/own-models/engine/replayed-walk.ts';
 import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { protocolExplorable, protocolSettingSchema } from '../../../extras/own-models/protocol/explorable.ts';
 import { provableProtocol, provingProtocol } from '../../../extras/own-models/protocol/provable.ts';
 import type { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { MOST_PARTICIPANTS } from '../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
+import type { Parsed } from '../../../model/input.ts';
+import { parsed, refused } from '../../../model/input.ts';
+import { problemsOf } from '../../../model/json/schema-problems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
+import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
 import type { Limits } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verified.ts';
+import type { System } from '../../../sims/system.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
-import type { AskedProof, GenericSearches, Search, Searches } from '../../kinds/searches.ts';
+import type { AskedProof, GenericSearches, Search, Searches, Walkable } from '../../kinds/searches.ts';
+import { isOfGenericEngine, unfitForWalk } from '../../kinds/searches.ts';
 import type { Given } from '../../library/given.ts';
 import { refuseIdle } from '../../library/given.ts';
 import type { ProveOptions } from '../../library/prove-options.ts';
@@ -35,11 +45,13 @@ export const OWN_SEARCHES: Searches = {
     return (settings, limits) => protocolSearch(own, settings, limits);
   },
   proof: protocolProof,
+  walkable: (saved, system) => (isOfGenericEngine(saved) ? openWalkable : protocolWalkable)(saved, system),
 };
 
 export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options) =>
     verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }),
+  walkable: openWalkable,
 };
 
 /** `check` cannot judge the traces of an own model, because its properties are in its own file. */
@@ -107,4 +119,21 @@ function protocolProof({ file, inline }: Given, options: ProveOptions): AskedPro
     faults: provable.settings.map(({ name }) => name),
     proving: (mostViews, runs) => provingProtocol(system, mostViews, runs),
   };
+}
+
+function openWalkable(saved: SavedWalk, system: System): Parsed<Walkable> {
+  const on = (open: OpenSystem): Parsed<Walkable> =>
+    parsed({ open: open as unknown as System, replayed: () => replayedOpenWalk(open, saved) });
+  if (system instanceof OpenSystem) return on(system);
+  if (!(system instanceof OpenCompositeSystem))
+    return refused('/draft', `${system.name} is no system of one's own`, 'name the system of this file');
+  const open = systemOfSaved(system.draft, saved.setting.composite);
+  return open.ok ? on(open.value) : open;
+}
+
+function protocolWalkable({ setting }: SavedWalk, system: System): Parsed<Walkable> {
+  if (!(system instanceof ProtocolSystem)) return unfitForWalk(system);
+  const read = protocolSettingSchema.safeParse(setting);
+  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+  return parsed({ explorable: protocolExplorable(system, read.data.participants) });
 }

@@ -1,8 +1,9 @@
 /** Systems of one's own in `finality explore`: the way to a violation, and failures that are saved and opened. */
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openExploration } from '../../../../bin/commands/explore/exploration.ts';
 import { openedFailure } from '../../../../bin/commands/explore/opened-failure.ts';
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
+import { openExploration } from '../../../../bin/commands/extras/own-models/explore.ts';
 import unfenced from '../../../../examples/systems/lease-unfenced.ts';
 import inMemory from '../../../../examples/systems/quorum-log-in-memory.ts';
 import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
@@ -77,7 +78,7 @@ describe('a failure opens at its violation', () => {
     for (const { failures } of found) {
       expect(failures.length).toBeGreaterThan(0);
       for (const failure of failures) {
-        const opened = openedFailure(failure, () => parsed(systemFrom('inline-system.ts', 'system', system)));
+        const opened = await openedFailure(failure, () => parsed(systemFrom('inline-system.ts', 'system', system)));
         if (!opened.ok) throw new Error(opened.problems[0]?.reason);
         const { exploration, taken, origin } = opened.value;
         expect(origin).toBe(`This is the failure ${failure.id}.`);

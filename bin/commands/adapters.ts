@@ -1,0 +1,24 @@
+/** What the extras add to the commands of the core. An adapter is loaded only by its command. */
+
+import type { KindAdapter } from './kind-adapter.ts';
+
+type Loaders = { readonly [Name in keyof KindAdapter]?: () => Promise<KindAdapter[Name]> };
+
+const OF_KINDS: Readonly<Record<string, Loaders>> = {
+  'own model': {
+    explore: async () => (await import('./extras/own-models/explore.ts')).OWN_EXPLORER,
+  },
+};
+
+/** Asks each kind's adapter for this command in turn, until one takes the input. */
+export async function firstAnswer<Name extends keyof KindAdapter, Answer>(
+  command: Name,
+  ask: (adapter: KindAdapter[Name]) => Answer | undefined | Promise<Answer | undefined>,
+): Promise<Answer | undefined> {
+  for (const loaders of Object.values(OF_KINDS)) {
+    const adapter = await loaders[command]?.();
+    const answer = adapter && (await ask(adapter as KindAdapter[Name]));
+    if (answer !== undefined) return answer;
+  }
+  return undefined;
+}

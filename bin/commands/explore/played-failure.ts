@@ -1,0 +1,38 @@
+/** What all engines share when a saved failure is opened. */
+
+import type { Observation } from '../../../model/observation.ts';
+import { eventWords } from '../../../properties/event-words.ts';
+import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { Failure } from '../../../sims/run/failure.ts';
+import { cutAt, runTape } from '../../../sims/run/run.ts';
+import type { AnyScenario, System } from '../../../sims/system.ts';
+import type { Exploration } from './exploration.ts';
+
+export interface OpenedFailure {
+  readonly exploration: Exploration;
+  readonly taken: readonly number[];
+  /** Which failure it is, and whether all of it is there. */
+  readonly origin: string;
+}
+
+/** `parted`: the first step that is not possible any more. */
+export const originOfWalk = ({ id }: SavedWalk, parted: number | undefined): string =>
+  `This is the failure ${id}.${parted === undefined ? '' : ` From step ${parted} on it goes another way than it is in the file.`}`;
+
+/** The trace of a failure up to its violation. */
+export function playedAgain<A, S extends AnyScenario>(
+  { act, scenario, tape, property }: Failure<A, S>,
+  system: System<A, S>,
+) {
+  const run = runTape(system, act, scenario, tape);
+  const violation = run.violations.find((each) => each.property === property) ?? run.violations[0];
+  return { cut: violation === undefined ? run.trace : cutAt(run, violation), isFixed: violation === undefined };
+}
+
+export function originOf(id: string, isFixed: boolean, stray: Observation | undefined): string {
+  const missing =
+    stray === undefined
+      ? ''
+      : ` This is its beginning, because an exploration of one act without a clock does not show "${stray.party}: ${eventWords(stray)}" next.`;
+  return `This is the failure ${id}.${isFixed ? ' It violates nothing under this draft.' : ''}${missing}`;
+}

@@ -1,0 +1,69 @@
+/** `finality explore` of a system or a protocol of one's own. */
+
+import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
+import { OpenPlaces } from '../../../../extras/own-models/engine/places.ts';
+import { walkAgain as openWalkAgain } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import type { OpenScenario } from '../../../../extras/own-models/engine/scenario.ts';
+import { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
+import { protocolExplorable } from '../../../../extras/own-models/protocol/explorable.ts';
+import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
+import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
+import { integerFrom } from '../../../../runs/inputs/documents.ts';
+import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
+import { refuseIdle } from '../../../../runs/library/given.ts';
+import type { Failure } from '../../../../sims/run/failure.ts';
+import { type Exploration, tunedExploration } from '../../explore/exploration.ts';
+import { BUDGETS } from '../../explore/nearest-violation.ts';
+import { type OpenedFailure, originOf, originOfWalk, playedAgain } from '../../explore/played-failure.ts';
+import type { Explorer } from '../../kind-adapter.ts';
+
+const OWN_OPTIONS = ['children', 'port', 'json'];
+
+export const OWN_EXPLORER: Explorer = {
+  exploration(file, options) {
+    if (!isOwnModel(file)) return undefined;
+    refuseIdle(options, "a system or protocol of one's own", (option) => !OWN_OPTIONS.includes(option));
+    const system = ownSystemFrom(file);
+    if (!(system instanceof ProtocolSystem)) {
+      refuseIdle(options, "a system of one's own", (option) => option === 'children');
+      return openExploration(new OpenPlaces(system));
+    }
+    const { children } = options;
+    const count =
+      children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
+    return tunedExploration(protocolExplorable(system, count));
+  },
+  openedWalk(system, saved) {
+    if (!(system instanceof OpenSystem)) return undefined;
+    const places = new OpenPlaces(system, saved.setting);
+    const { walk, parted } = openWalkAgain(places.space, saved.schedule);
+    return { exploration: openExploration(places), taken: places.numbersOf(walk), origin: originOfWalk(saved, parted) };
+  },
+  openedRun: (system, failure) =>
+    system instanceof OpenSystem ? simulatedOpen(failure as Failure<object, OpenScenario>, system) : undefined,
+};
+
+export function openExploration(places: OpenPlaces): Exploration {
+  const { properties, compiled } = places.system;
+  const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
+  return {
+    at: (taken) => places.at(taken),
+    ahead: (taken, budget) => {
+      const ahead = places.ahead(taken, budget);
+      return ahead.kind === 'unknown' ? { ...ahead, canGoFurther: budget < BUDGETS.further } : ahead;
+    },
+    saved: (taken) => places.saved(taken),
+    words: { meaningOf: (id) => properties.find((each) => each.id === id)?.rule, protocol: { parties } },
+  };
+}
+
+function simulatedOpen(failure: Failure<object, OpenScenario>, system: OpenSystem): OpenedFailure {
+  const { cut, isFixed } = playedAgain(failure, system);
+  const places = new OpenPlaces(system);
+  const { walk, stray } = followedRun(places, cut);
+  return {
+    exploration: openExploration(places),
+    taken: places.numbersOf(walk),
+    origin: originOf(failure.id, isFixed, stray),
+  };
+}

@@ -1,0 +1,19 @@
+/** What a kind of model adds to the commands that print or serve by themselves. Each function returns undefined for another kind. */
+
+import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
+import type { Failure } from '../../sims/run/failure.ts';
+import type { AnyScenario, System } from '../../sims/system.ts';
+import type { Exploration } from './explore/exploration.ts';
+import type { OpenedFailure } from './explore/played-failure.ts';
+
+export interface Explorer {
+  /** `options`: those that the user has typed. */
+  exploration(file: string, options: { readonly children?: string }): Exploration | undefined;
+  openedWalk(system: System, saved: SavedWalk): OpenedFailure | undefined;
+  openedRun(system: System, failure: Failure<unknown, AnyScenario>): OpenedFailure | undefined;
+}
+
+/** By command. */
+export interface KindAdapter {
+  readonly explore: Explorer;
+}
