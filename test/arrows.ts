@@ -85,17 +85,13 @@ const EDGES = [
   'scripts',
   'bench',
 ];
-/** These lie above the extras only because they know every kind of model. */
+/** These lie above the extras only because they are lists of them, or use those lists. */
 const PURE_IN_RUNS = [
   'runs/authoring.ts',
   'runs/authors',
   'runs/kinds/definitions.ts',
   'runs/kinds/engines.ts',
   'runs/workers',
-  'runs/extras/own-models/generic-searches.ts',
-  'runs/extras/own-models/open-comparison.ts',
-  'runs/extras/own-models/compared-systems.ts',
-  'runs/extras/own-models/protocol-pieces.ts',
 ];
 
 export const isPure = (path: string): boolean =>

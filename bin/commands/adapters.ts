@@ -7,6 +7,7 @@ type Loaders = { readonly [Name in keyof KindAdapter]?: () => Promise<KindAdapte
 const OF_KINDS: Readonly<Record<string, Loaders>> = {
   'own model': {
     explore: async () => (await import('./extras/own-models/explore.ts')).OWN_EXPLORER,
+    compare: async () => (await import('./extras/own-models/compare-systems.ts')).compareOwn,
   },
 };
 

@@ -36,6 +36,7 @@ import { draftFromFile, isDraftFile } from '../../runs/inputs/drafts/draft-file.
 import { FILE_DETAILS, switchesNamedIn } from '../../runs/inputs/drafts/file-details.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
+import { COMPOSITE_KIND } from '../../runs/kinds/index.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { withoutNotices } from '../../runs/notices.ts';
@@ -50,9 +51,9 @@ import { tuneForShortSearches } from '../options/short-searches.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint, print } from '../output/terminal.ts';
+import { firstAnswer } from './adapters.ts';
 import { betterComparison } from './better-comparison.ts';
 import { comparedFamilies } from './compared-families.ts';
-import { comparedSystems, compareSystems } from './extras/own-models/compare-systems.ts';
 
 interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
   readonly children?: string;
@@ -147,8 +148,8 @@ const rereadingOf = (name: string, draft: Draft): Rereading => ({
       : withoutNotices(() => draftFromFile(`${name}${suffix}`)),
 });
 
-function comparisonOf(a: string, b: string, children: number, options: CompareOptions): Comparison {
-  const families = comparedFamilies(a, b, options.on, options.allow);
+async function comparisonOf(a: string, b: string, children: number, options: CompareOptions): Promise<Comparison> {
+  const families = await comparedFamilies(a, b, options.on, options.allow);
   if (families === undefined) {
     const read = [draftFrom(a), draftFrom(b)] as const;
     /** Beside a draft that needs the open engine, the other one runs there too. */
@@ -157,6 +158,7 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
       isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
+    const generic = isOpen ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
     return {
       change: compositeChange(drafts),
       better: betterComparison(drafts),
@@ -168,7 +170,7 @@ function comparisonOf(a: string, b: string, children: number, options: CompareOp
       ],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
       plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
-      stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed }, rereadingOf(b, drafts[1])),
+      stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed, generic }, rereadingOf(b, drafts[1])),
     };
   }
   refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
@@ -195,13 +197,12 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const mostWorkers = workersFrom(options);
   refuseOverwriting(undefined, options);
-  const systems = comparedSystems(nameWith(a, given.set), nameWith(b, given.set), given);
-  if (systems !== undefined) {
-    refuseIdle(given, 'systems of your own', (option) => option === 'accept');
-    return compareSystems(systems, given.maxStates === undefined ? undefined : mostStates, options);
-  }
+  const names = [nameWith(a, given.set), nameWith(b, given.set)] as const;
+  const limit = given.maxStates === undefined ? undefined : mostStates;
+  const exitCode = await firstAnswer('compare', (compareOwn) => compareOwn(names, given, limit, options));
+  if (exitCode !== undefined) return exitCode;
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, test, change, better, stages, theorems, properties, isSmall } = comparisonOf(
+  const { drafts, plan, test, change, better, stages, theorems, properties, isSmall } = await comparisonOf(
     a,
     b,
     children,

@@ -1,8 +1,11 @@
 /** What a kind of model adds to the commands that print or serve by themselves. Each function returns undefined for another kind. */
 
+import type { Pair } from '../../runs/authors/compared-scenes.ts';
+import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
 import type { Failure } from '../../sims/run/failure.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
+import type { Output } from '../output/conclude.ts';
 import type { Exploration } from './explore/exploration.ts';
 import type { OpenedFailure } from './explore/played-failure.ts';
 
@@ -16,4 +19,11 @@ export interface Explorer {
 /** By command. */
 export interface KindAdapter {
   readonly explore: Explorer;
+  /** Returns the exit code. `given`: the options that the user has typed. */
+  compare(
+    names: Pair<string>,
+    given: object,
+    mostStates: number | undefined,
+    options: Output & RunPlace,
+  ): Promise<number | undefined>;
 }

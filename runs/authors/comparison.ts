@@ -16,7 +16,6 @@ import type { Theorem } from '../../properties/theorems.ts';
 import { neverRanText } from '../../reports/proof-checks.ts';
 import type { Provable } from '../../sims/prover/proving.ts';
 import { CompositeSystem, sent } from '../../sims/systems/composite/system.ts';
-import { compareOpenDrafts } from '../extras/own-models/open-comparison.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { affectedClauses } from './affected-clauses.ts';
 import { answerClaims, type ClaimPlan } from './claims/answers.ts';
@@ -35,6 +34,7 @@ import {
   searchBoth,
 } from './compared-scenes.ts';
 import { compositeSettings, needsGenericEngine } from './composite-settings.ts';
+import { type CompositeOptions, genericIn } from './generic-comparison.ts';
 import { judgedIn } from './scenes.ts';
 
 /** The stages of a comparison, in their order. */
@@ -95,7 +95,7 @@ function closed(draft: Draft): Draft {
 export function compositeStages(
   runner: JobRunner,
   drafts: Pair<Draft>,
-  options: ComparisonOptions,
+  options: CompositeOptions,
   rereading?: Rereading,
 ): Stages {
   const runs = new ComparedRuns(runner, drafts, options);
@@ -106,7 +106,7 @@ export function compositeStages(
     claims: (watch) => compositeClaims(drafts, runs, { ...options, ...(!isGeneric && watch) }),
     repairs: async (claims) => rereading && repairsAnswer(drafts[1], claims, rereading, options),
     async properties(claims) {
-      if (isGeneric) return compareOpenDrafts(drafts, options, false);
+      if (isGeneric) return genericIn(options).allProperties(drafts, options, false);
       const searched = await compareTuned(runner, drafts, options);
       const tuned = searched && (await runs.addedTo(withClaims(searched, claims)));
       return tuned && withOwnProperties(tuned, drafts, options);
@@ -118,10 +118,10 @@ export function compositeStages(
 async function withOwnProperties(
   tuned: ComparisonResult,
   drafts: Pair<Draft>,
-  options: ComparisonOptions,
+  options: CompositeOptions,
 ): Promise<ComparisonResult | undefined> {
   if (drafts.every(({ open }) => open === undefined)) return tuned;
-  const own = await compareOpenDrafts(drafts, options, true);
+  const own = await genericIn(options).allProperties(drafts, options, true);
   return (
     own && {
       ...tuned,

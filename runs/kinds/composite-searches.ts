@@ -1,13 +1,11 @@
 /** The searches of a composite. */
 
-import type { Parsed } from '../../model/input.ts';
-import { parsed } from '../../model/input.ts';
+import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { quoted, withOptions } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import type { Act } from '../../sims/composite/act.ts';
-import { misfitOf } from '../../sims/composite/act.ts';
+import { type Act, misfitOf } from '../../sims/composite/act.ts';
 import type { ClosureScope } from '../../sims/model-checker/closure.ts';
 import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
@@ -36,15 +34,19 @@ import { compositeFrom } from '../inputs/composite-file.ts';
 import { choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
-import type { Given } from '../library/given.ts';
-import { refuseIdle } from '../library/given.ts';
-import type { ProveOptions } from '../library/prove-options.ts';
-import { refuseProof } from '../library/prove-options.ts';
-import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
-import { ORDERS, VERIFY_DEFAULTS } from '../library/verify-options.ts';
+import { type Given, refuseIdle } from '../library/given.ts';
+import { type ProveOptions, refuseProof } from '../library/prove-options.ts';
+import { ORDERS, VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from '../library/verify-options.ts';
 import { notice } from '../notices.ts';
-import type { AskedProof, GenericSearches, Search, Searches, Walkable } from './searches.ts';
-import { isOfGenericEngine, unfitForWalk } from './searches.ts';
+import {
+  type AskedProof,
+  type GenericSearches,
+  isOfGenericEngine,
+  type Search,
+  type Searches,
+  unfitForWalk,
+  type Walkable,
+} from './searches.ts';
 import { namingUntaken } from './untaken-transitions.ts';
 
 /** Each costs some kilobytes: it holds every step with everything that is said on it. */
@@ -64,6 +66,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
   proof: compositeProof,
   walkable: async (saved, system) =>
     isOfGenericEngine(saved) ? (await generic()).walkable(saved, system) : compositeWalkable(saved, system),
+  genericComparison: async () => (await generic()).comparison,
 });
 
 async function compositeSearch(

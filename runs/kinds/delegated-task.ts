@@ -1,5 +1,6 @@
 /** A task that one organization delegates to another, under a draft of the delegation gate. */
 
+import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { System } from '../../sims/system.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
@@ -24,5 +25,8 @@ export const TASK_KIND: ModelKind = {
   },
   recordedSystem: ({ draft, acts, definition }) =>
     delegationSystemFrom(draft, acts as readonly Delegation[], definition) as System,
+  drafts: {
+    family: GATE_FAMILY,
+  },
   searches: async () => (await import('./task-searches.ts')).TASK_SEARCHES,
 };

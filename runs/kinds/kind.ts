@@ -1,6 +1,7 @@
 /** What the commands know of a kind of model. */
 
 import type { Draft } from '../../model/composite/draft.ts';
+import type { Family } from '../../model/family/family.ts';
 import type { Property } from '../../properties/property.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
@@ -36,6 +37,10 @@ export interface Recorded {
   readonly foundIn: string | undefined;
 }
 
+export interface FamilyDrafts {
+  readonly family: Family;
+}
+
 export interface ModelKind {
   readonly name: string;
   /** As in "--draft would do nothing for …". */
@@ -52,6 +57,8 @@ export interface ModelKind {
   recordedSystem(recorded: Recorded): System;
   /** What a policy holds later runs to. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
+  /** For a kind whose drafts are a family. */
+  readonly drafts?: FamilyDrafts;
   /** Properties that its engine adds to those of a model. */
   readonly builtInProperties?: readonly Property[];
   searches(): Promise<Searches>;

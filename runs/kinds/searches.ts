@@ -1,8 +1,7 @@
 /** What the commands that search know of a kind of model. The engines behind this are loaded only by those commands. */
 
 import type { Draft } from '../../model/composite/draft.ts';
-import type { Parsed } from '../../model/input.ts';
-import { refused } from '../../model/input.ts';
+import { type Parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
@@ -17,6 +16,8 @@ import type { Provable, Proved } from '../../sims/prover/proving.ts';
 import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification.ts';
+import type { DraftChange, FamilyComparison } from '../authors/comparison.ts';
+import type { GenericComparison } from '../authors/generic-comparison.ts';
 import type { Given } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
@@ -56,6 +57,17 @@ export const isOfGenericEngine = ({ setting }: SavedWalk): boolean => setting.en
 export const unfitForWalk = ({ name }: System): Parsed<never> =>
   refused('/draft', `${name} is a draft of delegated tasks`, 'name a draft of composites, or a protocol');
 
+export interface AskedComparison {
+  /** The names of the baseline and of the changed draft. */
+  readonly a: string;
+  readonly b: string;
+  /** The document on which they are compared. The default is one of each kind. */
+  readonly on: string | undefined;
+  readonly allow: string | undefined;
+}
+
+export type ComparedFamily = FamilyComparison & { readonly change: DraftChange };
+
 export interface Searches {
   /** Refuses the options that would do nothing for this kind. */
   verifier(asked: Given, options: VerifyOptions): Verifier;
@@ -63,6 +75,10 @@ export interface Searches {
   proof(asked: Given, options: ProveOptions): AskedProof;
   /** Absent if its searches save no schedules. `system` is the one that was asked for, which may be of another kind. */
   walkable?(saved: SavedWalk, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
+  /** For a kind with a family of drafts. */
+  comparison?(asked: AskedComparison): ComparedFamily;
+  /** Only for composites. */
+  genericComparison?(): Promise<GenericComparison>;
 }
 
 /** The same for a composite whose draft adds roles or properties. */
@@ -75,4 +91,5 @@ export interface GenericSearches {
     options: VerificationOptions & { readonly oneKindAtATime: boolean },
   ): Slices<Verified>;
   walkable(saved: SavedWalk, system: System): Parsed<Walkable>;
+  readonly comparison: GenericComparison;
 }

@@ -1,20 +1,22 @@
 /** The searches of a delegated task. */
 
+import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import { TASK_THEOREMS } from '../../properties/theorems.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
-import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
+import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/bounds.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/verification.ts';
+import { settingsOfTask } from '../authors/task-settings.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
+import { familyChange } from '../inputs/drafts/draft-change.ts';
+import { familyDraftFrom } from '../inputs/drafts/family-draft.ts';
 import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
-import type { Given } from '../library/given.ts';
-import { refuseIdle } from '../library/given.ts';
-import type { ProveOptions } from '../library/prove-options.ts';
-import { OF_COMPOSITES } from '../library/prove-options.ts';
-import type { VerifySettings } from '../library/verify-options.ts';
-import { refuseAllBut } from '../library/verify-options.ts';
-import type { AskedProof, Search, Searches } from './searches.ts';
+import { type Given, refuseIdle } from '../library/given.ts';
+import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
+import { refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
+import type { AskedComparison, AskedProof, ComparedFamily, Search, Searches } from './searches.ts';
 import { namingUntaken } from './untaken-transitions.ts';
 
 export const TASK_SEARCHES: Searches = {
@@ -23,6 +25,7 @@ export const TASK_SEARCHES: Searches = {
     return taskSearch;
   },
   proof: taskProof,
+  comparison: taskComparison,
 };
 
 function taskSearch({ file, draft: name, inline, liveness, closure }: VerifySettings, limits: Limits): Search {
@@ -48,4 +51,20 @@ function taskProof({ file, draft, inline }: Given, options: ProveOptions): Asked
   const provable = namingUntaken(provableGate(gate, tasks), gate);
   const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
   return { provable, test, faults: provable.settings.map(({ name }) => name) };
+}
+
+function taskComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {
+  refuseIdle({ allow }, 'drafts of the delegation gate', () => allow !== undefined);
+  const tasks = (on === undefined ? EVERY_KIND_OF_TASK : [on]).map((file) => delegationFrom(file));
+  const drafts = [familyDraftFrom(GATE_FAMILY, a, tasks), familyDraftFrom(GATE_FAMILY, b, tasks)] as const;
+  const subject = on === undefined ? 'one task of each kind' : 'this task';
+  return {
+    drafts,
+    change: familyChange(GATE_FAMILY, drafts, tasks),
+    theorems: Object.values(TASK_THEOREMS),
+    proofCovers: `for ${subject}, with any number of crashes and retries`,
+    bounds: () => `for ${subject}, with ${delegationFaultsText(DELEGATION_BOUNDS)}`,
+    settings: tasks.flatMap(settingsOfTask),
+    provables: [provableGate(drafts[0], tasks), provableGate(drafts[1], tasks)],
+  };
 }

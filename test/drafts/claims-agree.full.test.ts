@@ -1,9 +1,11 @@
 /** For each example of a draft, what `compare` says of the claims agrees with `verify` and `prove` under the same faults. */
+
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { COMPOSITE_THEOREMS } from '../../properties/theorems.ts';
 import { compositeStages } from '../../runs/authors/comparison.ts';
+import { GENERIC_SEARCHES } from '../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { packaged, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
@@ -30,7 +32,10 @@ test.each(sampleOf(FILES, 6))('%s', async (file) => {
     stop: () => false,
     progress: () => {},
   };
-  const answers = await compositeStages(inThisThread(), [REFERENCE, changed], options).claims();
+  const answers = await compositeStages(inThisThread(), [REFERENCE, changed], {
+    ...options,
+    generic: GENERIC_SEARCHES.comparison,
+  }).claims();
   expect(answers.map(({ claim }) => claim).sort()).toEqual(THEOREMS.map(({ name }) => name).sort());
 
   const verified = await verificationOf(STRICT_EXAMPLE, {

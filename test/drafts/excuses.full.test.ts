@@ -7,8 +7,8 @@ import { createMachine } from 'xstate';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { NO_MISHAPS } from '../../extras/sagas/system/bounds.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
-import { EVERY_KIND_OF_STEP } from '../../runs/authors/family-settings.ts';
 import { exploreScene } from '../../runs/authors/scenes.ts';
+import { EVERY_KIND_OF_STEP } from '../../runs/extras/sagas/settings.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import timerWritesOff from './author/timer-writes-off.ts';
 

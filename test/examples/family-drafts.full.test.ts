@@ -6,8 +6,8 @@ import { afterAll, expect, test } from 'vitest';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import { usualSagaSettings } from '../../runs/authors/family-settings.ts';
 import { exploreScene } from '../../runs/authors/scenes.ts';
+import { usualSagaSettings } from '../../runs/extras/sagas/settings.ts';
 import { folder } from '../bin/folder.ts';
 import { sampleOf, searchRows, sizeOf } from '../search.ts';
 

@@ -15,11 +15,10 @@ import { provableComposite } from '../../../sims/systems/composite/proved/provab
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { genericRuns, genericSearch } from '../../extras/own-models/generic-searches.ts';
-import { setupsOf } from '../../extras/own-models/open-comparison.ts';
 import type { ComparedRuns } from '../compared-runs.ts';
 import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
 import { compositeSettings, needsGenericEngine } from '../composite-settings.ts';
+import { type CompositeOptions, genericIn } from '../generic-comparison.ts';
 import { answerClaims, type ClaimPlan } from './answers.ts';
 import {
   type CompositeSetting,
@@ -54,7 +53,7 @@ const MAX_STATES_WITHOUT_PROOF = { specialised: 60_000, generic: 15_000 };
 export async function compositeClaims(
   drafts: Pair<Draft>,
   runs: ComparedRuns,
-  options: ComparisonOptions,
+  options: CompositeOptions,
 ): Promise<readonly ClaimAnswer[]> {
   let implied: ClaimAnswer | undefined;
   const answers: ClaimAnswer[] = [];
@@ -88,7 +87,7 @@ export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provab
   provableComposite(draft, plainAct(1), [eachUpTo(faultsOf(draft, allowed), 1)]);
 
 /** As `finality prove --allow usual`. With a dishonest coordinator, accesses in three steps would take ten times as long. */
-function proofFor(draft: Draft, options: ComparisonOptions): ClaimPlan['proof'] {
+function proofFor(draft: Draft, options: CompositeOptions): ClaimPlan['proof'] {
   const names = options.allowed === undefined ? '' : ` (${allowedNames(options.allowed).join(', ') || 'none'})`;
   const covers = `for any number of children, under ${faultWords(options)}${names}`;
   if (draft.rules.coordinator === 'rogue')
@@ -106,12 +105,16 @@ const faultWords = ({ allowed }: ComparisonOptions): string =>
 function searchesIn(
   drafts: Pair<Draft>,
   settings: readonly CompositeSetting[],
-  options: ComparisonOptions,
+  options: CompositeOptions,
 ): readonly ClaimSearch[] {
   if (needsGenericEngine(drafts))
     return settings.map(({ name, judgedBy, act, bounds }) => {
       const mode = judgedBy === 'steps' ? 'search' : 'ends';
-      return genericSearch(drafts, { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } }, options);
+      return genericIn(options).search(
+        drafts,
+        { name, search: { act, bounds, mode, onlyOwn: false, ownFaults: false } },
+        options,
+      );
     });
   const sides = [new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])] as const;
   return settings.map((setting) => specialisedSearch(sides, setting, options));
@@ -137,7 +140,7 @@ function groupsWithoutProof(drafts: Pair<Draft>, { allowed }: ComparisonOptions)
 }
 
 /** The proof, and the searches with the faults and sizes that it would have covered. */
-function beyondTheBounds(drafts: Pair<Draft>, options: ComparisonOptions): Pick<ClaimPlan, 'proof' | 'largerSearches'> {
+function beyondTheBounds(drafts: Pair<Draft>, options: CompositeOptions): Pick<ClaimPlan, 'proof' | 'largerSearches'> {
   const isGeneric = needsGenericEngine(drafts);
   const mostStates = Math.min(options.mostStates, MAX_STATES_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised']);
   return {
@@ -159,9 +162,9 @@ function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   );
 }
 
-function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: ComparisonOptions): ClaimPlan {
+function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions): ClaimPlan {
   const isGeneric = needsGenericEngine(drafts);
-  const setups = isGeneric ? setupsOf(drafts, options, false) : [];
+  const setups = isGeneric ? genericIn(options).setups(drafts, options, false) : [];
   const settings = [...compositeSettings(drafts, options), ...(options.allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
   const searchedFor = (isClosure: boolean): Parameters<typeof scopeOf>[0] =>
     isGeneric
@@ -170,7 +173,10 @@ function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: Comparison
   return {
     theorems: Object.values(UNDER_HONESTY),
     searches: isGeneric
-      ? [...setups.map((setup) => genericSearch(drafts, setup, options)), genericRuns(drafts, options)]
+      ? [
+          ...setups.map((setup) => genericIn(options).search(drafts, setup, options)),
+          genericIn(options).seededRuns(drafts, options),
+        ]
       : [...searchesIn(drafts, settings, options), runs.asSearch()],
     bounds: (id) => `with ${scopeOf(searchedFor(id === UNDER_HONESTY.closure.property))}`,
     ...beyondTheBounds(drafts, options),
@@ -179,7 +185,7 @@ function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: Comparison
   };
 }
 
-function dishonestPlan(honest: Pair<Draft>, options: ComparisonOptions): ClaimPlan {
+function dishonestPlan(honest: Pair<Draft>, options: CompositeOptions): ClaimPlan {
   const { children, allowed, trustsCoordinator } = options;
   const theorems = [atomicityDespiteLies];
   if (allowed?.rogueActs === 0) {

@@ -2,6 +2,7 @@
  * Whether Theorem 1 and NoSplit of a changed draft rest on our repairs of the Internet-Draft. The change is applied to the reading
  * that keeps only the basic repairs. Repairs interact, so an answer holds for the reading that was checked, and for no other.
  */
+
 import type { Draft } from '../../../model/composite/draft.ts';
 import { editedTables } from '../../../model/composite/machines.ts';
 import { BASIC_REPAIRS, REPAIRS, suffixFor } from '../../../model/composite/repairs.ts';
@@ -21,9 +22,9 @@ import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts
 import { USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { genericSearch } from '../../extras/own-models/generic-searches.ts';
-import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
+import type { Pair } from '../compared-scenes.ts';
 import { needsGenericEngine } from '../composite-settings.ts';
+import { type CompositeOptions, genericIn } from '../generic-comparison.ts';
 import { proofsOf } from './answers.ts';
 import { CHANGED, specialisedSearch, type Violation } from './search.ts';
 
@@ -35,7 +36,7 @@ export interface Rereading {
 }
 
 type Finding = Pick<RepairsAnswer, 'verdict' | 'detail' | 'needs' | 'run'>;
-type Options = Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>;
+type Options = Pick<CompositeOptions, 'mostStates' | 'stop' | 'pause' | 'generic'>;
 
 interface Faults {
   readonly name: string;
@@ -115,7 +116,7 @@ class RepairCheck {
   ): Promise<Violation | undefined> {
     const act = plainAct(2);
     const search = needsGenericEngine(drafts)
-      ? genericSearch(
+      ? genericIn(this.options).search(
           drafts,
           { name, search: { act, bounds, mode: 'search', onlyOwn: false, ownFaults: false } },
           this.options,
@@ -168,7 +169,7 @@ export async function repairsAnswer(
   changed: Draft,
   claims: readonly ClaimAnswer[],
   rereading: Rereading,
-  { mostStates, stop, pause, show }: ComparisonOptions,
+  { mostStates, stop, pause, show, generic }: CompositeOptions,
 ): Promise<RepairsAnswer | undefined> {
   const isKept = (id: string): boolean =>
     claims.some(
@@ -188,7 +189,12 @@ export async function repairsAnswer(
   };
   show?.('Checking which repairs of the Internet-Draft the claims need');
   try {
-    const check = new RepairCheck(changed, reading.takenBack, rereading, { mostStates, stop, ...(pause && { pause }) });
+    const check = new RepairCheck(changed, reading.takenBack, rereading, {
+      mostStates,
+      stop,
+      generic,
+      ...(pause && { pause }),
+    });
     return { ...reading, ...(await check.finding()) };
   } catch (error) {
     if (!(error instanceof Undecided || error instanceof MachineRefused)) throw error;

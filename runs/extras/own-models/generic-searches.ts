@@ -16,9 +16,9 @@ import { allowedNames } from '../../../sims/systems/composite/model-checked/allo
 import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
 import { BASELINE, CHANGED, type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
 import type { ComparisonOptions, Pair } from '../../authors/compared-scenes.ts';
+import type { Setup } from '../../authors/generic-comparison.ts';
 import { sideBySide } from '../../authors/side-by-side.ts';
 import { telling } from './compared-systems.ts';
-import type { Setup } from './open-comparison.ts';
 
 const RUNS = 1_000;
 

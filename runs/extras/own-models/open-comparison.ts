@@ -1,12 +1,7 @@
 /** Compares two drafts of which one has roles or properties of its own: as systems of the open engine, in each setting. */
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
-import {
-  endScenes,
-  hasOwnFaults,
-  type OpenSearch,
-  systemOfSearch,
-} from '../../../extras/own-models/drafts-with-roles/searches.ts';
+import { endScenes, hasOwnFaults, systemOfSearch } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { isSought, verdictIn } from '../../../extras/own-models/drafts-with-roles/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -19,12 +14,8 @@ import { settingsFor } from '../../../sims/systems/composite/model-checked/setti
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { interruptibly } from '../../authors/claims/search.ts';
 import type { ComparisonOptions, Pair } from '../../authors/compared-scenes.ts';
+import type { Setup } from '../../authors/generic-comparison.ts';
 import { changeBetween, comparingSystems } from './compared-systems.ts';
-
-export interface Setup {
-  readonly name: string;
-  readonly search: OpenSearch;
-}
 
 /** A wrong draft may have endlessly many states that show nothing new. */
 const AMPLE_STATES = 50_000;

@@ -10,11 +10,9 @@ import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
 import { protocolExplorable, protocolSettingSchema } from '../../../extras/own-models/protocol/explorable.ts';
 import { provableProtocol, provingProtocol } from '../../../extras/own-models/protocol/provable.ts';
-import type { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
-import { MOST_PARTICIPANTS } from '../../../extras/own-models/protocol/system.ts';
+import { MOST_PARTICIPANTS, ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
-import type { Parsed } from '../../../model/input.ts';
-import { parsed, refused } from '../../../model/input.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { problemsOf } from '../../../model/json/schema-problems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
@@ -23,14 +21,20 @@ import type { Verified } from '../../../sims/model-checker/verified.ts';
 import type { System } from '../../../sims/system.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
-import type { AskedProof, GenericSearches, Search, Searches, Walkable } from '../../kinds/searches.ts';
-import { isOfGenericEngine, unfitForWalk } from '../../kinds/searches.ts';
-import type { Given } from '../../library/given.ts';
-import { refuseIdle } from '../../library/given.ts';
-import type { ProveOptions } from '../../library/prove-options.ts';
-import { OF_COMPOSITES, refuseProof } from '../../library/prove-options.ts';
-import type { VerifySettings } from '../../library/verify-options.ts';
-import { refuseAllBut, SYSTEM_RUNS } from '../../library/verify-options.ts';
+import {
+  type AskedProof,
+  type GenericSearches,
+  isOfGenericEngine,
+  type Search,
+  type Searches,
+  unfitForWalk,
+  type Walkable,
+} from '../../kinds/searches.ts';
+import { type Given, refuseIdle } from '../../library/given.ts';
+import { OF_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
+import { refuseAllBut, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
+import { genericRuns, genericSearch } from './generic-searches.ts';
+import { compareOpenDrafts, setupsOf } from './open-comparison.ts';
 import { ownFrom, ownSystemFrom } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
 
@@ -52,6 +56,7 @@ export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options) =>
     verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }),
   walkable: openWalkable,
+  comparison: { setups: setupsOf, search: genericSearch, seededRuns: genericRuns, allProperties: compareOpenDrafts },
 };
 
 /** `check` cannot judge the traces of an own model, because its properties are in its own file. */

@@ -1,5 +1,6 @@
 /** The workflow of a saga, under a draft of sagas. */
 
+import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { SAGA_MISHAPS } from '../../../extras/sagas/system/bounds.ts';
 import { sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
@@ -25,6 +26,9 @@ export const SAGA_KIND: ModelKind = {
   },
   recordedSystem: ({ draft, acts, definition }) =>
     sagaSystemFrom(draft, acts as readonly SagaPlan[], definition) as System,
+  drafts: {
+    family: SAGA_FAMILY,
+  },
   searches: async () => (await import('./searches.ts')).SAGA_SEARCHES,
   allowHelp: `A workflow has other names: ${SAGA_MISHAPS.join(', ')}.
 Its errors and bounces are searched only if they are named. Its messages may be late, repeated or lost in any case.`,

@@ -1,14 +1,27 @@
 /** The searches of a saga. */
 
+import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
+import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { verifyingSaga } from '../../../extras/sagas/system/verification.ts';
+import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { Limits } from '../../../sims/model-checker/verification.ts';
+import type { FamilyComparison } from '../../authors/comparison.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
-import type { Search, Searches } from '../../kinds/searches.ts';
+import { familyChange } from '../../inputs/drafts/draft-change.ts';
+import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
+import type { AskedComparison, ComparedFamily, Search, Searches } from '../../kinds/searches.ts';
 import { refuseProof } from '../../library/prove-options.ts';
-import type { VerifySettings } from '../../library/verify-options.ts';
-import { refuseAllBut } from '../../library/verify-options.ts';
-import { sagaBoundsOf, sagaSystemFrom, sagaUnder } from './saga.ts';
+import { refuseAllBut, type VerifySettings } from '../../library/verify-options.ts';
+import { sagaBoundsOf, sagaFrom, sagaSystemFrom, sagaUnder } from './saga.ts';
+import {
+  closureAfterFaults,
+  EVERY_KIND_OF_STEP,
+  type SagaSetting,
+  sagaSettingsWithin,
+  settingsOfWorkflow,
+  usualSagaSettings,
+} from './settings.ts';
 
 export const SAGA_SEARCHES: Searches = {
   verifier(_asked, options) {
@@ -16,6 +29,7 @@ export const SAGA_SEARCHES: Searches = {
     return sagaSearch;
   },
   proof: () => refuseProof('a saga', 'its steps are not interchangeable'),
+  comparison: sagaComparison,
 };
 
 function sagaSearch(options: VerifySettings, limits: Limits): Search {
@@ -28,5 +42,42 @@ function sagaSearch(options: VerifySettings, limits: Limits): Search {
     test: formOfDraft(draft, plan),
     unchecked: draft.written?.unchecked,
     slices: verifyingSaga(draft, plan, bounds, settings),
+  };
+}
+
+function sagaComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {
+  const readFor = (plans: readonly SagaPlan[]) => {
+    const drafts = [familyDraftFrom(SAGA_FAMILY, a, plans), familyDraftFrom(SAGA_FAMILY, b, plans)] as const;
+    return { drafts, change: familyChange(SAGA_FAMILY, drafts, plans) };
+  };
+  if (on === undefined) {
+    const words = {
+      sagas: 'sagas of one or two steps',
+      usualFaults: 'no fault more than once, and at most two kinds in a saga of two steps',
+    };
+    return { ...readFor([EVERY_KIND_OF_STEP]), ...sagaSearches(usualSagaSettings(), allow, words) };
+  }
+  const plan = sagaFrom(on, { name: b }, {});
+  const words = { sagas: 'this workflow', usualFaults: 'one fault at a time' };
+  return { ...readFor([plan]), ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
+}
+
+function sagaSearches(
+  usual: readonly SagaSetting[],
+  allow: string | undefined,
+  { sagas, usualFaults }: Readonly<Record<'sagas' | 'usualFaults', string>>,
+): Omit<FamilyComparison, 'drafts'> {
+  const allowed = allow === undefined ? undefined : sagaBoundsOf(allow);
+  const settings = allowed === undefined ? usual : sagaSettingsWithin(usual, allowed);
+  const closure = closureAfterFaults(settings, allowed);
+  const searched = settings.flatMap(({ bounds }) => Object.entries(bounds).filter(([, times]) => times !== 0));
+  const names = [...new Set(searched.map(([name]) => name))].join(', ') || 'none';
+  const ofSafety = `with ${allowed === undefined ? usualFaults : 'the allowed faults'} (${names})`;
+  const ofClosure = `without faults${closure.settings.length === 0 ? '' : `; one step also with ${closure.faults}`}`;
+  return {
+    theorems: Object.values(SAGA_THEOREMS),
+    settings,
+    settingsOfClaims: closure.settings,
+    bounds: (id) => `in ${sagas}, ${id === SAGA_THEOREMS.closure.property ? ofClosure : ofSafety}`,
   };
 }

@@ -11,7 +11,7 @@ import type { Family } from '../../../model/family/family.ts';
 import { attested, causeOf, type Observable } from '../../../model/machine/attested.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
-import { EVERY_KIND_OF_STEP } from '../../../runs/authors/family-settings.ts';
+import { EVERY_KIND_OF_STEP } from '../../../runs/extras/sagas/settings.ts';
 
 function notesOn(role: RoleMachine, observable: Observable) {
   const causes = role.alphabet.map((event) => causeOf(event, role.alphabet, false));

@@ -10,8 +10,9 @@ import { scheduleLines } from '../../../reports/text/comparison.ts';
 import { CHANGED } from '../../../runs/authors/claims/search.ts';
 import { ComparedRuns } from '../../../runs/authors/compared-runs.ts';
 import { type Compared, type NamedSetting, tellingSchedule } from '../../../runs/authors/compared-scenes.ts';
-import { settingsOfTask, usualSagaSettings } from '../../../runs/authors/family-settings.ts';
 import { exploreScene, type Fallen, judgedIn } from '../../../runs/authors/scenes.ts';
+import { settingsOfTask } from '../../../runs/authors/task-settings.ts';
+import { usualSagaSettings } from '../../../runs/extras/sagas/settings.ts';
 import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { ALL_MUTANTS, type Mutant } from '../../sims/mutants.ts';
 

@@ -16,12 +16,20 @@ import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-ru
 import { attended } from '../../../output/attended.ts';
 import { conclude, type Output } from '../../../output/conclude.ts';
 import { note, paint } from '../../../output/terminal.ts';
+import type { KindAdapter } from '../../kind-adapter.ts';
 
 /** A system has one search, and no settings to share the time with. */
 const MAX_STATES = 50_000_000;
 
+export const compareOwn: KindAdapter['compare'] = async ([a, b], given, mostStates, options) => {
+  const systems = comparedSystems(a, b, given);
+  if (systems === undefined) return undefined;
+  refuseIdle(given, 'systems of your own', (option) => option === 'accept');
+  return compareSystems(systems, mostStates, options);
+};
+
 /** Undefined if neither is a system of one's own. `given`: the options that the user has typed. */
-export function comparedSystems(a: string, b: string, given: object): Pair<OpenSystem> | undefined {
+function comparedSystems(a: string, b: string, given: object): Pair<OpenSystem> | undefined {
   const [first, second] = [a, b].map((name) => {
     const own = systemDefinitionIn(name);
     return own && orThrow(name, openSystemOf(own, own.more));
@@ -37,7 +45,7 @@ export function comparedSystems(a: string, b: string, given: object): Pair<OpenS
   return [first, second];
 }
 
-export async function compareSystems(
+async function compareSystems(
   systems: Pair<OpenSystem>,
   asked: number | undefined,
   options: Output & RunPlace,

@@ -1,4 +1,5 @@
 /** A line on a claim says what was searched, and its search can be interrupted. */
+
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { comparedFamilies } from '../../../../bin/commands/compared-families.ts';
@@ -34,7 +35,7 @@ test.each([
     { verdict: 'passed', detail: expect.stringContaining('without faults; one step also with a cancel and a restart') },
   ],
 ])('closure of %s is checked after a restart', async (file, answer) => {
-  const comparison = comparedFamilies('saga-reference', fromRoot(file), undefined) as FamilyComparison;
+  const comparison = (await comparedFamilies('saga-reference', fromRoot(file), undefined)) as FamilyComparison;
   const stages = familyStages(NO_RUNNER, { ...comparison, theorems: [SAGA_THEOREMS.closure] }, OPTIONS);
   expect(await stages.claims()).toMatchObject([answer]);
 });
@@ -43,8 +44,8 @@ test.each([
   [undefined, 'bounces', /without faults$/],
   [undefined, 'restarts=2', /one step also with a restart$/],
   [fromRoot('examples/workflows/order-payment-shipment.workflow.json'), 'restarts', /without faults$/],
-])('closure of sagas names no fault that was not searched (%#)', (on, allow, words) => {
-  const comparison = comparedFamilies('saga-reference', 'saga-published', on, allow);
+])('closure of sagas names no fault that was not searched (%#)', async (on, allow, words) => {
+  const comparison = await comparedFamilies('saga-reference', 'saga-published', on, allow);
   expect(comparison?.bounds('SAGA-CLOSE')).toMatch(words);
   expect(comparison?.bounds('SAGA-LEAK')).toContain(`the allowed faults (${allow.split('=')[0]})`);
 });

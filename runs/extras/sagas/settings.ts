@@ -1,28 +1,18 @@
-/** The settings in which two drafts of the gate or of sagas are compared. */
+/** The settings in which two drafts of sagas are compared. */
 
-import type { PlannedStep, SagaPlan } from '../../extras/sagas/model/plan.ts';
-import { NO_MISHAPS, SAGA_MISHAPS, type SagaBounds } from '../../extras/sagas/system/bounds.ts';
-import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
-import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
-import { SMALL } from '../../sims/systems/delegation/verification.ts';
-import type { NamedSetting } from './compared-scenes.ts';
+import type { PlannedStep, SagaPlan } from '../../../extras/sagas/model/plan.ts';
+import { NO_MISHAPS, SAGA_MISHAPS, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
 
-/** What `verify` searches for a task. */
-export const settingsOfTask = (task: Delegation): readonly NamedSetting[] => [
-  { name: task.taskId, judgedBy: 'steps', task, bounds: DELEGATION_BOUNDS },
-  ...SMALL.map(
-    (bounds, index): NamedSetting => ({
-      name: `${task.taskId}, closure ${index + 1}`,
-      judgedBy: 'closure',
-      task,
-      bounds,
-    }),
-  ),
-];
+export interface SagaSetting {
+  readonly name: string;
+  readonly judgedBy: 'steps' | 'closure';
+  readonly plan: SagaPlan;
+  readonly bounds: SagaBounds;
+}
 
 const stepsOf = ({ steps }: SagaPlan): string => steps.map(({ step }) => step).join(', ');
 
-const closureOf = (plan: SagaPlan): NamedSetting => ({
+const closureOf = (plan: SagaPlan): SagaSetting => ({
   name: `${stepsOf(plan)}; closure`,
   judgedBy: 'closure',
   plan,
@@ -30,9 +20,9 @@ const closureOf = (plan: SagaPlan): NamedSetting => ({
 });
 
 /** One kind of mishap at a time. */
-export const settingsOfWorkflow = (plan: SagaPlan): readonly NamedSetting[] => [
+export const settingsOfWorkflow = (plan: SagaPlan): readonly SagaSetting[] => [
   ...SAGA_MISHAPS.map(
-    (mishap): NamedSetting => ({
+    (mishap): SagaSetting => ({
       name: `${stepsOf(plan)}; ${mishap}`,
       judgedBy: 'steps',
       plan,
@@ -72,7 +62,7 @@ export const EVERY_KIND_OF_STEP: SagaPlan = {
 const EVERY_MISHAP = Object.fromEntries(SAGA_MISHAPS.map((mishap) => [mishap, 1])) as unknown as SagaBounds;
 
 /** Each kind of step alone under every mishap, and two steps in a row with what turns them back. */
-export function usualSagaSettings(): readonly NamedSetting[] {
+export function usualSagaSettings(): readonly SagaSetting[] {
   const { steps } = EVERY_KIND_OF_STEP;
   const pair = { ...EVERY_KIND_OF_STEP, steps: steps.slice(0, 2) };
   const alone = steps.filter(({ after }) => after.length === 0).map((each) => ({ ...pair, steps: [each] }));
@@ -80,7 +70,7 @@ export function usualSagaSettings(): readonly NamedSetting[] {
   const bounced = { ...NO_MISHAPS, cancellations: 1, bounces: 1 };
   return [
     ...alone.map(
-      (plan): NamedSetting => ({
+      (plan): SagaSetting => ({
         name: `${stepsOf(plan)}; every fault`,
         judgedBy: 'steps',
         plan,
@@ -94,9 +84,9 @@ export function usualSagaSettings(): readonly NamedSetting[] {
 }
 
 /** The workflows of these settings, each searched once with the given faults. */
-export function sagaSettingsWithin(usual: readonly NamedSetting[], bounds: SagaBounds): readonly NamedSetting[] {
-  const plans = new Set(usual.flatMap((setting) => ('plan' in setting ? [setting.plan] : [])));
-  return [...plans].flatMap((plan): readonly NamedSetting[] => [
+export function sagaSettingsWithin(usual: readonly SagaSetting[], bounds: SagaBounds): readonly SagaSetting[] {
+  const plans = new Set(usual.map(({ plan }) => plan));
+  return [...plans].flatMap((plan): readonly SagaSetting[] => [
     { name: `${stepsOf(plan)}; the allowed faults`, judgedBy: 'steps', plan, bounds },
     closureOf(plan),
   ]);
@@ -107,14 +97,14 @@ export function sagaSettingsWithin(usual: readonly NamedSetting[], bounds: SagaB
  * have too many states for that. `faults` names them for a report.
  */
 export function closureAfterFaults(
-  settings: readonly NamedSetting[],
+  settings: readonly SagaSetting[],
   allowed: SagaBounds = EVERY_MISHAP,
-): { readonly settings: readonly NamedSetting[]; readonly faults: string } {
+): { readonly settings: readonly SagaSetting[]; readonly faults: string } {
   const [restarts, cancellations] = [Math.min(allowed.restarts, 1), Math.min(allowed.cancellations, 1)];
   const faults = [...(cancellations > 0 ? ['a cancel'] : []), ...(restarts > 0 ? ['a restart'] : [])].join(' and ');
   const bounds = { ...NO_MISHAPS, restarts, cancellations };
-  const withFaults = (setting: NamedSetting): readonly NamedSetting[] =>
-    setting.judgedBy === 'closure' && 'plan' in setting && setting.plan.steps.length === 1
+  const withFaults = (setting: SagaSetting): readonly SagaSetting[] =>
+    setting.judgedBy === 'closure' && setting.plan.steps.length === 1
       ? [{ ...setting, name: `${setting.name} after ${faults}`, bounds }]
       : [];
   return { settings: faults === '' ? [] : settings.flatMap(withFaults), faults };

@@ -1,0 +1,19 @@
+/** The settings in which two drafts of the gate are compared. */
+
+import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
+import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
+import { SMALL } from '../../sims/systems/delegation/verification.ts';
+import type { NamedSetting } from './compared-scenes.ts';
+
+/** What `verify` searches for a task. */
+export const settingsOfTask = (task: Delegation): readonly NamedSetting[] => [
+  { name: task.taskId, judgedBy: 'steps', task, bounds: DELEGATION_BOUNDS },
+  ...SMALL.map(
+    (bounds, index): NamedSetting => ({
+      name: `${task.taskId}, closure ${index + 1}`,
+      judgedBy: 'closure',
+      task,
+      bounds,
+    }),
+  ),
+];
