@@ -8,6 +8,7 @@ const OF_KINDS: Readonly<Record<string, Loaders>> = {
   'own model': {
     explore: async () => (await import('./extras/own-models/explore.ts')).OWN_EXPLORER,
     compare: async () => (await import('./extras/own-models/compare-systems.ts')).compareOwn,
+    mutate: async () => (await import('./extras/own-models/mutate-own.ts')).mutateOwn,
   },
 };
 

@@ -26,4 +26,10 @@ export interface KindAdapter {
     mostStates: number | undefined,
     options: Output & RunPlace,
   ): Promise<number | undefined>;
+  /** Returns the exit code. `isPatient`: the user has said how many states a mutant may have. */
+  mutate(
+    file: string,
+    options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
+    isPatient: boolean,
+  ): Promise<number | undefined>;
 }

@@ -29,7 +29,7 @@ import { typed, withReporting, withWorkers } from '../options/shared-options.ts'
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
-import { mutateOwn } from './extras/own-models/mutate-own.ts';
+import { firstAnswer } from './adapters.ts';
 import { examplesFor, type SimulationOptions, simulateMutations } from './mutation-table.ts';
 
 interface MutateOptions extends SimulationOptions {
@@ -99,7 +99,14 @@ Examples:
     .action(async (file: string | undefined, options: MutateOptions, command: Command) => {
       if (file !== undefined) {
         refuseIdle(typed(command), "a system or protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
-        process.exitCode = await mutateOwn(file, options, 'maxStates' in typed(command));
+        const exitCode = await firstAnswer('mutate', (mutateOwn) =>
+          mutateOwn(file, options, 'maxStates' in typed(command)),
+        );
+        if (exitCode === undefined)
+          throw usageError(
+            `${file}: mutate takes a system or protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
+          );
+        process.exitCode = exitCode;
         return;
       }
       if (options.simulate !== true) refuseIdle(typed(command), 'a search without --simulate', isOfSimulation);

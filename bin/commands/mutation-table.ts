@@ -3,11 +3,9 @@
 import type { MutationTableResult } from '../../properties/results/result.ts';
 import { mutationTableText } from '../../reports/index.ts';
 import { type Examples, judgeMutation, TABLE_IDS } from '../../runs/authors/table.ts';
-import { sagaExample } from '../../runs/extras/sagas/saga.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
-import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
-import { taskExample } from '../../runs/inputs/examples.ts';
+import { FAMILY_DRAFTS } from '../../runs/kinds/index.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
@@ -22,8 +20,7 @@ import { note, paint } from '../output/terminal.ts';
 
 export function examplesFor(seed: string): Examples {
   const { document, act } = strictExample();
-  const taskOf: Examples['taskOf'] = (example) => delegationFrom(taskExample(example));
-  return { document, plan: { act, scenarios: MAIN_SCENARIOS, seed }, taskOf, workflowOf: sagaExample };
+  return { document, plan: { act, scenarios: MAIN_SCENARIOS, seed }, families: FAMILY_DRAFTS };
 }
 
 export interface SimulationOptions extends Reporting, WorkerOptions {

@@ -54,6 +54,15 @@ export interface Party {
   readonly withCause?: (cause: Cause, outputs: readonly Output[]) => readonly Output[];
 }
 
+export interface FamilyMutation {
+  readonly id: string;
+  readonly title: string;
+  readonly clauses: readonly string[];
+  readonly change: object;
+  /** The properties that must fail. */
+  readonly caughtBy: readonly string[];
+}
+
 export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> {
   readonly kind: 'delegated task' | 'saga';
   /** As in "a draft of …". */
@@ -61,7 +70,7 @@ export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> 
   /** How the names of its drafts begin. */
   readonly prefix: string;
   readonly rules: RuleTable;
-  readonly mutations: readonly { readonly id: string; readonly change: object }[];
+  readonly mutations: readonly FamilyMutation[];
   /** By the names of the machines. */
   readonly parties: Readonly<Record<string, Party>>;
   readonly reference: Draft;

@@ -4,14 +4,15 @@
  * fail.
  */
 
-import type { WorkflowExample } from '../../extras/sagas/model/mutations.ts';
 import type { Example } from '../../model/delegation/mutations.ts';
+import type { Family } from '../../model/family/family.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty } from '../../properties/property-set.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
 import { Recorder } from '../../sims/run/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
+import { FAMILIES } from '../kinds/definitions.ts';
 
 type Trace = readonly Observation[];
 /** Observations that must occur in this order. */
@@ -37,7 +38,7 @@ interface DelegationControl extends Control {
 }
 
 interface SagaControl extends Control {
-  readonly example: WorkflowExample;
+  readonly example: 'order-payment-shipment';
 }
 
 const is =
@@ -179,8 +180,16 @@ export const SAGA_CONTROLS: readonly SagaControl[] = [
   },
 ];
 
+export const CONTROLS_OF: Readonly<Record<Family['kind'], readonly (DelegationControl | SagaControl)[]>> = {
+  'delegated task': DELEGATION_CONTROLS,
+  saga: SAGA_CONTROLS,
+};
+
 /** In the order of the registry. */
-export const ALL_CONTROLS: readonly Control[] = [...CONTROL_CASES, ...DELEGATION_CONTROLS, ...SAGA_CONTROLS];
+export const ALL_CONTROLS: readonly Control[] = [
+  ...CONTROL_CASES,
+  ...FAMILIES.flatMap(({ kind }) => CONTROLS_OF[kind]),
+];
 
 function shows(trace: Trace, pattern: Pattern): boolean {
   let next = 0;

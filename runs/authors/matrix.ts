@@ -4,7 +4,6 @@
  * `table.ts`.
  */
 
-import { SAGA_SCENARIOS } from '../../extras/sagas/system/scenario.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { control, expectedVerdict } from '../../model/registry/index.ts';
@@ -18,9 +17,8 @@ import { boundsOf, EXPLORED_MUTANTS, type ExploredMutant } from '../../sims/syst
 import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
 import { isRequired } from '../../sims/systems/composite/required.ts';
 import { sent } from '../../sims/systems/composite/system.ts';
-import { DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
 import type { ControlJob, JobRunner } from '../workers/jobs.ts';
-import { ALL_CONTROLS, CONTROL_CASES, DELEGATION_CONTROLS, ENOUGH, SAGA_CONTROLS } from './controls.ts';
+import { ALL_CONTROLS, CONTROL_CASES, CONTROLS_OF, ENOUGH } from './controls.ts';
 import { matrixOf, rowOf } from './matrix-rows.ts';
 import { necessityOf } from './necessity.ts';
 import type { Scene, SceneSetting } from './scenes.ts';
@@ -73,15 +71,11 @@ async function byControl(runner: JobRunner, id: string, examples: Examples): Pro
   return { control: id, schedule: control(id)?.schedule ?? '', verdict, flagged };
 }
 
-function controlJob(id: string, { plan: { act }, taskOf, workflowOf }: Examples): Omit<ControlJob, 'kind'> {
-  const [ofTask, ofSaga] = [
-    DELEGATION_CONTROLS.find((each) => each.id === id),
-    SAGA_CONTROLS.find((each) => each.id === id),
-  ];
-  if (ofTask)
-    return { draft: 'gate-reference', plan: { id, act: taskOf(ofTask.example), scenarios: DELEGATION_SCENARIOS } };
-  if (ofSaga)
-    return { draft: 'saga-reference', plan: { id, act: workflowOf(ofSaga.example), scenarios: SAGA_SCENARIOS } };
+function controlJob(id: string, { plan: { act }, families }: Examples): Omit<ControlJob, 'kind'> {
+  for (const { family, scenarios, actNamed } of families) {
+    const { example } = CONTROLS_OF[family.kind].find((each) => each.id === id) ?? {};
+    if (example !== undefined) return { draft: family.reference.name, plan: { id, act: actNamed(example), scenarios } };
+  }
   const { draft = 'reference', scenario } = CONTROL_CASES.find((each) => each.id === id) ?? {};
   return { draft, plan: { id, act, scenarios: SCENARIOS.filter(({ name }) => name === scenario) } };
 }

@@ -3,19 +3,13 @@
  * according to the registry. Seeded runs, vectors and lint rules judge.
  */
 
-import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
-import type { SagaMutation, WorkflowExample } from '../../extras/sagas/model/mutations.ts';
-import type { SagaPlan } from '../../extras/sagas/model/plan.ts';
-import { SAGA_SCENARIOS } from '../../extras/sagas/system/scenario.ts';
-import { SagaSystem } from '../../extras/sagas/system/system.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { REFERENCE_BINDING } from '../../model/composite/binding-rules.ts';
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
 import type { Mutation } from '../../model/composite/mutation.ts';
 import { MUTATIONS } from '../../model/composite/mutations.ts';
-import { GATE_FAMILY } from '../../model/delegation/draft.ts';
-import { delegationMutation, type Example } from '../../model/delegation/mutations.ts';
+import type { FamilyMutation } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
 import {
   ACCEPTED_DIFFERENCES,
@@ -42,9 +36,9 @@ import type { RunJobs } from '../../sims/run/run-jobs.ts';
 import { type FoundFailure, failingOf, isClean, runsUntil, shortestOf } from '../../sims/run/search.ts';
 import type { System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
-import { DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
-import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
+import { FAMILIES } from '../kinds/definitions.ts';
+import { systemOf } from '../kinds/engines.ts';
+import type { FamilyExamples } from './family-examples.ts';
 
 export interface JudgedMutation {
   readonly row: MutationRowResult;
@@ -70,14 +64,15 @@ export interface Examples {
   /** The strict example, which document mutations change, and the runs of its act. */
   readonly document: CompositeDocument;
   readonly plan: CampaignPlan<Act, Scenario>;
-  readonly taskOf: (example: Example) => Delegation;
-  readonly workflowOf: (example: WorkflowExample) => SagaPlan;
+  readonly families: readonly FamilyExamples[];
 }
 
 /** The rows of composites, in registry order. */
 export const COMPOSITE_IDS: readonly string[] = EXPECTED_VERDICTS.map(({ id }) => id);
 /** All rows. Behaviours seen in the field have drafts, but no row. */
-export const TABLE_IDS: readonly string[] = MUTATION_ROWS.map(({ id }) => id);
+export const TABLE_IDS: readonly string[] = MUTATION_ROWS.map(({ id }) => id).filter(
+  (id) => COMPOSITE_IDS.includes(id) || FAMILIES.some(({ mutations }) => mutations.some((each) => each.id === id)),
+);
 
 export async function judgeMutation(
   runner: RunJobs,
@@ -110,11 +105,11 @@ export function mutantOf(
 
 /** A mutant, the same draft without the mutation, and the properties that must tell them apart. */
 interface Hunt {
-  readonly mutation: Pick<Mutation, 'id' | 'title' | 'clauses'>;
+  readonly mutation: Pick<FamilyMutation, 'id' | 'title' | 'clauses'>;
   readonly mutant: System;
   readonly original: System;
   readonly plan: CampaignPlan;
-  readonly caughtBy: readonly ExpectedVerdict['caughtBy'][number][];
+  readonly caughtBy: readonly { readonly by: string; readonly steps: number | null }[];
 }
 
 function compositeHunt({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, draftWith?: DraftWith): Hunt {
@@ -122,29 +117,21 @@ function compositeHunt({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, dr
   return { mutation, mutant: new CompositeSystem(mutant), original: new CompositeSystem(original), plan, caughtBy };
 }
 
-function familyHunt(id: string, { taskOf, workflowOf, plan: { seed } }: Examples): Hunt {
-  const ofTask = delegationMutation(id);
-  if (ofTask !== undefined) {
-    const task = taskOf('purchase');
-    const draft = trusted(GATE_FAMILY.parse(`gate-reference+${id}`));
+function familyHunt(id: string, { families, plan: { seed } }: Examples): Hunt {
+  for (const { family, scenarios, actFor, hasComparableLengths } of families) {
+    const mutation = family.mutations.find((each) => each.id === id);
+    if (mutation === undefined) continue;
+    const draft = trusted(family.parse(`${family.reference.name}+${id}`));
+    const steps = hasComparableLengths ? measuredSteps(id) : null;
     return {
-      mutation: ofTask,
-      mutant: new DelegationSystem(draft),
-      original: new DelegationSystem(GATE_FAMILY.withoutMutation(draft)),
-      plan: { act: { ...task, taskClass: ofTask.taskClass ?? task.taskClass }, scenarios: DELEGATION_SCENARIOS, seed },
-      caughtBy: ofTask.caughtBy.map((by, index) => ({ by, steps: index === 0 ? measuredSteps(id) : null })),
+      mutation,
+      mutant: systemOf(draft),
+      original: systemOf(family.withoutMutation(draft)),
+      plan: { act: actFor(mutation), scenarios, seed },
+      caughtBy: mutation.caughtBy.map((by, index) => ({ by, steps: index === 0 ? steps : null })),
     };
   }
-  const draft = trusted(SAGA_FAMILY.parse(`saga-reference+${id}`));
-  const mutation = draft.mutation as SagaMutation;
-  return {
-    mutation,
-    mutant: new SagaSystem(draft),
-    original: new SagaSystem(SAGA_FAMILY.withoutMutation(draft)),
-    plan: { act: workflowOf(mutation.example ?? 'order-payment-shipment'), scenarios: SAGA_SCENARIOS, seed },
-    /** The registry's lengths count other steps than a schedule of ours does, so none is compared. */
-    caughtBy: mutation.caughtBy.map((by) => ({ by, steps: null })),
-  };
+  throw new RangeError(`no machine reads ${id}`);
 }
 
 /** The registry measured the length for the property that it names first. */

@@ -1,15 +1,20 @@
 /** A task that one organization delegates to another, under a draft of the delegation gate. */
 
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import type { Example } from '../../model/delegation/mutations.ts';
+import { delegationMutation } from '../../model/delegation/mutations.ts';
 import type { System } from '../../sims/system.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
-import { delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
+import { DELEGATION_SCENARIOS, delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
 import { EXIT } from '../exit.ts';
 import { orThrow } from '../input-error.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { kindOf } from '../inputs/document-file.ts';
 import { kindOfDraft } from '../inputs/drafts/family-draft.ts';
+import { taskExample } from '../inputs/examples.ts';
 import type { ModelKind } from './kind.ts';
+
+const exampleTask = (name: Example): Delegation => delegationFrom(taskExample(name));
 
 export const TASK_KIND: ModelKind = {
   name: 'delegated task',
@@ -27,6 +32,13 @@ export const TASK_KIND: ModelKind = {
     delegationSystemFrom(draft, acts as readonly Delegation[], definition) as System,
   drafts: {
     family: GATE_FAMILY,
+    scenarios: DELEGATION_SCENARIOS,
+    actNamed: exampleTask,
+    actFor({ id }) {
+      const task = exampleTask('purchase');
+      return { ...task, taskClass: delegationMutation(id)?.taskClass ?? task.taskClass };
+    },
+    hasComparableLengths: true,
   },
   searches: async () => (await import('./task-searches.ts')).TASK_SEARCHES,
 };

@@ -19,6 +19,10 @@ export const MODEL_KINDS: readonly ModelKind[] = Object.values({
   composite: COMPOSITE_KIND,
 });
 
+/** In the order of listings, which begin with the core. */
+export const LISTED_KINDS: readonly ModelKind[] = MODEL_KINDS.toReversed();
+export const FAMILY_DRAFTS = LISTED_KINDS.flatMap(({ drafts }) => drafts ?? []);
+
 /** The kind that a command's FILE and `--draft` ask for. */
 export const modelKindOf = (file: string, draft = ''): ModelKind =>
   MODEL_KINDS.find((kind) => kind.accepts(file, draft)) ?? COMPOSITE_KIND;

@@ -1,11 +1,11 @@
 /** What the commands know of a kind of model. */
 
 import type { Draft } from '../../model/composite/draft.ts';
-import type { Family } from '../../model/family/family.ts';
 import type { Property } from '../../properties/property.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
+import type { FamilyExamples } from '../authors/family-examples.ts';
 import type { ReadingOptions } from '../inputs/composite-file.ts';
 import type { GenericSearches, Searches } from './searches.ts';
 
@@ -37,10 +37,6 @@ export interface Recorded {
   readonly foundIn: string | undefined;
 }
 
-export interface FamilyDrafts {
-  readonly family: Family;
-}
-
 export interface ModelKind {
   readonly name: string;
   /** As in "--draft would do nothing for …". */
@@ -58,7 +54,7 @@ export interface ModelKind {
   /** What a policy holds later runs to. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
   /** For a kind whose drafts are a family. */
-  readonly drafts?: FamilyDrafts;
+  readonly drafts?: FamilyExamples;
   /** Properties that its engine adds to those of a model. */
   readonly builtInProperties?: readonly Property[];
   searches(): Promise<Searches>;

@@ -1,16 +1,17 @@
 /** The workflow of a saga, under a draft of sagas. */
 
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
+import type { SagaMutation } from '../../../extras/sagas/model/mutations.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { SAGA_MISHAPS } from '../../../extras/sagas/system/bounds.ts';
-import { sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
+import { SAGA_SCENARIOS, sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
 import { kindOf } from '../../inputs/document-file.ts';
 import { kindOfDraft } from '../../inputs/drafts/family-draft.ts';
 import type { ModelKind } from '../../kinds/kind.ts';
-import { sagaSystemFrom, sagaUnder } from './saga.ts';
+import { sagaExample, sagaSystemFrom, sagaUnder } from './saga.ts';
 
 export const SAGA_KIND: ModelKind = {
   name: 'saga',
@@ -28,6 +29,10 @@ export const SAGA_KIND: ModelKind = {
     sagaSystemFrom(draft, acts as readonly SagaPlan[], definition) as System,
   drafts: {
     family: SAGA_FAMILY,
+    scenarios: SAGA_SCENARIOS,
+    actNamed: sagaExample,
+    actFor: (mutation) => sagaExample((mutation as SagaMutation).example ?? 'order-payment-shipment'),
+    hasComparableLengths: false,
   },
   searches: async () => (await import('./searches.ts')).SAGA_SEARCHES,
   allowHelp: `A workflow has other names: ${SAGA_MISHAPS.join(', ')}.

@@ -31,11 +31,8 @@ export async function mutateOwn(
   file: string,
   options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
   isPatient: boolean,
-): Promise<number> {
-  if (!isOwnModel(file))
-    throw usageError(
-      `${file}: mutate takes a system or protocol of one's own as its FILE (.ts or .js); a draft is named by --draft`,
-    );
+): Promise<number | undefined> {
+  if (!isOwnModel(file)) return undefined;
   refuseOverwriting(file, options);
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const { whole, mutants: all, plan, test } = mutantsOf(file, mostStates, isPatient);
