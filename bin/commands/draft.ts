@@ -20,9 +20,8 @@ import { machineDefinition, machineDot, machineMermaid } from '../../model/syste
 import { changedTransitionsMarkdown } from '../../reports/formats/changed-transitions.ts';
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
-import { mutantOf, systemDefinitionIn } from '../../runs/extras/own-models/own-system.ts';
 import { isDocumentName, writeWhole } from '../../runs/files.ts';
-import { badInput, InputError, orThrow, usageError } from '../../runs/input-error.ts';
+import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
@@ -30,7 +29,7 @@ import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { familyOf } from '../../runs/kinds/definitions.ts';
 import { note, print } from '../output/terminal.ts';
-import { shownSystem } from './extras/own-models/shown-system.ts';
+import { firstAnswer } from './adapters.ts';
 import {
   type Additions,
   additionLines,
@@ -141,7 +140,7 @@ Examples:
   finality draft show examples/systems/lease.ts`,
     )
     .action(async (name: string, { chart, editable, svg, json }: ShowOptions) => {
-      const own = systemDefinitionIn(name);
+      const own = await firstAnswer('show', (show) => show(name));
       const family = own === undefined ? familyFrom(name) : undefined;
       const refuseChart = (kinds: readonly string[]): void => {
         if (chart !== undefined && !kinds.includes(chart))
@@ -149,8 +148,8 @@ Examples:
       };
       if (own !== undefined) {
         if (editable !== undefined) throw usageError('--editable is for drafts: edit a system of your own in its file');
-        refuseChart(Object.keys(own.definition.roles));
-        const { graphs, data, text } = shownSystem(orThrow(name, mutantOf(own, own.more)));
+        refuseChart(own.machines);
+        const { graphs, data, text } = own.shown();
         if (svg !== undefined) await writeCharts(graphs, svg);
         return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
       }

@@ -1,11 +1,8 @@
 /** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says, and what here stands for it. */
+
 import { Command } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
-import { NO_DEADLOCK } from '../../extras/own-models/engine/no-deadlock.ts';
-import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
-import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
-import { DELEGATION_MUTATIONS, delegationMutation } from '../../model/delegation/mutations.ts';
 import { idOfAlias } from '../../model/mutation-aliases.ts';
 import {
   AMBIGUITIES,
@@ -19,10 +16,11 @@ import {
   mutationRow,
 } from '../../model/registry/index.ts';
 import { ASSUMPTIONS } from '../../properties/assumptions.ts';
-import { LINT_RULES } from '../../properties/lint/index.ts';
 import type { AssumptionId } from '../../properties/property.ts';
 import { ALL_PROPERTIES, isPropertyId, property } from '../../properties/registry.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { FAMILIES } from '../../runs/kinds/definitions.ts';
+import { ALL_LINT_RULES, FAMILY_DRAFTS, MODEL_KINDS } from '../../runs/kinds/index.ts';
 import { coverageOf } from '../../runs/review/clause-coverage.ts';
 import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '../../runs/review/clause-witnesses.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
@@ -106,7 +104,7 @@ export function explain(text: string): Explanation | undefined {
       ...EXPECTED_VERDICTS.filter(({ caughtBy }) => caughtBy.some(({ by }) => by === text)).map(
         ({ id: row }) => `${row} ${mutationRow(row)?.mutation ?? ''}`,
       ),
-      ...[...DELEGATION_MUTATIONS, ...SAGA_MUTATIONS]
+      ...FAMILIES.flatMap(({ mutations }) => mutations)
         .filter(({ caughtBy }) => caughtBy.some((by) => by === text))
         .map(({ id: row, title }) => `${row} ${title}`),
     ];
@@ -126,7 +124,8 @@ export function explain(text: string): Explanation | undefined {
   }
   const assumed = (Object.keys(ASSUMPTIONS) as AssumptionId[]).find((each) => each.toUpperCase() === id);
   if (assumed !== undefined) return assumptionExplanation(assumed);
-  if (id === NO_DEADLOCK.id) return { id, lines: [`${id}: ${NO_DEADLOCK.rule}`], data: { rule: NO_DEADLOCK.rule } };
+  const builtIn = MODEL_KINDS.flatMap(({ builtInProperties = [] }) => builtInProperties).find((each) => each.id === id);
+  if (builtIn !== undefined) return { id, lines: [`${id}: ${builtIn.rule}`], data: { rule: builtIn.rule } };
   const row = clause(id) ?? definitionOfCode(id);
   if (row !== undefined) return clauseExplanation(row);
   const tension = ambiguity(id);
@@ -155,7 +154,7 @@ export function explain(text: string): Explanation | undefined {
     ];
     return { id, lines, data: mutated };
   }
-  const own = [...DELEGATION_MUTATIONS, ...SAGA_MUTATIONS].find((each) => each.id === id);
+  const own = FAMILIES.flatMap(({ mutations }) => mutations).find((each) => each.id === id);
   if (own !== undefined) return { id, lines: [`${id}: ${own.title}`, runWith(id)], data: own };
   const benign = control(id);
   if (benign === undefined) return undefined;
@@ -174,9 +173,9 @@ const casesOf = ({ cases }: Role, id: string): readonly string[] =>
   cases.filter(({ clauses }) => clauses.includes(id)).map((each) => `${each.id}: ${each.title}`);
 
 function runWith(id: string): string {
-  if (delegationMutation(id) !== undefined) return `run it: finality sim FILE.task.json --draft gate-reference+${id}`;
-  if (SAGA_MUTATIONS.some((each) => each.id === id))
-    return `run it: finality sim FILE.workflow.json --draft saga-reference+${id}`;
+  const drafts = FAMILY_DRAFTS.find(({ family }) => family.mutations.some((each) => each.id === id));
+  if (drafts !== undefined)
+    return `run it: finality sim FILE${drafts.extension} --draft ${drafts.family.reference.name}+${id}`;
   const table = `finality mutate --simulate --only ${id}`;
   const judge = EXPECTED_VERDICTS.find((each) => each.id === id)?.judgedBy;
   if (judge === undefined) return 'of a later part: nothing here can run it yet';
@@ -212,9 +211,7 @@ function clauseExplanation(row: Clause): Explanation {
     ),
     ...labelled(
       'lint rules',
-      [...LINT_RULES, ...WORKFLOW_RULES]
-        .filter((each) => names(each.clauses))
-        .map((each) => `${each.id} (${each.level})`),
+      ALL_LINT_RULES.filter((each) => names(each.clauses)).map((each) => `${each.id} (${each.level})`),
     ),
     ...labelled('vectors', vectors),
     ...cases.flatMap(({ role, titles }) => labelled(`cases at a real ${role}`, titles)),

@@ -16,9 +16,22 @@ export interface Explorer {
   openedRun(system: System, failure: Failure<unknown, AnyScenario>): OpenedFailure | undefined;
 }
 
+/** A model that `draft show` shows whole, and not as a change of the reference. */
+export interface ShownModel {
+  /** The names that `--chart` takes. */
+  readonly machines: readonly string[];
+  shown(): {
+    /** By machine, for Graphviz. */
+    readonly graphs: readonly (readonly [string, string])[];
+    readonly data: { readonly charts: Readonly<Record<string, string>> };
+    readonly text: string;
+  };
+}
+
 /** By command. */
 export interface KindAdapter {
   readonly explore: Explorer;
+  show(name: string): ShownModel | undefined;
   /** Returns the exit code. `given`: the options that the user has typed. */
   compare(
     names: Pair<string>,

@@ -1,9 +1,6 @@
-/** `finality lint FILE`: what a document may not claim, before anything runs. */
 import { Command } from 'commander';
-import { lintWorkflow } from '../../extras/sagas/lint/index.ts';
-import { lint } from '../../properties/lint/index.ts';
-import { isWorkflow } from '../../runs/extras/sagas/workflow-file.ts';
-import { documentFrom, draftFrom, workflowDocumentFrom } from '../../runs/inputs/documents.ts';
+import { COMPOSITE_LINT } from '../../runs/kinds/composite.ts';
+import { modelKindOf } from '../../runs/kinds/index.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { withReporting } from '../options/shared-options.ts';
 import { concludeLint, type LintOptions } from '../output/conclude-lint.ts';
@@ -26,12 +23,7 @@ Examples:
     )
     .action((file: string, options: LintOptions & { readonly draft: string }) => {
       refuseOverwriting(file, options);
-      if (isWorkflow(file)) {
-        const result = { file, findings: lintWorkflow(workflowDocumentFrom(file)) };
-        process.exitCode = concludeLint(result, { name: 'saga-reference' }, options);
-        return;
-      }
-      const draft = draftFrom(options.draft);
-      process.exitCode = concludeLint({ file, findings: lint(documentFrom(file), draft.switches) }, draft, options);
+      const { findings, draft } = (modelKindOf(file).lint ?? COMPOSITE_LINT).check(file, options.draft);
+      process.exitCode = concludeLint({ file, findings }, draft, options);
     });
 }

@@ -1,26 +1,22 @@
 /** `finality list WHAT`: the project's tables, as they are in the code. */
 
 import { Command } from 'commander';
-import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
-import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
-import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
 import { CLAIM_NAMES, CLAIMS } from '../../model/composite/claims.ts';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { MUTATIONS, mutationsOf } from '../../model/composite/mutations.ts';
 import { RULE_NAMES, RULES, valuesOfRule } from '../../model/composite/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
-import { GATE_FAMILY } from '../../model/delegation/draft.ts';
-import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import { aliasOf } from '../../model/mutation-aliases.ts';
 import { CLAUSES, EXPECTED_VERDICTS } from '../../model/registry/index.ts';
 import type { Rule } from '../../model/rule.ts';
 import { claimOf } from '../../properties/claims.ts';
 import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts';
-import { LINT_RULES } from '../../properties/lint/index.ts';
 import { ALL_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import { tableText } from '../../reports/index.ts';
 import { usageError } from '../../runs/input-error.ts';
+import { FAMILIES } from '../../runs/kinds/definitions.ts';
+import { ALL_LINT_RULES } from '../../runs/kinds/index.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { MISHAPS, notSimulated } from '../../sims/composite/mishaps.ts';
 import { SCENARIOS } from '../../sims/composite/scenario.ts';
@@ -178,7 +174,7 @@ function rules() {
     changedBy: mutationsOf(name),
     about: RULES[name].about,
   }));
-  const ofOthers = [GATE_FAMILY, SAGA_FAMILY].flatMap(({ prefix, of, rules: table, mutations: all }) =>
+  const ofOthers = FAMILIES.flatMap(({ prefix, of, rules: table, mutations: all }) =>
     Object.entries(table).map(([name, { values, wrong = [], about }]) => ({
       name,
       prefix,
@@ -219,7 +215,7 @@ const weightOf = (weight: number): string => (weight === 0 ? 'only if named' : `
 
 /** Of composite documents, then of workflows. */
 function lintRules() {
-  return [...LINT_RULES, ...WORKFLOW_RULES].map(({ id, level, clauses }) => ({ id, level, clauses }));
+  return ALL_LINT_RULES.map(({ id, level, clauses }) => ({ id, level, clauses }));
 }
 
 function claims() {
@@ -234,7 +230,7 @@ function claims() {
 function mutations() {
   return [
     ...ofComposites(),
-    ...[...DELEGATION_MUTATIONS, ...SAGA_MUTATIONS].map(({ id, title, caughtBy, clauses }) => ({
+    ...FAMILIES.flatMap(({ mutations }) => mutations).map(({ id, title, caughtBy, clauses }) => ({
       id,
       title,
       judgedBy: 'simulator' as const,

@@ -1,17 +1,16 @@
 /** What `finality draft show` says of a draft of the delegation gate, or of sagas. */
 
-import { ANY_TASK } from '../../model/delegation/machines.ts';
 import { type Family, ownMachinesOf } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { ambiguity } from '../../model/registry/index.ts';
-import { sagaExample } from '../../runs/extras/sagas/saga.ts';
 import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
+import { kindRecordedAs } from '../../runs/kinds/index.ts';
 
 /** The machines are those for a task with one effect, or for the example of an order. */
 export function shownFamily(family: Family, name: string) {
-  const act = family.kind === 'saga' ? sagaExample('order-payment-shipment') : ANY_TASK;
+  const act = kindRecordedAs(family.kind).drafts?.shownAct();
   const draft = familyDraftFrom(family, name, [act]);
   const { reference } = family;
   const table = Object.entries(family.rules);

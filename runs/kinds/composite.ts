@@ -1,20 +1,28 @@
 /** A composite act under a draft of the Internet-Draft. */
 
+import { LINT_RULES, lint } from '../../properties/lint/index.ts';
 import type { System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
-import { draftFrom, scenariosFrom } from '../inputs/documents.ts';
-import type { GenericEngine, ModelKind } from './kind.ts';
+import { documentFrom, draftFrom, scenariosFrom } from '../inputs/documents.ts';
+import type { GenericEngine, Lint, ModelKind } from './kind.ts';
 
 /** Refuses a draft that needs the generic engine if the list of kinds has none. */
-export function required(engine: GenericEngine | undefined): GenericEngine {
+function required(engine: GenericEngine | undefined): GenericEngine {
   if (engine === undefined) throw usageError('a draft with roles or properties of its own needs extras/own-models');
   return engine;
 }
 
+export const COMPOSITE_LINT: Lint = {
+  rules: LINT_RULES,
+  check(file, name) {
+    const draft = draftFrom(name);
+    return { findings: lint(documentFrom(file), draft.switches), draft };
+  },
+};
+
 export const compositeKind = ({ genericEngine }: { readonly genericEngine?: GenericEngine }): ModelKind => ({
-  name: 'composite',
   called: 'a composite',
   recordedAs: ['composite', 'open composite'],
   accepts: () => true,
@@ -30,6 +38,7 @@ export const compositeKind = ({ genericEngine }: { readonly genericEngine?: Gene
     kind === 'open composite'
       ? required(genericEngine).system(draftFrom(draft, definition, true))
       : (new CompositeSystem(draftFrom(draft, definition)) as System),
+  lint: COMPOSITE_LINT,
   searches: async () =>
     (await import('./composite-searches.ts')).compositeSearches(() => required(genericEngine).searches()),
 });

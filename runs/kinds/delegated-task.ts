@@ -1,8 +1,8 @@
 /** A task that one organization delegates to another, under a draft of the delegation gate. */
 
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
-import type { Example } from '../../model/delegation/mutations.ts';
-import { delegationMutation } from '../../model/delegation/mutations.ts';
+import { ANY_TASK } from '../../model/delegation/machines.ts';
+import { delegationMutation, type Example } from '../../model/delegation/mutations.ts';
 import type { System } from '../../sims/system.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import { DELEGATION_SCENARIOS, delegationScenariosNamed } from '../../sims/systems/delegation/scenario.ts';
@@ -17,7 +17,6 @@ import type { ModelKind } from './kind.ts';
 const exampleTask = (name: Example): Delegation => delegationFrom(taskExample(name));
 
 export const TASK_KIND: ModelKind = {
-  name: 'delegated task',
   called: 'a delegated task',
   recordedAs: ['delegated task'],
   accepts: (file, draft) => kindOfDraft(draft) === 'delegated task' || kindOf(file) === 'task',
@@ -39,6 +38,8 @@ export const TASK_KIND: ModelKind = {
       return { ...task, taskClass: delegationMutation(id)?.taskClass ?? task.taskClass };
     },
     hasComparableLengths: true,
+    extension: '.task.json',
+    shownAct: () => ANY_TASK,
   },
   searches: async () => (await import('./task-searches.ts')).TASK_SEARCHES,
 };

@@ -20,8 +20,9 @@ export const MODEL_KINDS: readonly ModelKind[] = Object.values({
 });
 
 /** In the order of listings, which begin with the core. */
-export const LISTED_KINDS: readonly ModelKind[] = MODEL_KINDS.toReversed();
+const LISTED_KINDS: readonly ModelKind[] = MODEL_KINDS.toReversed();
 export const FAMILY_DRAFTS = LISTED_KINDS.flatMap(({ drafts }) => drafts ?? []);
+export const ALL_LINT_RULES = LISTED_KINDS.flatMap(({ lint }) => lint?.rules ?? []);
 
 /** The kind that a command's FILE and `--draft` ask for. */
 export const modelKindOf = (file: string, draft = ''): ModelKind =>

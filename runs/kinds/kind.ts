@@ -1,6 +1,7 @@
 /** What the commands know of a kind of model. */
 
 import type { Draft } from '../../model/composite/draft.ts';
+import type { Finding } from '../../properties/lint/finding.ts';
 import type { Property } from '../../properties/property.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
@@ -37,8 +38,27 @@ export interface Recorded {
   readonly foundIn: string | undefined;
 }
 
+export interface FamilyDrafts extends FamilyExamples {
+  /** How the names of its documents end. */
+  readonly extension: string;
+  /** The act for which `draft show` draws the machines. */
+  shownAct(): unknown;
+}
+
+export interface Lint {
+  readonly rules: readonly {
+    readonly id: string;
+    readonly level: Finding['level'];
+    readonly clauses: readonly string[];
+  }[];
+  /** The findings, and the draft to which the document was held. */
+  check(
+    file: string,
+    draft: string,
+  ): { readonly findings: readonly Finding[]; readonly draft: { readonly name: string } };
+}
+
 export interface ModelKind {
-  readonly name: string;
   /** As in "--draft would do nothing for …". */
   readonly called: string;
   /** The names by which plans and records know its systems. */
@@ -53,8 +73,9 @@ export interface ModelKind {
   recordedSystem(recorded: Recorded): System;
   /** What a policy holds later runs to. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
+  readonly lint?: Lint;
   /** For a kind whose drafts are a family. */
-  readonly drafts?: FamilyExamples;
+  readonly drafts?: FamilyDrafts;
   /** Properties that its engine adds to those of a model. */
   readonly builtInProperties?: readonly Property[];
   searches(): Promise<Searches>;

@@ -1,16 +1,15 @@
 /** What checks a clause: properties, lint rules and vectors that name it, and properties that assume it. */
 
-import { WORKFLOW_RULES } from '../../extras/sagas/lint/index.ts';
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import {
   CLAUSES_WITHOUT_CHECK,
   type DocumentPrefix,
   type WithoutCheck,
 } from '../../properties/clauses-without-check.ts';
-import { LINT_RULES } from '../../properties/lint/index.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { ALL_PROPERTIES } from '../../properties/registry.ts';
 import { VECTORS } from '../../properties/vectors/index.ts';
+import { ALL_LINT_RULES } from '../kinds/index.ts';
 
 export interface Coverage {
   readonly properties: readonly PropertyId[];
@@ -30,7 +29,7 @@ export function coverageOf(clause: ClauseId): Coverage {
     assumedBy: ALL_PROPERTIES.filter(({ assumptions }) => assumptions.some((each) => `CEF-THM-${each}` === clause)).map(
       ({ id }) => id,
     ),
-    lint: [...LINT_RULES, ...WORKFLOW_RULES].filter(names).map(({ id }) => id),
+    lint: ALL_LINT_RULES.filter(names).map(({ id }) => id),
     vectors: [...new Set(VECTORS.filter(names).map(({ check }) => check))],
     withoutCheck: CLAUSES_WITHOUT_CHECK[clause],
   };

@@ -1,5 +1,6 @@
 /** The workflow of a saga, under a draft of sagas. */
 
+import { lintWorkflow, WORKFLOW_RULES } from '../../../extras/sagas/lint/index.ts';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { SagaMutation } from '../../../extras/sagas/model/mutations.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
@@ -9,12 +10,12 @@ import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
 import { kindOf } from '../../inputs/document-file.ts';
+import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { kindOfDraft } from '../../inputs/drafts/family-draft.ts';
 import type { ModelKind } from '../../kinds/kind.ts';
 import { sagaExample, sagaSystemFrom, sagaUnder } from './saga.ts';
 
 export const SAGA_KIND: ModelKind = {
-  name: 'saga',
   called: 'a saga',
   recordedAs: ['saga'],
   accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
@@ -33,6 +34,12 @@ export const SAGA_KIND: ModelKind = {
     actNamed: sagaExample,
     actFor: (mutation) => sagaExample((mutation as SagaMutation).example ?? 'order-payment-shipment'),
     hasComparableLengths: false,
+    extension: '.workflow.json',
+    shownAct: () => sagaExample('order-payment-shipment'),
+  },
+  lint: {
+    rules: WORKFLOW_RULES,
+    check: (file) => ({ findings: lintWorkflow(workflowDocumentFrom(file)), draft: SAGA_FAMILY.reference }),
   },
   searches: async () => (await import('./searches.ts')).SAGA_SEARCHES,
   allowHelp: `A workflow has other names: ${SAGA_MISHAPS.join(', ')}.

@@ -3,16 +3,21 @@
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../../../model/system/drawing.ts';
 import { tableText } from '../../../../reports/index.ts';
-import type { Made } from '../../../../runs/extras/own-models/own-system.ts';
+import { type Made, mutantOf, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';
+import { orThrow } from '../../../../runs/input-error.ts';
+import type { ShownModel } from '../../kind-adapter.ts';
 
-export interface ShownSystem {
-  /** By role, for Graphviz. */
-  readonly graphs: readonly (readonly [string, string])[];
-  readonly data: { readonly charts: Readonly<Record<string, string>> };
-  readonly text: string;
+export function shownOwn(name: string): ShownModel | undefined {
+  const own = systemDefinitionIn(name);
+  return (
+    own && {
+      machines: Object.keys(own.definition.roles),
+      shown: () => shownSystem(orThrow(name, mutantOf(own, own.more))),
+    }
+  );
 }
 
-export function shownSystem({ name, model, definition }: Made): ShownSystem {
+function shownSystem({ name, model, definition }: Made): ReturnType<ShownModel['shown']> {
   const written = Object.entries<RoleDefinition>(definition.roles);
   const roles = written.map(([role, { count = 1, symmetric = false, durable = [], atomic, unhandled }]) => {
     const own = model.happenings.filter(({ party }) => party === model.parties.find((each) => each.role === role)?.id);
