@@ -1,5 +1,6 @@
 /** What the extras add to the commands of the core. An adapter is loaded only by its command. */
 
+import type { ModelOptions } from '../../runs/library/tester.ts';
 import type { KindAdapter } from './kind-adapter.ts';
 
 type Loaders = { readonly [Name in keyof KindAdapter]?: () => Promise<KindAdapter[Name]> };
@@ -11,6 +12,18 @@ const OF_KINDS: Readonly<Record<string, Loaders>> = {
     compare: async () => (await import('./extras/own-models/compare-systems.ts')).compareOwn,
     mutate: async () => (await import('./extras/own-models/mutate-own.ts')).mutateOwn,
   },
+};
+
+type WriteSkeleton = (language: string | undefined, file: string | undefined, options: ModelOptions) => void;
+
+/** For `finality init`, by role: the starters that are made from the user's own model. */
+export const SKELETONS = new Map<string | undefined, () => Promise<WriteSkeleton>>([
+  ['party', async () => (await import('./extras/own-models/init-party.ts')).initParty],
+]);
+
+/** For `finality schema`. */
+export const FURTHER_SCHEMAS: Readonly<Record<string, () => Promise<object>>> = {
+  recovery: async () => (await import('../../extras/incidents/reports/json.ts')).recoveryJsonSchema(),
 };
 
 /** Asks each kind's adapter for this command in turn, until one takes the input. */

@@ -1,15 +1,16 @@
 /** `finality init [ROLE] LANG`: writes a commented implementation that keeps every clause, to connect your own system to. */
+
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
-import type { SystemOptions } from '../../runs/extras/own-models/tested-role.ts';
 import { badInput, usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
+import type { ModelOptions } from '../../runs/library/tester.ts';
 import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
 import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
-import { initParty } from './extras/own-models/init-party.ts';
+import { SKELETONS } from './adapters.ts';
 import { initModule } from './init-module.ts';
 
 /** For a role without a starter there is an example to copy from. */
@@ -18,7 +19,7 @@ const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).lengt
 export function initCommand(): Command {
   return new Command('init')
     .usage('[options] [role] <language> [file]')
-    .argument('[role]', `what to write: ${WITH_STARTERS.join(', ')}, party (default: sink)`)
+    .argument('[role]', `what to write: ${[...WITH_STARTERS, ...SKELETONS.keys()].join(', ')} (default: sink)`)
     .argument(
       '[language]',
       'python or typescript; for hooks also go or java; for a party also go; for saga also dbos, restate or temporal',
@@ -43,16 +44,17 @@ Examples:
   finality init typescript        # run by tsx, or by node itself from version 22.18`,
     )
     .action(
-      (
+      async (
         first: string | undefined,
         second: string | undefined,
         third: string | undefined,
-        { module, ...options }: SystemOptions & { readonly module?: true },
+        { module, ...options }: ModelOptions & { readonly module?: true },
       ) => {
         const words = [first, second, third];
         if (module && (first !== 'hooks' || second !== 'typescript'))
           throw usageError('--module is only for `finality init hooks typescript`');
-        if (first === 'party') return initParty(second, third, options);
+        const writeSkeleton = await SKELETONS.get(first)?.();
+        if (writeSkeleton !== undefined) return writeSkeleton(second, third, options);
         refuseIdle(options, 'a starter that is no party', () => true);
         if (module) return initModule(third);
         if (words[0] === 'effects')

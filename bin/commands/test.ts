@@ -1,17 +1,22 @@
 /** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
+
 import { Command, Help, Option } from 'commander';
 import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
 import { oneLine } from '../../reports/index.ts';
-import { DEFAULT_MAX_STATES } from '../../runs/extras/own-models/tested-role.ts';
 import { FAILURES } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
-import { type CaseLog, logText } from '../../runs/library/conformance.ts';
-import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
+import type { CaseLog } from '../../runs/library/conformance.ts';
+import { logText } from '../../runs/library/conformance.ts';
+import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
+import { CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
-import { DEFAULT_TESTER, type Tester, testerNamed } from '../../runs/library/testers.ts';
+import type { Tester } from '../../runs/library/tester.ts';
+import { DEFAULT_MAX_STATES } from '../../runs/library/tester.ts';
+import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
 import { roleIn } from '../options/role.ts';
-import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
+import type { Reporting } from '../options/shared-options.ts';
+import { setOption, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 import { note } from '../output/terminal.ts';
 import { helpFor, isShown, isSink } from './test-help.ts';

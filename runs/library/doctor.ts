@@ -6,22 +6,18 @@ import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
-import { type SystemOptions, systemGiven, testedRoleOf } from '../extras/own-models/tested-role.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
-import { PARTY } from '../roles.ts';
 import { VERSION } from '../version.ts';
 import { refuseIdle } from './given.ts';
 import type { Control, Outcome, ReportOptions } from './outcome.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import type { TargetOptions } from './target-options.ts';
+import type { ModelOptions } from './tester.ts';
+import { testerNamed } from './testers.ts';
 
 export const DOCTOR_CALL_TIMEOUT = '5000';
 
-export interface DoctorOptions
-  extends TargetOptions,
-    Pick<SystemOptions, 'system' | 'as'>,
-    Control,
-    Pick<ReportOptions, 'paint'> {
+export interface DoctorOptions extends TargetOptions, ModelOptions, Control, Pick<ReportOptions, 'paint'> {
   /** How many milliseconds of real time to wait for a response of the target. */
   readonly callTimeout?: Count;
 }
@@ -41,9 +37,9 @@ export async function doctor(
   input: AnyTarget,
   options: DoctorOptions = {},
 ): Promise<Checkup> {
-  const isParty = roleName === PARTY.name;
-  if (!isParty) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
-  const role = isParty ? PARTY.roleOf(testedRoleOf(systemGiven(options), options.as)) : roleFrom(roleName, input);
+  const ofModel = testerNamed(roleName)?.roleFrom;
+  if (ofModel === undefined) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
+  const role = (await ofModel?.(options)) ?? roleFrom(roleName as RoleName, input);
   const { probe, signal } = options;
   const patienceMs = integerFrom('--call-timeout', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
   return withTarget(role, input, options, async (target, scratch, conceal) => {

@@ -6,15 +6,6 @@ export const onDemand = <Loaded extends Async>(load: () => Promise<Loaded>): Loa
   (async (...args) => (await load())(...args)) as Loaded;
 
 /**
- * Checks that the logs of real parties show a run that your own model allows, as `finality check --system` does.
- *
- * @example
- * const { ok, text } = await checkPartyLog({ logs: ['shop.ndjson', 'bank.ndjson'] }, { system: 'payment.ts' });
- * expect(ok, text).toBe(true);
- */
-export const checkPartyLog = onDemand(async () => (await import('../extras/own-models/party-log.ts')).checkPartyLog);
-
-/**
  * Checks that a target starts and responds, without injecting faults. The text of the outcome says what to repair.
  *
  * @example
@@ -41,24 +32,6 @@ export const prove = onDemand(async () => (await import('./prove.ts')).prove);
  * expect(exitCode).toBe(0);
  */
 export const replay = onDemand(async () => (await import('./replay.ts')).replay);
-
-/**
- * Injects faults into the application that an effects file describes, and counts its effects, as `finality test effects` does.
- *
- * @example
- * const { ok, text } = await testEffects('checkout.effects.json', { depth: 1 });
- * expect(ok, text).toBe(true);
- */
-export const testEffects = onDemand(async () => (await import('../extras/effects.ts')).testEffects);
-
-/**
- * Tests a program against one role of your own model, as `finality test party` does.
- *
- * @example
- * const { ok, text } = await testParty('module:./bank.ts', { system: 'payment.ts', as: 'bank' });
- * expect(ok, text).toBe(true);
- */
-export const testParty = onDemand(async () => (await import('../extras/own-models/party.ts')).testParty);
 
 /**
  * Model-checks every schedule of a document, a protocol or a system within the given bounds, as `finality verify` does.

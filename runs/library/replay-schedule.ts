@@ -6,7 +6,8 @@ import { usageError } from '../input-error.ts';
 import { fileFrom, kindOf } from '../inputs/document-file.ts';
 import { isFailureId } from '../inputs/failure-input.ts';
 import type { RunOptions } from './outcome.ts';
-import { TESTERS, type Tester } from './testers.ts';
+import type { Tester } from './tester.ts';
+import { TESTERS } from './testers.ts';
 
 const namesSchema = z.object({ target: z.string(), options: z.string().optional() });
 

@@ -7,17 +7,17 @@ import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
-import { type Count, integerFrom } from '../../inputs/documents.ts';
-import { nameWith, type SettingOptions } from '../../inputs/settings.ts';
-import { draftGiven, type Input } from '../../library/given.ts';
+import type { Count } from '../../inputs/documents.ts';
+import { integerFrom } from '../../inputs/documents.ts';
+import type { SettingOptions } from '../../inputs/settings.ts';
+import { nameWith } from '../../inputs/settings.ts';
+import { draftGiven } from '../../library/given.ts';
+import type { ModelOptions } from '../../library/tester.ts';
+import { DEFAULT_MAX_STATES } from '../../library/tester.ts';
 import { freshSeed } from '../../store/results.ts';
 import { mutantOf, ownFrom } from './own-system.ts';
 
-export interface SystemOptions extends SettingOptions {
-  /** The file of a system, or what `defineSystem` returns. */
-  readonly system?: Input;
-  /** The role that the program implements. */
-  readonly as?: string;
+export interface SystemOptions extends ModelOptions, SettingOptions {
   /** The most states of the system that are searched. A larger model is tested on seeded runs. */
   readonly maxStates?: Count;
   /** The seed of the random paths through the model. */
@@ -32,8 +32,6 @@ export interface GivenSystem {
   readonly files: readonly string[];
   readonly limits: { readonly maxStates: number; readonly seed: string };
 }
-
-export const DEFAULT_MAX_STATES = 200_000;
 
 /** `foundIn`: the name of the system in a saved failure, whose settings it takes over. */
 export function systemGiven(options: SystemOptions, foundIn?: string): GivenSystem {

@@ -14,7 +14,7 @@ import { isSystem } from '../../../../../model/system/definition-schema.ts';
 import { type Reaction, SystemRefused } from '../../../../../model/system/model.ts';
 import type { ConformanceResult } from '../../../../../properties/results/result.ts';
 import { DEFAULT_RUNS } from '../../../../../runs/extras/own-models/party.ts';
-import { DEFAULT_MAX_STATES } from '../../../../../runs/extras/own-models/tested-role.ts';
+import { DEFAULT_MAX_STATES } from '../../../../../runs/library/tester.ts';
 import { xstateParty } from './xstate-party.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../../examples/', import.meta.url));

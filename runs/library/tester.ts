@@ -1,0 +1,45 @@
+/** What the commands can do with a role, whether it has a contract or, as `effects`, a file that describes the program. */
+
+import type * as z from 'zod';
+import type { Role } from '../../conformance/harness/role.ts';
+import type { ConformanceResult } from '../../properties/results/result.ts';
+import type { RunRecord } from '../../reports/index.ts';
+import type { Journal } from '../../sims/run/journal.ts';
+import type { CaseLog } from './conformance.ts';
+import type { ConformanceOptions } from './conformance-plan.ts';
+import type { Input } from './given.ts';
+import type { Outcome } from './outcome.ts';
+import type { Tested } from './test-run.ts';
+
+export interface ModelOptions {
+  /** The file of a system, or what `defineSystem` returns. */
+  readonly system?: Input;
+  /** The role that the program implements. */
+  readonly as?: string;
+}
+
+/** A larger model is tested on seeded runs. */
+export const DEFAULT_MAX_STATES = 200_000;
+
+export interface Tester<Plan = unknown> {
+  readonly name: string;
+  /** What stands for its target in a command line. */
+  readonly target: 'TARGET' | 'FILE';
+  /** The format of its saved failures. */
+  readonly failureKind: string;
+  readonly planSchema: z.ZodType<Plan>;
+  /** Whether it has a use for this option of `finality test`. */
+  obeys(option: string): boolean;
+  test(
+    target: string,
+    options: ConformanceOptions,
+  ): Promise<Outcome<ConformanceResult> & { readonly logs?: readonly CaseLog[] }>;
+  /** The result of all shards, from what they have kept. */
+  merged(plan: Plan, journal: Journal, parts: readonly RunRecord[]): Promise<Tested>;
+  /** For a role whose cases come from the user's own model. */
+  roleFrom?(options: ModelOptions): Promise<Role>;
+}
+
+/** Options of `finality test` that no role with a contract obeys. */
+export const ONLY_FOR_PARTIES = /^(system|set|as|maxStates)$/;
+export const ONLY_FOR_EFFECTS = /^(all|only|contain|realTime)$/;
