@@ -1,0 +1,37 @@
+/** The arbitraries for sagas and for systems of one's own. */
+
+import type { OpenScenario } from '../../../extras/own-models/engine/scenario.ts';
+import { OPEN } from '../../../extras/own-models/engine/system.ts';
+import type { TimedScenario } from '../../../extras/sagas/simulator/scenario.ts';
+import { SAGA } from '../../../extras/sagas/system/system.ts';
+import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
+import type { Input } from '../../library/given.ts';
+import type { Schedules } from '../arbitrary.ts';
+import { type ScheduleOptions, schedulesOf } from '../tapes.ts';
+
+/**
+ * Draws runs of a saga as tapes, the sequences of choices that `finality sim` saves.
+ *
+ * @example
+ * fc.assert(fc.property(sagaSchedules('trip.workflow.json'), (schedule) => schedule.play().assertHolds()));
+ */
+export function sagaSchedules(
+  document: Input,
+  options: ScheduleOptions = {},
+): Schedules<SagaPropertyName, TimedScenario> {
+  return schedulesOf(SAGA, document, options);
+}
+
+/**
+ * Draws runs of your own system as tapes, the sequences of choices that `finality sim` saves. The system is a file, or what
+ * `defineSystem` returns. `play` also accepts another system with the same parties.
+ *
+ * @example
+ * fc.assert(fc.property(systemSchedules('payment.ts'), (schedule) => schedule.play().assertHolds()));
+ */
+export function systemSchedules(
+  system: Input,
+  options: Pick<ScheduleOptions, 'faults'> = {},
+): Schedules<string, OpenScenario> {
+  return schedulesOf(OPEN, system, options);
+}
