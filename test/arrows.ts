@@ -129,3 +129,21 @@ export const ARROWS_OF_ENGINES: Readonly<Record<string, readonly string[]>> = {
 /** The engine or system that a file belongs to, if any. */
 export const engineOf = (path: string): string | undefined =>
   isPure(path) ? innermostOf(Object.keys(ARROWS_OF_ENGINES), path) : undefined;
+
+/** The only files of the product outside the folders named `extras` that may import from those folders. */
+export const LISTS: readonly string[] = [
+  'index.ts',
+  'runs/authoring.ts',
+  'runs/fast-check/index.ts',
+  'runs/kinds/definitions.ts',
+  'runs/kinds/engines.ts',
+  'runs/kinds/index.ts',
+  'runs/library/testers.ts',
+  'runs/role-named.ts',
+  'runs/role-rules.ts',
+  'runs/roles.ts',
+  'bin/commands/adapters.ts',
+  'bin/options/command-list.ts',
+];
+
+export const isOfExtra = (path: string): boolean => /(^|\/)extras\//.test(path);

@@ -4,7 +4,18 @@
  */
 import { describe, expect, test } from 'vitest';
 import { isClauseId } from '../model/registry/index.ts';
-import { ARROWS, ARROWS_OF_ENGINES, engineOf, innermostOf, isPure, layerOf, MACHINE_FOLDERS } from './arrows.ts';
+import {
+  ARROWS,
+  ARROWS_OF_ENGINES,
+  engineOf,
+  innermostOf,
+  isOfExtra,
+  isPure,
+  LISTS,
+  layerOf,
+  MACHINE_FOLDERS,
+  SOURCE_FOLDERS,
+} from './arrows.ts';
 import { code, cycleThrough, imports, isLent, type Source, sources, target } from './sources.ts';
 
 /** Implementations under test have clocks of their own, and one file tells their time. */
@@ -140,6 +151,30 @@ const RULES: readonly Rule[] = [
       file('reports/a.ts', `import { type MainResult, type Other } from '../properties/results/result.ts';`),
       file('sims/a.ts', `import { T1 } from '../properties/composite/t1.ts';`),
       file('extras/incidents/a.ts', `import { SAGA } from '../sagas/system/system.ts';`),
+    ],
+  },
+  {
+    name: 'only the lists import an extra',
+    because: 'the core must work once the folders named `extras` and their lines in the lists are deleted',
+    offences: (source) =>
+      innermostOf(SOURCE_FOLDERS, source.path) === undefined || isOfExtra(source.path) || LISTS.includes(source.path)
+        ? []
+        : imports(source)
+            .flatMap((each) => target(source, each) ?? [])
+            .filter(isOfExtra)
+            .map((to) => `imports ${to}`),
+    offenders: [
+      file('runs/library/a.ts', `import { SAGA } from '../../extras/sagas/system/system.ts';`),
+      file('runs/library/a.ts', `import type { SagaPlan } from '../../extras/sagas/model/plan.ts';`),
+      file('runs/kinds/a.ts', `export { SAGA_KIND } from '../extras/sagas/kind.ts';`),
+      file('runs/fast-check/a.ts', `import { sagaSchedules } from './extras/schedules.ts';`),
+      file('bin/commands/a.ts', `const saga = await import('./extras/saga.ts');`),
+    ],
+    fine: [
+      file('runs/kinds/index.ts', `import { SAGA_KIND } from '../extras/sagas/kind.ts';`),
+      file('runs/extras/sagas/a.ts', `import { SAGA } from '../../../extras/sagas/system/system.ts';`),
+      file('runs/library/a.ts', `import { modelKindOf } from '../kinds/index.ts';`),
+      file('test/a.ts', `import { SAGA } from '../extras/sagas/system/system.ts';`),
     ],
   },
   {
@@ -357,6 +392,13 @@ describe('what the rules look at', () => {
     const named = [...Object.keys(ARROWS), ...Object.keys(ARROWS_OF_ENGINES), ...MACHINE_FOLDERS, ...ROLE_FOLDERS];
     const hasSource = (folder: string) => all.some(({ path }) => innermostOf([folder], path) !== undefined);
     expect(named.filter((folder) => !hasSource(folder))).toEqual([]);
+  });
+
+  test('has at most twelve lists, and each of them imports an extra', () => {
+    const importsExtra = (source: Source) => imports(source).some((each) => isOfExtra(target(source, each) ?? ''));
+    const lists = all.filter((source) => LISTS.includes(source.path) && importsExtra(source));
+    expect(lists.map(({ path }) => path).sort()).toEqual(LISTS.toSorted());
+    expect(LISTS.length).toBeLessThanOrEqual(12);
   });
 
   test('finds each import of a file, over lines, with and without names', () => {
