@@ -9,7 +9,7 @@ import { concealingArguments } from '../runs/secrets.ts';
 import { judges } from '../runs/store/judging-commands.ts';
 import { VERSION } from '../runs/version.ts';
 import { commandLine } from './options/command-line.ts';
-import { COMMANDS, MAIN_USES, OTHER_USES, PURPOSE, type Use } from './options/command-list.ts';
+import { COMMANDS, PURPOSE, USES, type Use } from './options/command-list.ts';
 import { CI_NAMES } from './output/ci-names.ts';
 import { guardRunnerLog } from './output/runner-log.ts';
 import { note } from './output/terminal.ts';
@@ -23,16 +23,15 @@ import { endIfFolderIsGone, watchWorkingFolder } from './output/working-folder.t
 /** An error may quote an argument, and so a password or the value of a header. */
 const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
 
-const lineOf = ([has, ...commands]: Use): string => `  ${has.padEnd(31)}${commands.join(', then ')}`;
+const linesOf = ([has, ...commands]: Use): readonly string[] =>
+  commands.map((command, index) => `  ${(index === 0 ? has : '').padEnd(26)}${index === 0 ? '' : 'then '}${command}`);
 
 const HELP_WIDTH = 80;
 const DESCRIPTION = `${new Help().boxWrap(PURPOSE, HELP_WIDTH)}
-It checks two-phase commit and sagas, both as models and as real programs.
 
 Which command do I run? If you have:
-${MAIN_USES.map(lineOf).join('\n')}
-Other uses:
-${OTHER_USES.map(lineOf).join('\n')}`;
+${USES.flatMap(linesOf).join('\n')}
+For anything else, see the manual: docs/README.md in this package.`;
 
 /** The command whose action runs. */
 let acting: Command | undefined;

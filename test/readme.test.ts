@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { MAIN_USES, OTHER_USES, PURPOSE } from '../bin/options/command-list.ts';
+import { PURPOSE, USES } from '../bin/options/command-list.ts';
 import { TraceCheck } from '../extras/incidents/trace-checker/trace-check.ts';
 import { TUTORIALS } from './tutorials.ts';
 
@@ -45,15 +45,14 @@ describe('the README', () => {
     expect(JSON.parse(read('package.json')).description).toBe(PURPOSE);
   });
 
-  it('leads to a table with the same commands as the help, which leaves out how a starter is written', () => {
+  it('leads to a table with the same commands as the help', () => {
     const section =
       read('docs/README.md')
         .split('\n## ')
         .find((each) => each.startsWith('Which command')) ?? '';
     const rows = section.split('\n').filter((line) => line.startsWith('|'));
-    const ways = rows.map((row) => [...row.matchAll(/`finality (?!init )([^`]+)`/g)].map(([, command]) => command));
-    const distinct = new Set(ways.slice(2).map((commands) => commands.join(', then ')));
-    expect([...distinct]).toEqual([...MAIN_USES, ...OTHER_USES].map(([, ...commands]) => commands.join(', then ')));
+    const ways = rows.slice(2).map((row) => [...row.matchAll(/`([^`]+)`/g)].map(([, command]) => command));
+    expect(ways).toEqual(USES.map(([, ...commands]) => commands));
   });
 
   it('has only headline figures that their own pages have', () => {

@@ -1,20 +1,82 @@
-/** What follows the options in `finality test --help`, and in the help of the roles that have their own. */
+/** Which options `finality test [ROLE] --help` shows, and what follows them. */
+import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
 
-const ROLES_HELP = `
-Roles, and their pages in the package's folder docs:
-  effects      an unmodified script, REST service or MCP server, described in a short file   extras/effects/applications.md
-  party        a program in any language, against a role of your own XState system           extras/own-models/model-to-code.md
-  sink         a participant of two-phase commit, behind a JSON-RPC adapter                  guides/sinks.md
-  hooks        a sink that is four functions or an existing API behind the sink kit          hooks.md
-  saga         a saga orchestrator or workflow engine, behind an adapter                     extras/sagas/orchestrator-contract.md
-  coordinator  a coordinator of two-phase commit, behind an adapter                          extras/production/coordinator-contract.md
-  system       a coordinator, sinks and a log that run together, named in a file             extras/production/test-system.md
-  log          Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL  extras/production/logs.md
-  agent        an A2A agent, by its URL                                                      extras/a2a/a2a.md
-  delegator    a program that hands tasks to A2A agents, behind an adapter                   extras/a2a/delegator-contract.md
+interface RoleHelp {
+  readonly about: string;
+  /** In the package's folder `docs`. */
+  readonly page: string;
+  readonly examples?: readonly string[];
+}
 
-Exit codes: 0 every clause that applies is kept; 1 one is broken; 2 something was not judged; 3 the target or its adapter could
-not be used; 64 usage; 70 our own fault; 130 interrupted (Ctrl-C prints what was done so far).
+const ROLES: Readonly<Record<string, RoleHelp>> = {
+  sink: { about: 'a participant of two-phase commit, behind a JSON-RPC adapter', page: 'guides/sinks.md' },
+  hooks: { about: 'a sink that is four functions or an existing API behind the sink kit', page: 'hooks.md' },
+  effects: {
+    about: 'an unmodified script, REST service or MCP server, described in a short file',
+    page: 'extras/effects/applications.md',
+  },
+  party: {
+    about: 'a program in any language, against a role of your own XState system',
+    page: 'extras/own-models/model-to-code.md',
+  },
+  coordinator: {
+    about: 'a coordinator of two-phase commit, behind an adapter',
+    page: 'extras/production/coordinator-contract.md',
+    examples: ['finality init coordinator python    # writes one to start from, and says how to test it'],
+  },
+  system: {
+    about: 'a coordinator, sinks and a log that run together, named in a file',
+    page: 'extras/production/test-system.md',
+    examples: [
+      'finality test system builtin:reference --case act-closes    # the demonstration of examples/demo',
+      'finality test system shop.system.json --runs 200',
+    ],
+  },
+  log: {
+    about: 'Redis, PostgreSQL, etcd, MySQL, NATS or SQLite as a decision log, by its URL',
+    page: 'extras/production/logs.md',
+    examples: [
+      `finality test log redis://127.0.0.1:7000 --start-cmd 'redis-server --port 7000 --dir "$FINALITY_DATA_DIR"'`,
+    ],
+  },
+  saga: {
+    about: 'a saga orchestrator or workflow engine, behind an adapter',
+    page: 'extras/sagas/orchestrator-contract.md',
+    examples: ['finality test saga builtin:reference+newKeyEachTime    # an orchestrator of sagas that pays twice'],
+  },
+  agent: {
+    about: 'an A2A agent, by its URL',
+    page: 'extras/a2a/a2a.md',
+    examples: [
+      'finality test agent builtin:reference    # the A2A agent of examples/a2a',
+      'finality test agent http://127.0.0.1:4100 --yes-sandbox --order "Order 100 screws" --probe ./look.py`;',
+    ],
+  },
+  delegator: {
+    about: 'a program that hands tasks to A2A agents, behind an adapter',
+    page: 'extras/a2a/delegator-contract.md',
+    examples: ['finality test delegator builtin:reference    # and the delegator'],
+  },
+};
+
+const EXIT_CODES = `Exit codes: 0 every clause that applies is kept; 1 one is broken; 2 something was not judged; 3 the target or its adapter could
+not be used; 64 usage; 70 our own fault; 130 interrupted (Ctrl-C prints what was done so far).`;
+
+const roleLines = (areExtras: boolean): string =>
+  Object.entries(ROLES)
+    .filter(([name]) => isSink(name) !== areExtras && testerNamed(name) !== undefined)
+    .map(([name, { about }]) => `  ${name.padEnd(13)}${about}`)
+    .join('\n');
+
+const overview = (): string => `
+The options above are those of a sink and of hooks. \`finality test ROLE --help\` has those of another role, with examples.
+
+Roles:
+${roleLines(false)}
+Roles of the extras:
+${roleLines(true)}
+
+${EXIT_CODES}
 
 Examples:
   finality init python                                          # writes sink.py, to start from
@@ -22,20 +84,21 @@ Examples:
   finality test sink stdio:"python3 sink.py" --case timer-log-empty
   finality test sink builtin:reference+releasesByTimer          # a sink that is wrong in one way
   finality test sink builtin:reference --runs 200 --seed mine
-  finality test saga builtin:reference+newKeyEachTime           # an orchestrator of sagas that pays twice
-  finality test agent builtin:reference                         # the A2A agent of examples/a2a
-  finality test delegator builtin:reference                     # and the delegator
-  finality test system builtin:reference --case act-closes      # the demonstration of examples/demo
-  finality test log redis://127.0.0.1:7000 --start-cmd 'redis-server --port 7000 --dir "$FINALITY_DATA_DIR"'
 
 With your own files:
   finality test sink hooks:"python3 hooks.py"                   # after finality init hooks python
-  finality test effects shop.effects.json --depth 1
-  finality test system shop.system.json --runs 200
   finality test sink stdio:"python3 sink.py" --schedule .finality/failures/sink-0a1b2c3d4e.json
   finality test sink stdio:"java -jar sink.jar" --probe "python3 look_at_the_bank.py"
-  finality test sink http://127.0.0.1:8080/rpc --yes-sandbox --start-cmd ./up.sh --kill-cmd ./down.sh
-  finality test agent http://127.0.0.1:4100 --yes-sandbox --order "Order 100 screws" --probe ./look.py`;
+  finality test sink http://127.0.0.1:8080/rpc --yes-sandbox --start-cmd ./up.sh --kill-cmd ./down.sh`;
+
+const helpOfRole = ({ about, page, examples = [] }: RoleHelp): string => `
+This tests ${about}.
+See docs/${page}.
+
+${EXIT_CODES}
+
+Examples:
+${examples.map((line) => `  ${line}`).join('\n')}`;
 
 export const EFFECTS_HELP = `
 The target is a file that says how to start your unmodified program, and which requests have an effect. This one is for a
@@ -76,12 +139,13 @@ Examples:
 const SINK_HELP = `
 A target is hooks:"COMMAND" or hooks:FILE for four hooks behind our kit. For a
 whole sink it is stdio:"COMMAND", http://…, module:FILE or builtin:reference.
-docs/guides/vendor.md is a tutorial. \`finality test --help\` has all options.
+docs/guides/vendor.md is a tutorial. \`finality test --help\` has more options.
 
 Exit codes: 0 passed; 1 a rule is broken; 2 something was not judged; 3 the
 target could not be used; 64 usage; 130 interrupted.
 
 Examples:
+  finality init hooks typescript --module                # then: npx vitest run
   finality init hooks python                             # writes hooks.py
   finality test sink hooks:"python3 hooks.py"
   finality test sink builtin:reference+releasesByTimer   # a sink with one bug`;
@@ -91,12 +155,28 @@ const USUAL_FOR_SINKS = /^(case|failFast|level|powerLoss|runs|seed|searchOnly|ye
 
 export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
 
-/** Whether the help of a role shows an option that the role obeys. */
-export const isShown = (role: string | undefined, option: string): boolean =>
-  !isSink(role) || USUAL_FOR_SINKS.test(option);
+/** Other roles with a contract accept these options, and have no use for them. */
+const OPTIONS_OF_ONE_ROLE: Readonly<Record<string, RegExp>> = {
+  saga: /^workflow$/,
+  log: /^(standby|cutCmd|healCmd|failoverCmd)$/,
+  agent: /^(order|header|leftStanding|allowOrigin|cardKey)$/,
+};
 
-export function helpFor(role: string | undefined): string {
+/** `test log` has no search. */
+const OF_SEARCH = /^(runs|depth|seed|searchOnly|schedule|corpus|maxFailures|timeBudget)$/;
+
+/** Without a role, the help has all options of a sink. */
+export function isShown(role: string | undefined, option: string): boolean {
+  if (isSink(role)) return USUAL_FOR_SINKS.test(option);
+  const tester = testerNamed(role) ?? DEFAULT_TESTER;
+  const isOfAnother = Object.entries(OPTIONS_OF_ONE_ROLE).some(([name, own]) => name !== role && own.test(option));
+  return tester.obeys(option) && !isOfAnother && !(role === 'log' && OF_SEARCH.test(option));
+}
+
+export function helpFor(role = ''): string {
   if (isSink(role)) return SINK_HELP;
   if (role === 'effects') return EFFECTS_HELP;
-  return role === 'party' ? PARTY_HELP : ROLES_HELP;
+  if (role === 'party') return PARTY_HELP;
+  const own = Object.hasOwn(ROLES, role) ? ROLES[role] : undefined;
+  return own === undefined ? overview() : helpOfRole(own);
 }

@@ -5,18 +5,14 @@ import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.
 import { oneLine } from '../../reports/index.ts';
 import { FAILURES } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
-import type { CaseLog } from '../../runs/library/conformance.ts';
-import { logText } from '../../runs/library/conformance.ts';
-import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
-import { CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
+import { type CaseLog, logText } from '../../runs/library/conformance.ts';
+import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
-import type { Tester } from '../../runs/library/tester.ts';
-import { DEFAULT_MAX_STATES } from '../../runs/library/tester.ts';
+import { DEFAULT_MAX_STATES, type Tester } from '../../runs/library/tester.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
 import { roleIn } from '../options/role.ts';
-import type { Reporting } from '../options/shared-options.ts';
-import { setOption, withReporting } from '../options/shared-options.ts';
+import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 import { note } from '../output/terminal.ts';
 import { helpFor, isShown, isSink } from './test-help.ts';
@@ -117,10 +113,7 @@ export function testCommand(): Command {
     .configureHelp({
       visibleArguments: (self) => (isSink(self.args[0]) ? [] : new Help().visibleArguments(self)),
       visibleOptions: (self) =>
-        new Help()
-          .visibleOptions(self)
-          .filter((option) => testerNamed(self.args[0])?.obeys(option.attributeName()) ?? true)
-          .filter((option) => isShown(self.args[0], option.attributeName())),
+        new Help().visibleOptions(self).filter((option) => isShown(self.args[0], option.attributeName())),
     })
     .addHelpText('after', () => helpFor(command.args[0]))
     .action(async (first: string | undefined, second: string | undefined) => {

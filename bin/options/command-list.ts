@@ -15,8 +15,9 @@ export const TASKS = [
   'Check a protocol or a changed rule:',
   'Gate a pull request:',
   'Look at a failure:',
+  'Extras:',
 ] as const;
-const [TEST, DRAFT, GATE, FAILURE] = TASKS;
+const [TEST, DRAFT, GATE, FAILURE, EXTRA] = TASKS;
 
 /** The first sentence of the help, of the README and of the package's description. */
 export const PURPOSE =
@@ -24,26 +25,11 @@ export const PURPOSE =
 
 export type Use = readonly [has: string, ...commands: string[]];
 
-/** The tables at the top of the help. test/readme.test.ts checks that docs/README.md has these commands and no others. */
-export const MAIN_USES: readonly Use[] = [
-  ['a participant (four hooks)', 'test sink hooks:TARGET'],
-  ['a changed rule', 'draft init my.ts', 'compare reference my.ts'],
-  ['a pull request to guard', 'gate .finality/runs --policy FILE'],
-];
-
-export const OTHER_USES: readonly Use[] = [
-  ['a service, workflow, MCP tool', 'test effects my.effects.json'],
-  ['a script, to draft that file', 'learn -- COMMAND > my.effects.json'],
-  ['a protocol of your own', 'verify system.ts'],
-  ['code for a role of it', 'test party TARGET --system system.ts --as ROLE'],
-  ['hooks to put into service', 'sidecar ./hooks …'],
-  ['a coordinator (via adapter)', 'test coordinator TARGET'],
-  ['a whole system', 'test system my.system.json'],
-  ['Redis, PostgreSQL or etcd', 'test log URL --start-cmd COMMAND'],
-  ['a saga engine (via adapter)', 'test saga TARGET'],
-  ['an A2A agent', 'test agent URL'],
-  ['a trace of an incident', 'check trace.ndjson'],
-  ['the journal of a stuck saga', 'saga journal.ndjson'],
+/** The table at the top of the help. test/readme.test.ts checks that docs/README.md has these commands and no others. */
+export const USES: readonly Use[] = [
+  ['a service to test', 'finality init hooks typescript --module', 'npx vitest run'],
+  ['a rule to change', 'finality draft init my.ts', 'finality compare reference my.ts'],
+  ['a pull request to guard', 'finality gate .finality/runs --policy FILE'],
 ];
 
 export const COMMANDS: Readonly<Record<string, Listed>> = {
@@ -61,16 +47,6 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     task: TEST,
     description: 'inject faults into a real program, and say what breaks and why',
     load: async () => (await import('../commands/test.ts')).testCommand(),
-  },
-  sidecar: {
-    task: TEST,
-    description: 'run your hooks as a whole sink, in production or under test',
-    load: async () => (await import('../commands/extras/sidecar.ts')).sidecarCommand(),
-  },
-  learn: {
-    task: TEST,
-    description: 'draft an effects file from a run, Compose, HAR or OpenAPI',
-    load: async () => (await import('../commands/extras/learn.ts')).learnCommand(),
   },
   schema: {
     task: TEST,
@@ -122,11 +98,6 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     description: 'print a review of the Internet-Draft, with runs and repairs',
     load: async () => (await import('../commands/findings.ts')).findingsCommand(),
   },
-  export: {
-    task: DRAFT,
-    description: 'write a draft for Spin, or a counterexample as ITF',
-    load: async () => (await import('../commands/extras/export.ts')).exportCommand(),
-  },
   gate: {
     task: GATE,
     description: 'pass only if every run that a policy requires ran and passed',
@@ -142,11 +113,6 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     description: 'print a recorded run as text, JUnit, SARIF, Markdown or more',
     load: async () => (await import('../commands/report.ts')).reportCommand(),
   },
-  campaign: {
-    task: GATE,
-    description: 'share one long simulation between several machines',
-    load: async () => (await import('../commands/extras/campaign.ts')).campaignCommand(),
-  },
   replay: {
     task: FAILURE,
     description: 'replay a recorded failure and say whether it still fails',
@@ -157,16 +123,6 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     description: 'step through a model or a failure in the browser',
     load: async () => (await import('../commands/explore.ts')).exploreCommand(),
   },
-  check: {
-    task: FAILURE,
-    description: 'say which rules a recorded trace breaks',
-    load: async () => (await import('../commands/extras/check.ts')).checkCommand(),
-  },
-  saga: {
-    task: FAILURE,
-    description: 'read saga journals: what is stuck, and what to do next',
-    load: async () => (await import('../commands/extras/saga.ts')).sagaCommand(),
-  },
   explain: {
     task: FAILURE,
     description: 'explain an id: CEF-TIM-06, AMB-03, M-20, N-08 or T1',
@@ -176,5 +132,35 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     task: FAILURE,
     description: 'list clauses, properties, cases, mutants and more',
     load: async () => (await import('../commands/list.ts')).listCommand(),
+  },
+  learn: {
+    task: EXTRA,
+    description: 'draft an effects file from a run, Compose, HAR or OpenAPI',
+    load: async () => (await import('../commands/extras/learn.ts')).learnCommand(),
+  },
+  sidecar: {
+    task: EXTRA,
+    description: 'run your hooks as a whole sink, in production or under test',
+    load: async () => (await import('../commands/extras/sidecar.ts')).sidecarCommand(),
+  },
+  check: {
+    task: EXTRA,
+    description: 'say which rules a recorded trace breaks',
+    load: async () => (await import('../commands/extras/check.ts')).checkCommand(),
+  },
+  saga: {
+    task: EXTRA,
+    description: 'read saga journals: what is stuck, and what to do next',
+    load: async () => (await import('../commands/extras/saga.ts')).sagaCommand(),
+  },
+  export: {
+    task: EXTRA,
+    description: 'write a draft for Spin, or a counterexample as ITF',
+    load: async () => (await import('../commands/extras/export.ts')).exportCommand(),
+  },
+  campaign: {
+    task: EXTRA,
+    description: 'share one long simulation between several machines',
+    load: async () => (await import('../commands/extras/campaign.ts')).campaignCommand(),
   },
 };

@@ -1,9 +1,13 @@
 /** The command line as a person meets it first: its help, and what it says of a mistake. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
+import { testCommand } from '../../bin/commands/test.ts';
+import { isShown } from '../../bin/commands/test-help.ts';
 import { COMMANDS, TASKS } from '../../bin/options/command-list.ts';
+import { TESTERS } from '../../runs/library/testers.ts';
 import { VERSION } from '../../runs/version.ts';
 import { sample } from '../level.ts';
 import { example, folder } from './folder.ts';
@@ -25,22 +29,44 @@ describe('finality', () => {
     const { code, out } = finality(['--help']);
     const lines = out.trimEnd().split('\n');
     expect(code).toBe(0);
-    expect(out.match(/^[A-Z].*:$/gm)).toEqual([
-      'Which command do I run? If you have:',
-      'Other uses:',
-      'Options:',
-      ...TASKS,
-    ]);
-    expect(lines.slice(0, 6).join(' ')).toContain('two-phase commit and sagas');
-    expect(lines.indexOf('Options:')).toBeLessThanOrEqual(24);
-    expect(lines.length - lines.indexOf('Options:')).toBeLessThanOrEqual(39);
+    expect(out.match(/^[A-Z].*:$/gm)).toEqual(['Which command do I run? If you have:', 'Options:', ...TASKS]);
+    expect(lines.slice(0, 6).join(' ')).toContain('two-phase commit');
+    expect(out).toMatch(/If you have:\n.*init hooks typescript --module\n +then npx vitest run\n/);
+    const extras = out.slice(out.indexOf('\nExtras')).match(/(?<=^ {2})\w+/gm);
+    expect(extras).toEqual(['learn', 'sidecar', 'check', 'saga', 'export', 'campaign']);
+    expect(lines.indexOf('Options:')).toBeLessThanOrEqual(14);
+    expect(lines.length).toBeLessThanOrEqual(55);
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
   });
 
   it('test effects --help has a file to copy, and no option of another role', () => {
     const [effects = '', all = ''] = [['effects'], []].map((role) => finality(['test', ...role, '--help']).out);
     for (const part of ['--depth', '--no-contain', '"composite-finality/effects"']) expect(effects).toContain(part);
-    expect([effects, all].map((help) => help.includes('--card-key'))).toEqual([false, true]);
+    expect([effects, all].map((help) => help.includes('--card-key'))).toEqual([false, false]);
+  });
+
+  it('test ROLE --help has only the options of that role, and each option is in some help', () => {
+    const command = testCommand();
+    const shownFor = (role?: string) => command.options.filter((each) => isShown(role, each.attributeName()));
+    const rolesWith = (flag: string) =>
+      TESTERS.map(({ name }) => name).filter((role) => shownFor(role).some(({ long }) => long === flag));
+    expect(['--workflow', '--standby', '--card-key', '--as', '--real-time'].map(rolesWith)).toEqual([
+      ['saga'],
+      ['log'],
+      ['agent'],
+      ['party'],
+      ['effects'],
+    ]);
+    const shown = [undefined, ...TESTERS.map(({ name }) => name)].flatMap(shownFor);
+    expect(command.options.filter((each) => !shown.includes(each))).toEqual([]);
+    expect(finality(['test', 'agent', '--help']).out).toMatch(/--card-key.*docs\/extras\/a2a.*Examples:/s);
+  });
+
+  it.each(['test party builtin:reference', 'init party python'])('%s advises no option that it lacks', (start) => {
+    const draft = join(root, 'examples/drafts/cas-first.ts');
+    const { code, err } = finality([...start.split(' '), '--system', draft, '--as', 'child']);
+    expect([code, err]).toEqual([65, expect.stringContaining('is a draft, and a party needs a system')]);
+    expect(err).not.toContain('--draft');
   });
 
   it.each(['sink', 'hooks'])('test %s --help fits on two screens, and says where the other options are', (role) => {

@@ -4,17 +4,16 @@ import type { ProtocolAnswer } from '../../../extras/own-models/protocol/model/c
 import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
 import type { SentProtocol } from '../../../extras/own-models/protocol/system.ts';
 import { textOf } from '../../../model/files/encoding.ts';
-import type { Parsed } from '../../../model/input.ts';
-import { LIMITS, parsed, refused } from '../../../model/input.ts';
+import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import { withImported } from '../../fingerprints/imported-files.ts';
 import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
-import type { NamedFile, Said } from '../../inputs/drafts/draft-file.ts';
-import { fileNamed, readerProgram, said, saidHere } from '../../inputs/drafts/draft-file.ts';
-import type { Loaded } from '../../inputs/drafts/in-process.ts';
-import { definitionIn } from '../../inputs/drafts/in-process.ts';
+import { fileNamed, type NamedFile, readerProgram, type Said, said, saidHere } from '../../inputs/drafts/draft-file.ts';
+import { definitionIn, type Loaded } from '../../inputs/drafts/in-process.ts';
 import { notice } from '../../notices.ts';
+
+export const EXPORTS_A_DRAFT = 'it exports a draft, not a protocol of its own';
 
 export function protocolFromValue(name: string, definition: object): Parsed<SentProtocol> {
   const [path = '', ...more] = name.split('+');
@@ -54,11 +53,7 @@ function looksLikeSystem(path: string, text: string): boolean {
 function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<SentProtocol> {
   if (!answer.ok) return answer;
   if (!('protocol' in answer.value))
-    return refused(
-      '',
-      'it exports a draft, not a protocol of its own',
-      `check a draft with finality verify --draft ${path}, or finality compare`,
-    );
+    return refused('', EXPORTS_A_DRAFT, `check a draft with finality verify --draft ${path}, or finality compare`);
   const strange = more.find((each) => !each.startsWith(OMIT));
   if (strange !== undefined)
     return refused(

@@ -7,15 +7,13 @@ import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
-import type { Count } from '../../inputs/documents.ts';
-import { integerFrom } from '../../inputs/documents.ts';
-import type { SettingOptions } from '../../inputs/settings.ts';
-import { nameWith } from '../../inputs/settings.ts';
+import { type Count, integerFrom } from '../../inputs/documents.ts';
+import { nameWith, type SettingOptions } from '../../inputs/settings.ts';
 import { draftGiven } from '../../library/given.ts';
-import type { ModelOptions } from '../../library/tester.ts';
-import { DEFAULT_MAX_STATES } from '../../library/tester.ts';
+import { DEFAULT_MAX_STATES, type ModelOptions } from '../../library/tester.ts';
 import { freshSeed } from '../../store/results.ts';
-import { mutantOf, ownFrom } from './own-system.ts';
+import { EXPORTS_A_DRAFT } from './own-file.ts';
+import { mutantOf, type Own, ownFrom } from './own-system.ts';
 
 export interface SystemOptions extends ModelOptions, SettingOptions {
   /** The most states of the system that are searched. A larger model is tested on seeded runs. */
@@ -39,7 +37,7 @@ export function systemGiven(options: SystemOptions, foundIn?: string): GivenSyst
   if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
   const limits = { maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000), seed: freshSeed(String(seed)) };
   const { name, definition: value } = draftGiven(system);
-  const own = ownFrom(nameWith(name, set), value, foundIn);
+  const own = partyModelFrom(nameWith(name, set), value, foundIn);
   if (own instanceof ProtocolSystem)
     throw badInput(
       `${name} is a protocol, and a party needs a system`,
@@ -52,6 +50,19 @@ export function systemGiven(options: SystemOptions, foundIn?: string): GivenSyst
     files: value === undefined ? filesOfOptions({ draft: name }) : [],
     limits,
   };
+}
+
+/** The reader of own models advises `--draft` for the file of a draft, and the commands for a party have no such option. */
+function partyModelFrom(name: string, value?: object, foundIn?: string): Own {
+  try {
+    return ownFrom(name, value, foundIn);
+  } catch (error) {
+    if (!(error instanceof InputError) || error.problems[0]?.reason !== EXPORTS_A_DRAFT) throw error;
+    throw badInput(
+      `${name} is a draft, and a party needs a system`,
+      'write it with defineSystem: docs/extras/own-models/own-systems.md',
+    );
+  }
 }
 
 export function testedRoleOf({ name, definition, limits }: GivenSystem, role: string | undefined): TestedRole {
