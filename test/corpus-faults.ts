@@ -55,6 +55,8 @@ const FAULTS_BY_LABEL: Readonly<Record<string, (batch: string) => readonly strin
   'effects/causes-bookings': filesLike(/^(\d.*)/),
   'effects/causes-memberships': filesLike(/^(\d.*)/),
   'effects/causes-wallets': filesLike(/^(\d.*)/),
+  /** The programs `events`, `kept` and `parked` have no fault, and `lib` and `sql` are shared modules. */
+  'effects/kinds': filesLike(/^(?!(?:events|kept|parked|lib|sql)\.)(.*)\.mjs$/),
   /** The file `agent` has no fault. */
   'effects/promises': filesLike(/^(?!agent\.)(.*)\.effects\.yaml$/),
   'effects/reports': filesLike(/^(.*\.(bad|half))\.py$/),

@@ -90,9 +90,12 @@ function fateInStores(statements: readonly CallEvent[], isOfJob: IsOfJob): Fate 
   const writes = statements.flatMap(plainWritesOf);
   const isEmptied = ({ collection }: Write) => leaveNothing(writes.filter((each) => each.collection === collection));
   const isQueueing = (write: Write) => write.verb === 'adds' && !isOfJob(write.call);
+  /** What the request has removed by itself, such as its lock, was not the job. */
+  const isRemovedByJob = ({ collection }: Write) =>
+    writes.some((each) => each.collection === collection && isRemoval(each) && isOfJob(each.call));
   const hasUnreadableWrite = statements.some((call) => isOfJob(call) && call.access?.plainWrites === undefined);
   return {
-    isRemoved: writes.some((write) => isQueueing(write) && isEmptied(write)),
+    isRemoved: writes.some((write) => isQueueing(write) && isRemovedByJob(write) && isEmptied(write)),
     hasRecord:
       hasUnreadableWrite || writes.some((write) => isOfJob(write.call) && !isRemoval(write) && !isEmptied(write)),
   };

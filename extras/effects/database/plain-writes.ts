@@ -2,7 +2,7 @@
 import type { PlainWrite } from '../../../conformance/harness/events/events.ts';
 import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
 import { type Routines, tablesOf } from '../../../conformance/harness/stores/statements.ts';
-import { keysAwaitedBy, kindOfCommands } from './commands.ts';
+import { claimIn, keysAwaitedBy, kindOfCommands } from './commands.ts';
 
 const VERB_OF_SQL: Readonly<Record<string, PlainWrite['verb']>> = {
   insert: 'adds',
@@ -22,9 +22,9 @@ export function plainWritesOfSql(shape: string, routines: Routines): readonly Pl
 
 const MOVES = /^B?(RPOPLPUSH|LMOVE)$/;
 const VERB_OF_COMMAND: readonly (readonly [RegExp, PlainWrite['verb']])[] = [
-  [/^([LR]PUSH|[SXZ]ADD|HM?SET|HSETNX|SET|SETNX|P?SETEX)$/, 'adds'],
+  [/^([LR]PUSH|[SXZ]ADD|HM?SET|HSETNX|SET|P?SETEX)$/, 'adds'],
   [/^(P?EXPIRE|HINCRBY|ZINCRBY)$/, 'changes'],
-  [/^(B?[LR]POP|B?ZPOPM(IN|AX)|SPOP|[LSZ]REM|XACK|HDEL)$/, 'removes'],
+  [/^(B?[LR]POP|B?ZPOPM(IN|AX)|SPOP|[LSZ]REM|XACK|[HX]DEL)$/, 'removes'],
   [/^(DEL|UNLINK|GETDEL)$/, 'clears'],
 ];
 
@@ -35,6 +35,8 @@ function plainWritesOfCommand(words: Words): readonly PlainWrite[] | undefined {
       { collection: first, verb: 'removes' },
       { collection: second, verb: 'receives' },
     ];
+  /** A key that is set only if it does not exist is a lock, and no job. */
+  if (claimIn(words) !== undefined) return [{ collection: first, verb: 'changes' }];
   const [, verb] = VERB_OF_COMMAND.find(([commands]) => commands.test(command)) ?? [];
   if (verb === undefined) return kindOfCommands([words]) === 'write' ? undefined : [];
   const awaited = keysAwaitedBy(words);

@@ -36,7 +36,7 @@ export class FolderWatch {
       (name) => this.filesWithOrder.includes(name) && !(now.has(name) && this.hasOrder(name)),
     );
     return {
-      hasRemovedOrder: emptied.length > 0,
+      hasRemovedOrder: emptied.length > 0 && emptied.length === this.filesWithOrder.length,
       hasOtherWrites: changed.some((name) => now.has(name) && !emptied.includes(name)),
     };
   }

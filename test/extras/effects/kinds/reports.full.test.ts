@@ -6,15 +6,19 @@ import { fileOf, storeOf } from './files.ts';
 
 const { tested, written } = tester();
 
-test("a branch in doubt comes with the recovery's statement that has failed", async () => {
-  const { result, text } = await tested(fileOf('recovery'), { only: 'kill-after', jobs: 1, failFast: true });
-  expect(reasonIn(result, 'SAGA-LEAK.prepared-transaction'), text).toBe('left/misnamed-branch');
-  expect(text).toMatch(/^> +\d+ .*rollback prepared \?: error 42704/m);
-  const twin = await tested(fileOf('recovery', true), { only: 'kill-after', jobs: 1 });
-  expect(twin.exitCode, twin.text).toBe(0);
-});
+test(
+  "effects/kinds/recovery: a branch in doubt comes with the recovery's statement that has failed",
+  KNOWN,
+  async () => {
+    const { result, text } = await tested(fileOf('recovery'), { only: 'kill-after', jobs: 1, failFast: true });
+    expect(reasonIn(result, 'SAGA-LEAK.prepared-transaction'), text).toBe('left/misnamed-branch');
+    expect(text).toMatch(/^> +\d+ .*rollback prepared \?: error 42704/m);
+    const twin = await tested(fileOf('recovery', true), { only: 'kill-after', jobs: 1 });
+    expect(twin.exitCode, twin.text).toBe(0);
+  },
+);
 
-test('a step that is not undone after a refusal gets that fix', async () => {
+test('effects/kinds/declined: a step that is not undone after a refusal gets that fix', KNOWN, async () => {
   const { result, text } = await tested(fileOf('declined'), { only: 'refused', jobs: 1 });
   expect(reasonIn(result, 'EFFECT-INVARIANT.points'), text).toBe('edge/not-undone');
   const twin = await tested(fileOf('declined', true), { only: 'refused', jobs: 1 });
@@ -37,7 +41,8 @@ test.each([
   ['restart', 'kill-after', 'charge.do', 'edge/not-resumed'],
   ['error', 'reply-lost', 'charge.do', 'edge/taken-for-failed'],
 ])(
-  'a saga that stays half done by its %s gets the fix for that, which repairs it',
+  'effects/kinds/saga, which stays half done by its %s, gets the fix for that, which repairs it',
+  KNOWN,
   async (mistake, fault, place, code) => {
     const steps = [{ at: `buy/${place}#1`, fault }];
     const failure = {
@@ -67,13 +72,17 @@ const orders = (actions: object) => ({
   books: { sale: { sql: "select id from orders where id = '{order}' and state = 'paid'" } },
 });
 
-test('two statements that differ only in a state are told apart, and other literals stay masked', async () => {
-  const paid = { call: 'POST /paid/{order}', makes: 'sale' };
-  const failed = { call: 'POST /failed/{order}', leaves: 'sale' };
-  const { text } = await tested(orders({ paid, failed }), { only: 'followed', jobs: 1 });
-  expect(flat(text)).toMatch(/with 'paid'.*with 'failed'.* Cause .*with 'failed'.* Passes .*with 'failed'/);
-  expect(text).not.toContain('Ada');
-});
+test(
+  'effects/kinds/states: statements that differ only in a state are told apart, and other literals stay masked',
+  KNOWN,
+  async () => {
+    const paid = { call: 'POST /paid/{order}', makes: 'sale' };
+    const failed = { call: 'POST /failed/{order}', leaves: 'sale' };
+    const { text } = await tested(orders({ paid, failed }), { only: 'followed', jobs: 1 });
+    expect(flat(text)).toMatch(/with 'paid'.*with 'failed'.* Cause .*with 'failed'.* Passes .*with 'failed'/);
+    expect(text).not.toContain('Ada');
+  },
+);
 
 test('a job that is half done without a fault gets no advice on the file', async () => {
   const ship = { call: 'POST /ship/{order}', pending: { status: 202 }, makes: 'sale' };

@@ -45,3 +45,13 @@ test('so does an acknowledgement at a broker with a route for dead letters', KNO
 test('effects/kinds/kept, which keeps a failed job in its data folder, gets a warning', KNOWN, () =>
   expectWarning(fileOf('kept')),
 );
+
+test.each([
+  ['lock-of-request', storeOf('redis')],
+  ['lock-of-job', storeOf('redis')],
+  ['lock-file', undefined],
+])('effects/kinds/parked, which keeps its job and deletes only a lock, gets a warning: %s', KNOWN, (WAY, store) => {
+  const { services, ...file } = fileOf('dropped');
+  const api = { run: 'node parked.mjs', port: 'env:PORT', env: { WAY, DATA: '{dir}' } };
+  return expectWarning({ ...file, services: { api, store, bank: services?.bank } });
+});
