@@ -6,7 +6,7 @@ import { formOf, type Spec } from '../../../conformance/harness/effects-file/spe
 import { hasStoredError } from '../../../conformance/harness/events/events.ts';
 import { type History, type Order, operationsFor } from '../history/history.ts';
 import { type Account, accountsOf } from './accounts.ts';
-import { actionForAllIn } from './other-customer.ts';
+import { doubtByOtherCustomer } from './other-customer.ts';
 import type { RuleInput, RuleViolation } from './rule.ts';
 import { caseId, RULE, RULES, type RuleId } from './rules/index.ts';
 import { warningsOf } from './warnings.ts';
@@ -104,11 +104,9 @@ function failingUnitOf({ account, order }: Violation, spec: Spec): Account | Ord
   }
 }
 
-function doubtAbout(violation: Violation, { spec, history }: RuleInput): string | undefined {
-  const action = violation.rule === 'SAGA-DOUBLE' ? undefined : actionForAllIn(violation, spec, history);
-  return action === undefined
-    ? violation.doubt
-    : `${action} of another customer names no order, so it may rightly act on all orders`;
+function doubtAbout(violation: Violation, input: RuleInput): string | undefined {
+  const byOtherCustomer = violation.rule === 'SAGA-DOUBLE' ? undefined : doubtByOtherCustomer(violation, input);
+  return byOtherCustomer ?? violation.doubt;
 }
 
 /** A program is not blamed for what no program could have avoided. The user gets a warning in place of each such violation. */

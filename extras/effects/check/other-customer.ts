@@ -1,35 +1,48 @@
 /**
  * When two customers meet with different actions, the file may not say enough to blame the program. A rental that is paid on its return
- * frees the bike, and a request that names no customer may expire the holds of all. Such a violation is only a warning.
+ * frees the bike, a request that names no customer may expire the holds of all, and a buyout ends the bids of others. Such a violation is
+ * only a warning.
  */
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { keptNamesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type History, type Operation, precedes, wasRefused } from '../history/history.ts';
-import type { RuleViolation } from './rule.ts';
+import { mayDoAnythingTo } from './expectations.ts';
+import type { RuleInput, RuleViolation } from './rule.ts';
 
 const actionOf = ({ name }: Operation, { actions }: Spec): Action | undefined =>
   actions.find((each) => each.name === name);
 
-/** A cookie or a common header does not count, since the harness sends those with every request. */
+const LOGIN_HEADER = /^(authorization|cookie)$/i;
+
+/** A login does not count, since a request for all orders needs one too. */
 function namesCustomer({ routes }: Action, spec: Spec): boolean {
   const stepsOfAll = spec.given.filter(({ once }) => once);
   const shared = stepsOfAll.flatMap((step) => step.routes.flatMap(({ keep = {} }) => Object.keys(keep)));
   const personal = ['order', 'order.uuid', ...keptNamesOf(spec).filter((name) => !shared.includes(name))];
-  const text = JSON.stringify(routes);
+  const text = JSON.stringify(routes, (key, value: unknown) => (LOGIN_HEADER.test(key) ? undefined : value));
   return /:(order|id)\b/.test(text) || placeholdersIn(text).some((name) => personal.includes(name));
 }
 
-/** The action of another customer that may rightly have changed the effect of the violation's order, if there is one. */
-export function actionForAllIn({ order, name }: RuleViolation, spec: Spec, history: History): string | undefined {
+/** Why an action of another customer may rightly have changed the effect of the violation's order. Undefined if none may. */
+export function doubtByOtherCustomer({ order, name }: RuleViolation, input: RuleInput): string | undefined {
   if (order === undefined || name === null) return undefined;
-  function mayActForAll(operation: Operation): boolean {
-    const action = actionOf(operation, spec);
-    if (action === undefined || namesCustomer(action, spec)) return false;
-    return action.claims.has(name ?? '') || (action.claims.size === 0 && !action.leaves?.includes(name ?? ''));
-  }
-  const ofOthers = history.operations.filter((each) => each.meetsOtherAction && each.order !== order.name);
-  return ofOthers.find((each) => !wasRefused(each) && mayActForAll(each))?.name;
+  const { spec, history, accounts } = input;
+  const actionsOfOthers = history.operations
+    .filter((each) => each.meetsOtherAction && each.order !== order.name && !wasRefused(each))
+    .flatMap((each) => actionOf(each, spec) ?? []);
+  const touching = actionsOfOthers.filter(
+    (action) => action.claims.has(name) || mayDoAnythingTo(name, action.name, spec),
+  );
+  const forAll = touching.find((action) => !namesCustomer(action, spec));
+  if (forAll !== undefined)
+    return `${forAll.name} of another customer names no order, so it may rightly act on all orders`;
+  const isOnlyHeld = accounts.some(
+    (each) => each.order === order && each.effect.name === name && each.expected === 'held',
+  );
+  /** An action that takes the effect may displace a hold. One that undoes its own effect must leave the holds of others alone. */
+  const taking = touching.find(({ claims }) => claims.get(name) !== 'gone');
+  return isOnlyHeld && taking !== undefined ? `${taking.name} of another customer may rightly end a hold` : undefined;
 }
 
 /** By the file, `later` keeps what `success` got: it `leaves` that effect, or it holds or makes the effect in the program's own books. */

@@ -57,13 +57,29 @@ describe('a right program gets only a warning', KNOWN, () => {
     ]);
   });
 
-  test('if a request that names no order acts on all orders', async () => {
+  test.each([
+    ['without a login', {}, {}],
+    [
+      'with a login',
+      { given: [{ call: 'POST /login', keep: { token: '/token' } }] },
+      { headers: { Authorization: 'Bearer {token}' } },
+    ],
+  ])('if a request that names no order acts on all orders, %s', async (_, steps, login) => {
     const hold = { call: 'POST /holds/{order}', body: { seat: '{order}' }, holds: 'seat' };
-    const sweep = { call: 'POST /sweep', after: 'hold', undoes: 'seat' };
-    const { result, text } = await tested({ ...file, actions: { hold, sweep } }, FOLLOWED);
+    const sweep = { call: 'POST /sweep', after: 'hold', undoes: 'seat', ...login };
+    const { result, text } = await tested({ ...file, ...steps, actions: { hold, sweep } }, FOLLOWED);
     expect([failedIn(result), flat(text)]).toEqual([
       [],
       expect.stringContaining('sweep of another customer names no order'),
+    ]);
+  });
+
+  test("if another customer's action ends a hold, as a buyout ends a bid", async () => {
+    const buyout = { call: 'POST /buyouts/{order}', body: { seat: '{schedule}' }, makes: 'seat' };
+    const { result, text } = await tested({ ...file, actions: { bid: actions?.hold, buyout } }, FOLLOWED);
+    expect([failedIn(result), flat(text)]).toEqual([
+      [],
+      expect.stringContaining('buyout of another customer may rightly end a hold'),
     ]);
   });
 });
