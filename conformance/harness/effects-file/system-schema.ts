@@ -130,12 +130,14 @@ const ledger = z.strictObject({
     'Makes the account `{account}` with `{funds}` in `{currency}`. If its result has a field `id`, that names the account from then on.',
   ),
   balance: ledgerQuery.describe(
-    'Reads `free` of `{account}`, and `held` and `paid` if it can. A command prints them as JSON.',
+    'Reads `free`, `held` and `paid` of `{account}`: at least `free`, or both of the others. A command prints them as JSON.',
   ),
   act: z
     .record(z.string(), z.unknown())
     .optional()
     .describe('The act that takes `{amount}` from `{account}`. The default has `amount`, `currency` and `account`.'),
+  maxFunds: z.int().min(20).optional().describe('The most that an account can have. The default is 1,000,000.'),
+  pastOrders: z.int().min(0).optional().describe('How many payments `hooks-many-orders` makes on one account.'),
 });
 
 export const systemFileSchema = effectsFileSchema

@@ -74,6 +74,7 @@ test.each<[object, string]>([
   ],
   [{ ledger: { open: {}, balance } }, '/ledger/open'],
   [{ ledger: { open, balance: { sql: 'select 1' } } }, '/ledger/balance'],
+  [{ ledger: { open, balance, maxFunds: 19 } }, '/ledger/maxFunds'],
   [{ ledger: { open, balance, act: { sku: '{account}' } } }, '/ledger/act'],
 ])('a file with %j is refused at %s', (fields, pointer) => {
   const file = { format: 'composite-finality/effects', version: 3, services: { hooks }, ...fields };

@@ -26,3 +26,12 @@ test('a TTL of 15 minutes fails', async () => {
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/hold-not-posted']);
   expect(JSON.stringify(run)).not.toContain('hunter2');
 });
+
+test('the ledger of a file states its scale', async () => {
+  const file = fileWith('4000');
+  const open = { sql: "insert into accounts values ('{account}', least({funds}, 50))" };
+  const withLedger = (scale: object) => ({ ...file, ledger: { ...file.ledger, open, ...scale } });
+  const cases = ['hooks-plain'];
+  expect((await testFile(withLedger({ maxFunds: 50 }), { cases })).text).toContain('held: 1 passed');
+  expect((await testFile(withLedger({}), { cases })).text).toContain('`ledger.maxFunds`');
+});
