@@ -3,6 +3,7 @@
  * The first case that wants such points finds that out. If the service does not, it keeps the direct URLs for the rest of the run.
  */
 import { preciseTime } from '../../io/clock.ts';
+import { NotReached } from '../../io/could-not-run.ts';
 import type { Hooked } from '../fixture/fixture.ts';
 import type { Order } from '../trial/history.ts';
 import { answered, held, posted } from '../trial/steps.ts';
@@ -16,7 +17,7 @@ const INSIDE = 'the inside of your service: none of its statements has met a rac
 /** Each completes "since", and ends with a remedy. */
 const WHY_DIRECT = {
   fails:
-    'the service does not work after a restart with the URL of a relay to its store. Let it connect without TLS if its URL has none, and keep all its books and logins in that store',
+    'the service does not work after a restart with the URL of a relay to its store. Let it connect without TLS if its URL has none, start on the tables of an earlier start, and keep all its books and logins in that store',
   bypasses:
     'the service sends nothing through the relay to its store. Let it take the URL from DATABASE_URL, or from the placeholder of that store in a file',
   isSlow: `a call takes more than ${SLOWEST_CALL_MS / 1000} s through the relay. Start a faster build of the service`,
@@ -97,7 +98,10 @@ async function tryRelays(trial: HooksTrial): Promise<void> {
   if (trouble === undefined) return;
   trial.whyServiceIsDirect = trouble;
   driver.accounts?.forgetFailure();
-  await driver.fixture.restartService(false);
+  /** A service may start only on empty tables. The runner then plays the case once more, with new stores and without a restart. */
+  await driver.fixture.restartService(false).catch((error: Error) => {
+    throw new NotReached(`after a restart, ${error.message}`);
+  });
   /** The hooks may have a login that the service has lost. */
   await driver.fixture.connection.kill();
 }

@@ -14,6 +14,7 @@ if (!has('dies of a cut')) pool.on('error', () => {}).on('connect', (client) => 
 await pool.query(`
   CREATE TABLE IF NOT EXISTS accounts (name text PRIMARY KEY, free int, held int, paid int);
   CREATE TABLE IF NOT EXISTS holds (key text PRIMARY KEY, state text, account text, amount int)`);
+if (has('migrates once')) await pool.query('CREATE TABLE settings (name text)');
 /** A fault of the job shows as a wrong response. */
 let hasJobFailed = false;
 const noteFailure = () => (hasJobFailed = true);

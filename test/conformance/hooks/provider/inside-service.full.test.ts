@@ -38,9 +38,9 @@ test('a capture in two commits fails, and the report names the statement', KNOWN
   expect(flat(run)).toMatch(/is stopped before "UPDATE accounts [^"]*" inside the service/);
 });
 
-test('the same holds for the service and the store of an effects file', KNOWN, async () => {
+function testedFile(traits: string, id: string) {
   const ask = (route: string, body: string) => ({ run: `curl -sf {wallet.url}/${route} -d '${body}'` });
-  const run = await testFile(
+  return testFile(
     {
       version: 3,
       services: {
@@ -48,7 +48,7 @@ test('the same holds for the service and the store of an effects file', KNOWN, a
         wallet: {
           run: 'node wallet-service.mjs',
           port: 'env:PORT',
-          env: { DATABASE_URL: '{db.url}', TRAITS: 'two commits' },
+          env: { DATABASE_URL: '{db.url}', TRAITS: traits },
         },
         db: { kind: 'postgres' },
       },
@@ -57,9 +57,19 @@ test('the same holds for the service and the store of an effects file', KNOWN, a
         balance: ask('balance', '{"account": "{account}"}'),
       },
     },
-    { cases: ['hooks-post-statements'] },
+    { cases: [`hooks-${id}`] },
   );
+}
+
+test('the same holds for the service and the store of an effects file', KNOWN, async () => {
+  const run = await testedFile('two commits', 'post-statements');
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+});
+
+test('a service that starts only on empty tables passes, and the gap is named', async () => {
+  const run = await testedFile('migrates once', 'last-funds');
+  expect([run.exitCode, ...verdictsOf(run)], run.text).toEqual([0, 'passed']);
+  expect(run.result.unseen.join()).toContain('does not work after a restart');
 });
 
 test('a service that dies of a cut connection is started again, and passes', async () => {
