@@ -96,6 +96,9 @@ export const hooksOptionsIn = (options: HooksOptions): string[] =>
 /** The name of a store that is the whole option `database`. */
 export const UNNAMED = '';
 
+/** The words by which a policy demands a store. */
+export const demandForStore = (name: string): string => `the store ${name}`;
+
 /** The stores of the option `database` with their names. It does not check them. */
 export function storesIn({ database }: HooksOptions): readonly (readonly [string, string | StartedDatabase])[] {
   if (database === undefined) return [];

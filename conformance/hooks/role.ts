@@ -1,6 +1,7 @@
 /** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
 
 import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { demandForStore } from '../harness/hooks-options.ts';
 import type { Target } from '../harness/process/targets/target.ts';
 import { defineRole } from '../harness/role.ts';
 import { withSharedState } from '../harness/runner/named-target.ts';
@@ -70,7 +71,7 @@ function targetOf(name: string, source: Source): Parsed<HooksTarget> {
     written: spec?.written,
     commands: file?.urlIn === undefined ? commands.filter((each) => each !== undefined) : [],
     ...(file && {
-      effort: { without, with: [...means, ...invariants] },
+      effort: { without, with: [...means, ...stores.map(({ name }) => demandForStore(name)), ...invariants] },
     }),
     cannotCrash: url === undefined ? null : 'the hooks run already, so they cannot be killed: give their command',
     runsInHarness: where.startsWith('module:'),

@@ -1,6 +1,12 @@
 /** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
 
-import { type HooksOptions, hooksOptionsIn, storesIn, UNNAMED } from '../../conformance/harness/hooks-options.ts';
+import {
+  demandForStore,
+  type HooksOptions,
+  hooksOptionsIn,
+  storesIn,
+  UNNAMED,
+} from '../../conformance/harness/hooks-options.ts';
 import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 
@@ -72,7 +78,7 @@ function meansOfStores(options: HooksOptions): readonly string[] {
   const hasStarted = stores.some(([, store]) => typeof store === 'object');
   const ofNamed = stores.flatMap(([name, store]) => {
     if (name === UNNAMED) return [];
-    return [`the store ${name}`, ...(typeof store === 'object' ? [`a server for ${name} that the test starts`] : [])];
+    return [demandForStore(name), ...(typeof store === 'object' ? [`a server for ${name} that the test starts`] : [])];
   });
   return [...(hasStarted ? ['a database server that the test starts'] : []), ...ofNamed];
 }

@@ -2,7 +2,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
 import { withOptions } from '../../../conformance/hooks/options.ts';
+import { HOOKS } from '../../../conformance/hooks/role.ts';
 import { describeConformance, runConformance } from '../../../index.ts';
+import { weaknesses } from '../../../reports/policy/effort.ts';
 import { ledger, wallet } from './file-wallet.ts';
 
 test.each<[object, string]>([
@@ -79,4 +81,15 @@ test.each<[object, string]>([
 ])('a file with %j is refused at %s', (fields, pointer) => {
   const file = { format: 'composite-finality/effects', version: 3, services: { hooks }, ...fields };
   expect(HOOKS_FILE.read(file)).toMatchObject({ problems: [{ pointer }] });
+});
+
+test('a policy notices a file that has lost one of its stores', () => {
+  const effortWith = (stores: object) => {
+    const file = { format: 'composite-finality/effects', version: 3, services: { hooks, ...stores } };
+    return Object(HOOKS.file?.of('hooks:hooks.json')?.kind.read(file)).value.effort;
+  };
+  const one = { books: { kind: 'postgres', env: 'BOOKS' } };
+  const two = { ...one, cache: { kind: 'redis', env: 'CACHE' } };
+  expect(weaknesses(effortWith(two), effortWith(one))).toEqual(['it ran without the store cache']);
+  expect(weaknesses({ with: ['database'] }, effortWith(two))).toEqual([]);
 });
