@@ -142,7 +142,7 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     holdsService: fixture.storesOfService.length > 0,
     whyServiceIsDirect: trial.whyServiceIsDirect,
     gapOfService: gapOfService(target),
-    callsOtherMachine: fixture.bypasses.some(({ address }) => remoteHostOf(address) !== undefined),
+    callsOtherMachine: fixture.hasRemoteBypass,
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
     wayToRelay: wayToRelay(target),

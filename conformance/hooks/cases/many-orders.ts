@@ -3,7 +3,7 @@
  * response about a key fails: a refusal may be a limit that is meant, and the test's own ledger may read only one page.
  */
 import { sleep } from '../../io/clock.ts';
-import { NotApplicable } from '../../io/could-not-run.ts';
+import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Charge } from '../money/accounts.ts';
 import { isClear, type Order } from '../trial/history.ts';
@@ -22,6 +22,14 @@ const FOR_PAST = { mostMs: 120_000, shareOfTimeout: 0.1 } as const;
 
 const NO_PAST = 'an account with many orders, so a lookup that reads only one page of a list would pass';
 
+/** How many payments the account may get. Ends the case if it may get none. */
+function allowedOrders(trial: HooksTrial): number {
+  const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.callsOtherMachine ? 0 : PAST_ORDERS);
+  if (allowed > 0) return allowed;
+  trial.unseen.add(`${NO_PAST}. Allow the payments for that by \`ledger.pastOrders: ${PAST_ORDERS}\``);
+  throw new NotApplicable('`ledger.pastOrders` is 0, which is its default for hooks that call another machine');
+}
+
 class ManyOrders {
   private readonly trial: HooksTrial;
   private readonly charge: Charge;
@@ -35,6 +43,8 @@ class ManyOrders {
   async run(count: number): Promise<void> {
     const { trial } = this;
     const first = await ended(trial, await this.held(), 'post');
+    /** If this case is the first of its run, only that payment has shown where the hooks connect. */
+    allowedOrders(trial);
     await trial.finish('lookUp', first);
     const released = trial.canReserve ? await ended(trial, await this.held(), 'release') : undefined;
     const early = trial.canReserve ? await this.held() : undefined;
@@ -50,11 +60,21 @@ class ManyOrders {
     if (early !== undefined) await this.payAndLookUp(early);
     const stop = `The account has had ${this.paidSoFar} further orders`;
     await this.payAndLookUp(Object.assign(this.newOrder(), { stop }));
-    const finding = await trial.money.findingIn(this.charge.account);
-    if (finding !== undefined)
-      this.warn(
-        `${finding}. That is a bug, unless a fee or a reward is meant, or \`ledger.balance\` reads only one page`,
-      );
+    await this.warnOfBalance();
+  }
+
+  /** A limit of the account may turn the ledger away too. */
+  private async warnOfBalance(): Promise<void> {
+    try {
+      const finding = await this.trial.money.findingIn(this.charge.account);
+      if (finding !== undefined)
+        this.warn(
+          `${finding}. That is a bug, unless a fee or a reward is meant, or \`ledger.balance\` reads only one page`,
+        );
+    } catch (error) {
+      if (!(error instanceof CouldNotRun)) throw error;
+      this.warn(`the balance was not checked, since ${error.message}`);
+    }
   }
 
   private newOrder(): Order {
@@ -123,12 +143,9 @@ class ManyOrders {
 }
 
 export async function manyOrders(trial: HooksTrial): Promise<void> {
-  const { accounts, fixture } = trial.driver;
-  const asked = fixture.ledger?.pastOrders ?? (trial.callsOtherMachine ? 0 : PAST_ORDERS);
-  if (accounts === undefined || asked === 0) {
-    trial.unseen.add(`${NO_PAST}. Allow the payments for that by \`ledger.pastOrders: ${PAST_ORDERS}\``);
-    throw new NotApplicable('`ledger.pastOrders` is 0, which is its default for hooks that call another machine');
-  }
+  const { accounts } = trial.driver;
+  if (accounts === undefined) throw new NotApplicable('only for hooks with a `ledger`');
+  const asked = allowedOrders(trial);
   const { account, amount } = accounts.chargeOf(USUAL_AMOUNT);
   const count = Math.min(asked, account.funds - OTHER_ORDERS);
   const affordable = Math.floor(account.funds / (count + OTHER_ORDERS));

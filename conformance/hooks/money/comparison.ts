@@ -103,6 +103,7 @@ export class MoneyComparison {
     const { accounts } = this.driver;
     const charge = accounts?.of(order);
     if (accounts === undefined || charge === undefined || accounts.hasForeignAct) return false;
+    if (this.isStopped) return false;
     const isUnansweredPost = order.phase === 'posting' && this.positions.get(order)?.doubt === 'post';
     const others = [...charge.account.orders.keys()].filter((each) => each !== order);
     if (!isUnansweredPost || order.parent !== undefined || !this.isCertain(others)) return false;

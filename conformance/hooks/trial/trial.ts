@@ -154,8 +154,7 @@ export class HooksTrial extends Trial {
   whyServiceIsDirect: string | null;
   /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing to a relay of bytes. */
   readonly speaksOnlyHttp: boolean;
-  /** The hooks may be using the sandbox of a provider. */
-  readonly callsOtherMachine: boolean;
+  private readonly isKnownAsRemote: boolean;
   private readonly demands: Demands;
   private readonly stopWebhooks: () => void;
   private readonly zero = preciseTime();
@@ -179,8 +178,7 @@ export class HooksTrial extends Trial {
     this.needsOwnHost = needsOwnHost;
     this.whyServiceIsDirect = learnt.whyServiceIsDirect;
     const { vendorService, isElsewhere } = options.target as HooksTarget;
-    this.callsOtherMachine =
-      learnt.callsOtherMachine || vendorService?.remoteHost !== undefined || isElsewhere === true;
+    this.isKnownAsRemote = learnt.callsOtherMachine || vendorService?.remoteHost !== undefined || isElsewhere === true;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
@@ -251,6 +249,11 @@ export class HooksTrial extends Trial {
 
   get canReserve(): boolean {
     return this.driver.fixture.canReserve;
+  }
+
+  /** The hooks may be using the sandbox of a provider. */
+  get callsOtherMachine(): boolean {
+    return this.isKnownAsRemote || this.driver.fixture.hasRemoteBypass;
   }
 
   /** For work that a case may cut short. It may take `mostMs`, or else its share of the option `timeout`. */

@@ -49,6 +49,7 @@ export function processorWith(...traits: string[]) {
       funds.set(account, amount);
     },
     balance({ account }) {
+      if (has('ledger has a rate limit') && holdsOf(account).length > PAGE) throw new Error('too many requests');
       const { free, held, paid } = balanceOf(
         account,
         holdsOf(account).slice(0, has('ledger reads one page') ? PAGE : undefined),

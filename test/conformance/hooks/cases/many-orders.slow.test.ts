@@ -1,5 +1,8 @@
-import { expect, test } from 'vitest';
-import { runConformance } from '../../../../index.ts';
+import { once } from 'node:events';
+import { createServer, get } from 'node:http';
+import type { AddressInfo, LookupFunction } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { type CreateHooks, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
 import { processorWith } from '../processor.ts';
 import { blamedIn } from '../run.ts';
@@ -34,9 +37,32 @@ test.each([
 test.each([
   ['50 orders a day', 'reserve answers refused'],
   ['ledger reads one page', 'reads only one page'],
+  ['ledger has a rate limit', 'the balance was not checked'],
 ])('the trait "%s" only warns', async (trait, warning) => {
   const { exitCode, result, text } = await tested([trait]);
   expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining(warning)]]);
+});
+
+test('hooks that call another machine get no past orders, also if the case runs alone', async () => {
+  const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const lookup: LookupFunction = (_host, _options, found) => found(null, [{ address: '127.0.0.1', family: 4 }]);
+  const callSandbox = () => once(get({ host: 'sandbox.test', port, lookup, agent: false }), 'response');
+  const { createHooks, ledger, holds } = processorWith();
+  const withSandbox: CreateHooks = async (setting) => {
+    const hooks = await createHooks(setting);
+    const post = async (call: never) => {
+      const [response] = await callSandbox();
+      response.resume();
+      return hooks.post(call);
+    };
+    return { ...hooks, post } as typeof hooks;
+  };
+  const { result } = await runConformance('hooks', withSandbox, { ledger, cases: ['hooks-many-orders'] });
+  expect(result.cases.at(-1)?.verdict.verdict).toBe('not applicable');
+  expect(holds.filter(({ state }) => state === 'paid').length).toBeLessThanOrEqual(2);
 });
 
 test('without past orders the case is skipped, and the gap is named', async () => {
