@@ -176,6 +176,7 @@ export function withOptions(target: HooksTarget, options: TargetExtras): Parsed<
     vendorService: service.value,
     replicas: replicas.value,
     timeoutMs: 1000 * Number(options.timeout) || undefined,
+    isOnSandbox: yesSandbox === true,
     severalAtOnce: target.severalAtOnce && !takesTurns,
     async end() {
       for (const store of allStores) await store.end?.();

@@ -27,7 +27,9 @@ function allowedOrders(trial: HooksTrial): number {
   const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.callsOtherMachine ? 0 : PAST_ORDERS);
   if (allowed > 0) return allowed;
   trial.unseen.add(`${NO_PAST}. Allow the payments for that by \`ledger.pastOrders: ${PAST_ORDERS}\``);
-  throw new NotApplicable('`ledger.pastOrders` is 0, which is its default for hooks that call another machine');
+  throw new NotApplicable(
+    '`ledger.pastOrders` is 0, which is its default with `yesSandbox`, and for hooks that call another machine',
+  );
 }
 
 class ManyOrders {

@@ -46,7 +46,12 @@ import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
 import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from './retries.ts';
 
-export type HooksTarget = Target & Hooked & { readonly timeoutMs?: number | undefined };
+export type HooksTarget = Target &
+  Hooked & {
+    readonly timeoutMs?: number | undefined;
+    /** The option `yesSandbox` is set. The suite cannot see where a command or a started service connects. */
+    readonly isOnSandbox?: boolean;
+  };
 
 export interface Learnt {
   readonly records: Records | null;
@@ -177,8 +182,9 @@ export class HooksTrial extends Trial {
     this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, needs);
     this.needsOwnHost = needsOwnHost;
     this.whyServiceIsDirect = learnt.whyServiceIsDirect;
-    const { vendorService, isElsewhere } = options.target as HooksTarget;
-    this.isKnownAsRemote = learnt.callsOtherMachine || vendorService?.remoteHost !== undefined || isElsewhere === true;
+    const { vendorService, isElsewhere, isOnSandbox } = options.target as HooksTarget;
+    const isDeclaredRemote = vendorService?.remoteHost !== undefined || isElsewhere === true || isOnSandbox === true;
+    this.isKnownAsRemote = learnt.callsOtherMachine || isDeclaredRemote;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);

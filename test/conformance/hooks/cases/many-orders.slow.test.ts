@@ -7,11 +7,12 @@ import { KNOWN } from '../../../known.ts';
 import { processorWith } from '../processor.ts';
 import { blamedIn } from '../run.ts';
 
-async function tested(traits: string[], sizes: object = {}) {
+async function tested(traits: string[], sizes: object = {}, options: object = {}) {
   const { createHooks, ledger, holds } = processorWith(...traits);
   const run = await runConformance('hooks', createHooks, {
     ledger: { ...ledger, ...sizes },
     cases: ['hooks-plain', 'hooks-many-orders'],
+    ...options,
   });
   return { ...run, payments: holds.filter(({ state }) => state === 'paid').length };
 }
@@ -69,4 +70,10 @@ test('without past orders the case is skipped, and the gap is named', async () =
   const { result } = await tested([], { pastOrders: 0 });
   expect(result.cases.at(-1)?.verdict.verdict).toBe('not applicable');
   expect(result.unseen).toContainEqual(expect.stringContaining('`ledger.pastOrders: 110`'));
+});
+
+test('with yesSandbox, an account gets past orders only if the ledger asks for them', async () => {
+  const verdictWith = async (sizes: object) =>
+    (await tested([], sizes, { yesSandbox: true })).result.cases.at(-1)?.verdict.verdict;
+  expect([await verdictWith({}), await verdictWith({ pastOrders: 5 })]).toEqual(['not applicable', 'passed']);
 });
