@@ -13,9 +13,9 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { fischer } from '../examples/systems/fischer.ts';
-import { BOUNDLESS, LARGE_LEVEL } from '../sims/model-checker/explored.ts';
-import { Rows } from '../sims/model-checker/rows.ts';
-import { explore } from '../sims/model-checker/search.ts';
+import { LARGE_LEVEL, PLAIN_SEARCH } from '../sims/model-checker/search/options.ts';
+import { explore } from '../sims/model-checker/search/search.ts';
+import { StateSpace } from '../sims/model-checker/successors/state-space.ts';
 import { verified } from '../test/extras/own-models/engine/fixture.ts';
 import { paxosTwin, type Twin, twoPhaseTwin } from '../test/extras/own-models/engine/models/index.ts';
 import { m1 } from '../test/sims/model-checker/models/m1.ts';
@@ -36,7 +36,7 @@ interface Measured {
 const tuned =
   (children: number, symmetry: boolean, deadMessages: boolean): Row['search'] =>
   () =>
-    explore(new Rows(m1(children), { deadMessages }), { ...BOUNDLESS, symmetry, groupedFrom: LARGE_LEVEL });
+    explore(new StateSpace(m1(children), { deadMessages }), { ...PLAIN_SEARCH, symmetry, groupedFrom: LARGE_LEVEL });
 
 const open = ({ definition, spin }: Twin): Row => ({
   search: () => verified(definition, { symmetry: false, liveness: false }).result,

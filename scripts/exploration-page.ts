@@ -5,12 +5,12 @@ import { MUTATIONS } from '../model/composite/mutations.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../model/registry/index.ts';
 import { PROPERTIES } from '../properties/registry.ts';
 import { DEFECTS } from '../runs/authors/defects.ts';
-import { CALM, namedBounds } from '../sims/systems/composite/model-checked/bounds.ts';
+import { FAULT_FREE, namedBounds } from '../sims/systems/composite/model-checked/bounds.ts';
 import { EXPLORED_MUTANTS, type ExploredMutant } from '../sims/systems/composite/model-checked/mutants.ts';
-import { isJudgedByStep } from '../sims/systems/composite/model-checked/observer.ts';
+import { isStepProperty } from '../sims/systems/composite/model-checked/observer.ts';
 import { EXPLORED_DIFFERENCES, SIMULATOR_HAS_MORE } from './explored-differences.ts';
 
-const BY_STEP: readonly string[] = PROPERTIES.filter(isJudgedByStep).map(({ id }) => id);
+const BY_STEP: readonly string[] = PROPERTIES.filter(isStepProperty).map(({ id }) => id);
 
 export function explorationPage(): string {
   const longer = EXPLORED_DIFFERENCES.filter(({ played }) => played !== undefined).length;
@@ -63,7 +63,7 @@ export function explorationPage(): string {
 function row(mutant: ExploredMutant): string {
   const { id, bounds, under } = mutant;
   const title = (MUTATIONS as readonly Mutation[]).find((each) => each.id === id)?.title ?? '';
-  const wrong = namedBounds({ ...CALM, ...bounds })
+  const wrong = namedBounds({ ...FAULT_FREE, ...bounds })
     .filter(({ name }) => name !== 'log access')
     .map(({ name, value }) => `${name} ${value}`);
   const all = fallsOf(mutant);
@@ -86,7 +86,7 @@ function fallsOf({ id, liveness }: ExploredMutant): readonly string[] {
 const hasMore = () => SIMULATOR_HAS_MORE.map(({ id, by, what }) => `${id}, ${by} (${what})`).join('; ');
 
 function defectRow({ ambiguity, draft, bounds, falls, registry, repaired }: (typeof DEFECTS)[number]): string {
-  const wrong = namedBounds({ ...CALM, ...bounds })
+  const wrong = namedBounds({ ...FAULT_FREE, ...bounds })
     .filter(({ value }) => value !== 'atomic')
     .map(({ name, value }) => `${name} ${value}`);
   const shortest = Object.entries(falls).map(([id, steps]) => `${id} ${steps}`);

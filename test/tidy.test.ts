@@ -58,7 +58,7 @@ const XSTATE_TYPES: readonly string[] = [
   'scripts/machine-pictures.ts',
   'sims/composite/compiled-draft.ts',
   'sims/model-checker/assembly.ts',
-  'sims/model-checker/rows.ts',
+  'sims/model-checker/successors/state-space.ts',
 ];
 
 const BANNED = [

@@ -2,7 +2,7 @@
 
 import type { Pair } from '../../runs/authors/compared-scenes.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
-import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
+import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { Failure } from '../../sims/run/failure.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { Output } from '../output/conclude.ts';
@@ -12,7 +12,7 @@ import type { OpenedFailure } from './explore/played-failure.ts';
 export interface Explorer {
   /** `options`: those that the user has typed. */
   exploration(file: string, options: { readonly children?: string }): Exploration | undefined;
-  openedWalk(system: System, saved: SavedWalk): OpenedFailure | undefined;
+  openedWalk(system: System, saved: SavedPath): OpenedFailure | undefined;
   openedRun(system: System, failure: Failure<unknown, AnyScenario>): OpenedFailure | undefined;
 }
 

@@ -20,7 +20,7 @@ import { ALL_LINT_RULES } from '../../runs/kinds/index.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { MISHAPS, notSimulated } from '../../sims/composite/mishaps.ts';
 import { SCENARIOS } from '../../sims/composite/scenario.ts';
-import { formOf } from '../../sims/systems/composite/model-checked/allowances.ts';
+import { formOf } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { WITNESSES } from '../../sims/systems/composite/witnesses.ts';
 import { DELEGATION_FAULT_CLASSES, DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
 import { print } from '../output/terminal.ts';

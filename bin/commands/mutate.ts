@@ -22,7 +22,7 @@ import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { writtenIn } from '../../sims/run/plan.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { elsewhere, idsFrom } from '../options/row-ids.ts';
 import { typed, withReporting, withWorkers } from '../options/shared-options.ts';

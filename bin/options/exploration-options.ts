@@ -1,7 +1,7 @@
 /** What an exploration is of and what may go wrong in it: the same options wherever every schedule is meant. */
 import { type Command, Option } from 'commander';
 import { EARLIER } from '../../runs/inputs/exploration.ts';
-import { allowanceLines, MOST_ALLOWED } from '../../sims/systems/composite/model-checked/allowances.ts';
+import { allowanceLines, MOST_ALLOWED } from '../../sims/systems/composite/model-checked/allow-option.ts';
 
 /** `allowed`: what may go wrong if `--allow` is not given. */
 export function withExploration(command: Command, allowed: string): Command {

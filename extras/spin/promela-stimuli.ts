@@ -8,7 +8,7 @@ import {
   type Assembly,
   crashesAnywhere,
   isEdited,
-  type Place,
+  type MachineRole,
   type Spontaneous,
 } from '../../sims/model-checker/assembly.ts';
 import type { Observer } from '../../sims/model-checker/observer.ts';
@@ -40,7 +40,7 @@ const option: Option = (guards, does, about) => {
 };
 
 /** The condition that the machine does not ignore the event. */
-const hears = (place: Place, state: string, event: number): string => {
+const hears = (place: MachineRole, state: string, event: number): string => {
   const name = place.toUpperCase();
   return `${place}_next[${state} * ${name}_EVENTS + ${event}] != ${name}_IGNORES`;
 };

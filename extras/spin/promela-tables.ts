@@ -5,7 +5,7 @@
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../model/outputs.ts';
-import type { Asked, Assembly, Caller, Kind, Place } from '../../sims/model-checker/assembly.ts';
+import type { Assembly, Caller, ChildKind, LogEvent, MachineRole } from '../../sims/model-checker/assembly.ts';
 
 /** States and events of a machine with new numbers. `next` is `states.length` if an event is ignored. */
 export interface SmallMachine {
@@ -17,7 +17,7 @@ export interface SmallMachine {
 }
 
 /** `revoked`: only if EH_C is revoked, or only if it is not. */
-export interface SmallAsked extends Asked {
+export interface SmallAsked extends LogEvent {
   readonly revoked?: boolean;
 }
 
@@ -29,14 +29,14 @@ export interface SmallAccess {
   readonly unknown: LogReply;
 }
 
-export interface Tables extends Readonly<Record<Place, SmallMachine>> {
-  readonly kinds: readonly Kind[];
+export interface Tables extends Readonly<Record<MachineRole, SmallMachine>> {
+  readonly kinds: readonly ChildKind[];
   readonly toChild: readonly Message[];
   readonly toLeg: readonly Message[];
   readonly accesses: readonly SmallAccess[];
 }
 
-const ALIKE: Kind = { group: 'preparing', verification: 'ok' };
+const ALIKE: ChildKind = { group: 'preparing', verification: 'ok' };
 /** For drafts in which the operator is never asked. */
 const NO_OPERATOR: SmallMachine = { states: [], events: [], next: [], outputs: [], event: () => 0 };
 
@@ -50,7 +50,7 @@ export function tablesOf(assembly: Assembly): Tables {
   const kinds = assembly.kinds ?? Array.from({ length: assembly.children }, () => ALIKE);
   const common = [...LOG_REPLIES, ...assembly.timers.map((timer) => `TIMER.${timer}`)];
   const known = (table: MachineTable) => table.events.filter(({ type }) => common.includes(type));
-  const happening = (place: Place): readonly EventObject[] => [
+  const happening = (place: MachineRole): readonly EventObject[] => [
     ...assembly.spontaneous.flatMap(({ at, event, eventOnceRevoked }) =>
       at === place ? [event ?? [], eventOnceRevoked ?? []].flat() : [],
     ),
@@ -118,7 +118,7 @@ const distinct = (events: readonly EventObject[]): EventObject[] => [
 ];
 
 /** The states at which children begin; they are the first of the child's small machine. */
-const startsOf = (kinds: readonly Kind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
+const startsOf = (kinds: readonly ChildKind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
 
 /** The initial value of the children's states, if they differ. */
 export function startsText({ kinds }: Tables): string {

@@ -17,7 +17,7 @@ import type { BlockResult } from '../../sims/run/campaign.ts';
 import { cutAt, runTape } from '../../sims/run/run.ts';
 import { runTimeline } from '../../sims/run/run-timeline.ts';
 import { failingOf, runsUntil, shortestOf } from '../../sims/run/search.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { scenariosWithin } from '../../sims/systems/composite/proved/scenarios.ts';
 import { isRequired } from '../../sims/systems/composite/required.ts';
 import { type CompositePlan, CompositeSystem } from '../../sims/systems/composite/system.ts';

@@ -15,10 +15,10 @@ import type {
   TellingSchedule,
 } from '../../properties/results/result.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
-import type { Way } from '../../sims/model-checker/counterexample.ts';
-import { partingOf } from '../../sims/model-checker/parting.ts';
-import { Rows } from '../../sims/model-checker/rows.ts';
-import type { Judged } from '../../sims/model-checker/way-timeline.ts';
+import { divergenceOf } from '../../sims/model-checker/counterexamples/divergence.ts';
+import type { Path } from '../../sims/model-checker/counterexamples/path.ts';
+import type { CheckedSystem } from '../../sims/model-checker/counterexamples/timeline.ts';
+import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';
 import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
 import type { SentDraft } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
@@ -56,7 +56,7 @@ export interface ComparisonOptions extends Lanes {
 export type NamedSetting = SceneSetting & { readonly name: string };
 
 /** One of the two drafts. */
-export interface Compared extends Judged {
+export interface Compared extends CheckedSystem {
   readonly draft: Draft | FamilyDraft;
   isRequired(property: Property): boolean;
 }
@@ -144,7 +144,7 @@ export function tellingSchedule(
 ): TellingSchedule {
   const { rule, clauses } = property(id);
   const { assembly, nameOf } = searchableIn(sides[falls === 0 ? 1 : 0].draft, setting);
-  const parting = partingOf(new Rows(assembly(judgedIn(setting))), way, nameOf);
+  const parting = divergenceOf(new StateSpace(assembly(judgedIn(setting))), way, nameOf);
   const trace = withCausesInSteps(way).slice(0, way.at + 1);
   const { properties, judgement } = sides[falls];
   const timeline = violationTimeline(trace, { property: property(id), properties, judgement, clock: 'steps' });
@@ -165,7 +165,7 @@ export function tellingSchedule(
 const withoutFields = (steps: string): string => steps.replace(/\bPREPARE\{[^}]*\}/g, 'PREPARE');
 
 /** Within a step, each observation leads to the next one. A run shows the timers that have led to one of its steps. */
-function withCausesInSteps({ trace, steps }: Way): readonly Observation[] {
+function withCausesInSteps({ trace, steps }: Path): readonly Observation[] {
   const followers = new Set(steps.flatMap(({ said }) => said.slice(1).map(({ seq }) => seq)));
   return withCauses(trace).map((each) =>
     each.cause === undefined && followers.has(each.seq) ? { ...each, cause: each.seq - 1 } : each,

@@ -2,8 +2,8 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import { fairnessOf } from '../../sims/systems/composite/fairness.ts';
-import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { boundsOfSetting, plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { boundsOfSetting, plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { settingsFor } from '../../sims/systems/composite/model-checked/settings.ts';
 import { CUT_OFF, countKindsOfChildren } from '../../sims/systems/composite/model-checked/small-closure.ts';
 import type { CompositeSetting } from './claims/larger-searches.ts';
@@ -13,7 +13,7 @@ const withoutAnswers = (drafts: Pair<Draft>): CompositeSetting => ({
   name: 'Theorem 2, with a child that cannot reach the log',
   judgedBy: 'closure',
   act: plainAct(countKindsOfChildren(drafts)),
-  bounds: { ...CALM, ...CUT_OFF.bounds },
+  bounds: { ...FAULT_FREE, ...CUT_OFF.bounds },
 });
 
 /** Beside a draft that needs it, the other one runs there too. */
@@ -36,7 +36,7 @@ export function compositeSettings(
       judgedBy: 'closure',
       act: plainAct(2),
       /** A stop breaks assumption A4. */
-      bounds: allowed === undefined ? { ...CALM, coordinatorCrashes: 1 } : { ...allowed, stops: 0 },
+      bounds: allowed === undefined ? { ...FAULT_FREE, coordinatorCrashes: 1 } : { ...allowed, stops: 0 },
     },
     ...(allowed === undefined && drafts.some((draft) => fairnessOf(draft).owesNoAnswer)
       ? [withoutAnswers(drafts)]

@@ -10,11 +10,11 @@ import { ambiguity } from '../../model/registry/index.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import type { FindingResult, FindingsResult } from '../../properties/results/findings.ts';
-import { told } from '../../sims/model-checker/verified.ts';
+import { scheduleLines } from '../../sims/model-checker/verification-result.ts';
 import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
-import { boundOptions } from '../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import type { JobRunner, SceneJob } from '../workers/jobs.ts';
 import { DEFECTS } from './defects.ts';
 import { NEIGHBOUR_JOBS, togetherOnly } from './neighbours.ts';
@@ -41,7 +41,7 @@ const UNDECIDED: Trial = {
   draft: 'reference',
   repaired: 'reference',
   children: 2,
-  bounds: { ...CALM, coordinatorCrashes: 1 },
+  bounds: { ...FAULT_FREE, coordinatorCrashes: 1 },
   judgedBy: ['closure without A7', 'closure'],
   falls: ['T2'],
 };
@@ -53,7 +53,7 @@ const TRIALS: readonly Trial[] = [
       draft,
       repaired,
       children,
-      bounds: { ...CALM, ...bounds },
+      bounds: { ...FAULT_FREE, ...bounds },
       judgedBy: ['steps', 'steps'],
       falls: Object.keys(falls) as readonly PropertyId[],
     };
@@ -93,7 +93,7 @@ function concluded(trial: Trial, wrong: Scene, right: Scene): FindingResult {
   const schedules = falls.flatMap((id) =>
     wrong.fallen
       .filter((each) => each.property === id)
-      .map(({ way }) => ({ property: id, rule: property(id).rule, schedule: told(way) })),
+      .map(({ way }) => ({ property: id, rule: property(id).rule, schedule: scheduleLines(way) })),
   );
   const missing = falls.filter((id) => schedules.every((each) => each.property !== id));
   const stillFalls = right.fallen.some((each) => falls.includes(each.property));

@@ -14,7 +14,7 @@ import { SCENARIOS } from '../../sims/composite/scenario.ts';
 import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { boundsOf, EXPLORED_MUTANTS, type ExploredMutant } from '../../sims/systems/composite/model-checked/mutants.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { isRequired } from '../../sims/systems/composite/required.ts';
 import { sent } from '../../sims/systems/composite/system.ts';
 import type { ControlJob, JobRunner } from '../workers/jobs.ts';

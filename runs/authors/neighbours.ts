@@ -11,18 +11,18 @@ import {
   type SwitchName,
 } from '../../model/composite/switches.ts';
 import type { NeighboursResult } from '../../properties/results/findings.ts';
-import { told } from '../../sims/model-checker/verified.ts';
-import { boundOptions } from '../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { scheduleLines } from '../../sims/model-checker/verification-result.ts';
+import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import type { SceneJob } from '../workers/jobs.ts';
 import type { Scene } from './scenes.ts';
 
 /** Per pair some thousand states, those with the fewest registry steps first. */
 const WITHIN: readonly { readonly bounds: CompositeBounds; readonly mostStates: number }[] = [
-  { bounds: { ...CALM, lostReplies: 'of writes', coordinatorCrashes: 1 }, mostStates: 20_000 },
-  { bounds: { ...CALM, stops: 1 }, mostStates: 20_000 },
-  { bounds: { ...CALM, revocations: 1, logAccess: 'split' }, mostStates: 4_000 },
+  { bounds: { ...FAULT_FREE, lostReplies: 'of writes', coordinatorCrashes: 1 }, mostStates: 20_000 },
+  { bounds: { ...FAULT_FREE, stops: 1 }, mostStates: 20_000 },
+  { bounds: { ...FAULT_FREE, revocations: 1, logAccess: 'split' }, mostStates: 4_000 },
 ];
 
 /** Single readings are searched completely; otherwise a violation could not be attributed to the pair. */
@@ -81,7 +81,7 @@ export function togetherOnly(scenes: readonly Scene[]): NeighboursResult {
           bounds: namedBounds(bounds),
           options: boundOptions(bounds),
           property,
-          schedule: told(way),
+          schedule: scheduleLines(way),
         }));
     }),
   );

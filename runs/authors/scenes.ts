@@ -11,19 +11,19 @@ import type { Property, PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import type { Searchable } from '../../sims/model-checker/assembly.ts';
-import { closing, FAIR, openEnds } from '../../sims/model-checker/closure.ts';
-import { type Way, wayOf } from '../../sims/model-checker/counterexample.ts';
-import { BOUNDLESS, type SearchOptions } from '../../sims/model-checker/explored.ts';
-import { Rows } from '../../sims/model-checker/rows.ts';
-import { exploring } from '../../sims/model-checker/search.ts';
+import { type Path, pathToViolation } from '../../sims/model-checker/counterexamples/path.ts';
+import { checkingClosure, FAIR, openEnds } from '../../sims/model-checker/liveness/closure.ts';
+import { PLAIN_SEARCH, type SearchOptions } from '../../sims/model-checker/search/options.ts';
+import { exploring } from '../../sims/model-checker/search/search.ts';
 import { finished, type Slices } from '../../sims/model-checker/slices.ts';
+import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';
 import { fairnessOf } from '../../sims/systems/composite/fairness.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { BY_STEP } from '../../sims/systems/composite/model-checked/observer.ts';
-import { searchableComposite } from '../../sims/systems/composite/model-checked/scene.ts';
-import type { DelegationBounds } from '../../sims/systems/delegation/bounds.ts';
+import { STEP_PROPERTIES } from '../../sims/systems/composite/model-checked/observer.ts';
+import { searchableComposite } from '../../sims/systems/composite/model-checked/searchable.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
-import * as gate from '../../sims/systems/delegation/verification.ts';
+import type { DelegationBounds } from '../../sims/systems/delegation/model-checked/bounds.ts';
+import * as gate from '../../sims/systems/delegation/model-checked/verification.ts';
 import { ENGINES, type Scenes } from '../kinds/engines.ts';
 
 export interface Scene {
@@ -38,7 +38,7 @@ export interface Scene {
 
 export interface Fallen {
   readonly property: PropertyId;
-  readonly way: Way;
+  readonly way: Path;
   /** For a run that never closes: what happens after the way. */
   readonly endless?: readonly string[];
 }
@@ -69,7 +69,7 @@ function scenesOf(setting: SceneSetting): Scenes {
 
 export function judgedIn(setting: SceneSetting): readonly Property[] {
   const isBySteps = setting.judgedBy === 'steps';
-  if ('act' in setting) return isBySteps ? BY_STEP : [property('T2')];
+  if ('act' in setting) return isBySteps ? STEP_PROPERTIES : [property('T2')];
   if ('task' in setting) return isBySteps ? gate.SAFETY : gate.LIVENESS;
   return scenesOf(setting)[isBySteps ? 'safety' : 'liveness'];
 }
@@ -98,7 +98,7 @@ export function* exploringScene(
     const [end] = properties as [Property];
     const asked = { ...FAIR, A7: setting.judgedBy === 'closure' };
     const fairness = 'act' in setting ? fairnessOf(draft as Draft, asked) : asked;
-    const closure = yield* closing([searchable], end, mostStates, fairness);
+    const closure = yield* checkingClosure([searchable], end, mostStates, fairness);
     const { verdict, states, tables } = closure;
     for (const each of tables) onTables?.(each);
     return {
@@ -109,12 +109,12 @@ export function* exploringScene(
       cameUp: tables.some((each) => cameUp(changes, each)),
     };
   }
-  const rows = new Rows(searchable.assembly(properties), { deadMessages: true });
+  const rows = new StateSpace(searchable.assembly(properties), { deadMessages: true });
   /** Only the children of a composite can be alike. */
   const symmetry = 'act' in setting;
   const wanted = until.length === 0 ? {} : { until };
   const explored = yield* exploring(rows, {
-    ...BOUNDLESS,
+    ...PLAIN_SEARCH,
     order: 'registry steps',
     symmetry,
     mostStates,
@@ -128,11 +128,11 @@ export function* exploringScene(
     exercised: explored.exercised as readonly PropertyId[],
     fallen: explored.violated.map((found) => ({
       property: found.id as PropertyId,
-      way: sendable(wayOf(rows, found, symmetry, searchable.nameOf)),
+      way: sendable(pathToViolation(rows, found, symmetry, searchable.nameOf)),
     })),
     cameUp: cameUp(changes, rows.reactions),
   };
 }
 
 /** A scene is sent from one thread to another, and the tables that a path refers to cannot be. */
-const sendable = ({ path: _, ...way }: Way): Way => way;
+const sendable = ({ path: _, ...way }: Path): Path => way;

@@ -1,8 +1,8 @@
 /** The settings in which two drafts of the gate are compared. */
 
-import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/bounds.ts';
 import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
-import { SMALL } from '../../sims/systems/delegation/verification.ts';
+import { DELEGATION_BOUNDS } from '../../sims/systems/delegation/model-checked/bounds.ts';
+import { SMALL } from '../../sims/systems/delegation/model-checked/verification.ts';
 import type { NamedSetting } from './compared-scenes.ts';
 
 /** What `verify` searches for a task. */

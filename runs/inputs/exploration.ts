@@ -2,8 +2,8 @@
 import type { Draft } from '../../model/composite/draft.ts';
 import { type Act, resized } from '../../sims/composite/act.ts';
 import { EXPLORED } from '../../sims/composite/mishaps.ts';
-import { allowedFrom, boundFrom, formOf } from '../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { allowedFrom, boundFrom, formOf } from '../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { EXIT } from '../exit.ts';
 import { InputError, usageError } from '../input-error.ts';
 import { compositeFrom, type ReadingOptions } from './composite-file.ts';
@@ -41,7 +41,7 @@ export function boundsFrom(options: ExplorationOptions, draft: Draft): Composite
   const composites = integerFrom('--composites', options.composites, 1, 2) === 2 ? 2 : 1;
   const rogueActs = draft.rules.coordinator === 'rogue' ? 2 : 0;
   const logAccess = choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
-  const bounds = { ...CALM, logAccess, composites, rogueActs, ...allowed(options) } as const;
+  const bounds = { ...FAULT_FREE, logAccess, composites, rogueActs, ...allowed(options) } as const;
   if (composites === 2 && bounds.secondCoordinator) refuseBesideTwoComposites('--allow second-coordinator');
   return bounds;
 }

@@ -2,7 +2,7 @@
 
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
-import { type SavedWalk, savedWalkSchema, WALK_FORMAT } from '../../sims/model-checker/saved-walk.ts';
+import { SAVED_PATH_FORMAT, type SavedPath, savedPathSchema } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { SystemKind } from '../../sims/run/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
@@ -11,18 +11,18 @@ import { isOfGenericEngine, unfitForWalk, type Walkable } from '../kinds/searche
 /** Finds a draft by its name, or the one that was asked for in its place. */
 export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;
 
-export type ReadWalk = { readonly saved: SavedWalk; readonly system: System } & Walkable;
+export type ReadWalk = { readonly saved: SavedPath; readonly system: System } & Walkable;
 
 export const isWalk = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && 'format' in value && value.format === WALK_FORMAT.format;
+  typeof value === 'object' && value !== null && 'format' in value && value.format === SAVED_PATH_FORMAT.format;
 
-function kindOfWalk(saved: SavedWalk): SystemKind['name'] {
+function kindOfWalk(saved: SavedPath): SystemKind['name'] {
   if (isOfGenericEngine(saved)) return saved.setting.composite === undefined ? 'system' : 'open composite';
   return 'participants' in saved.setting ? 'protocol' : 'composite';
 }
 
 export async function readWalk(value: unknown, named: Named): Promise<Parsed<ReadWalk>> {
-  const read = savedWalkSchema.safeParse(value);
+  const read = savedPathSchema.safeParse(value);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, value) };
   const saved = read.data;
   const name = kindOfWalk(saved);

@@ -6,10 +6,10 @@ import type { VerificationResult } from '../../properties/results/result.ts';
 import { quoted, withOptions } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import { type Act, misfitOf } from '../../sims/composite/act.ts';
-import type { ClosureScope } from '../../sims/model-checker/closure.ts';
-import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
+import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
+import type { ClosureScope } from '../../sims/model-checker/liveness/closure.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
-import type { Verified } from '../../sims/model-checker/verified.ts';
+import type { Verified } from '../../sims/model-checker/verification-result.ts';
 import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import {
@@ -17,7 +17,7 @@ import {
   compositeExplorable,
   compositeSettingSchema,
 } from '../../sims/systems/composite/model-checked/explorable.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import {
   defaultFaults,
@@ -183,7 +183,7 @@ function compositeProof({ file, draft: name, inline }: Given, options: ProveOpti
   };
 }
 
-function compositeWalkable({ setting }: SavedWalk, system: System): Parsed<Walkable> {
+function compositeWalkable({ setting }: SavedPath, system: System): Parsed<Walkable> {
   if (!(system instanceof CompositeSystem)) return unfitForWalk(system);
   const read = compositeSettingSchema.safeParse(setting);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };

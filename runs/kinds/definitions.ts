@@ -7,8 +7,8 @@ import type { Draft } from '../../model/composite/draft.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { Family } from '../../model/family/family.ts';
 import type { InputProblem } from '../../model/input.ts';
-import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 
 /** The drafts whose machines are built for a document. */
 export const FAMILIES = Object.values({
@@ -34,5 +34,5 @@ interface Readers {
 
 export const READERS: Readers = {
   protocol: protocolAnswer,
-  roles: (draft) => compositeModel(draft, { act: plainAct(2), bounds: CALM, mode: 'run' }),
+  roles: (draft) => compositeModel(draft, { act: plainAct(2), bounds: FAULT_FREE, mode: 'run' }),
 };

@@ -7,11 +7,11 @@ import type { ReplayResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { PlanOf } from '../../reports/policy/plan-members.ts';
 import type { Act } from '../../sims/composite/act.ts';
-import type { Explorable } from '../../sims/model-checker/explorable.ts';
-import type { SavedWalk } from '../../sims/model-checker/saved-walk.ts';
+import type { Explorable } from '../../sims/model-checker/explorer/explorable.ts';
+import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { Slices } from '../../sims/model-checker/slices.ts';
 import type { Limits } from '../../sims/model-checker/verification.ts';
-import type { Verified } from '../../sims/model-checker/verified.ts';
+import type { Verified } from '../../sims/model-checker/verification-result.ts';
 import type { Provable, Proved } from '../../sims/prover/proving.ts';
 import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
@@ -52,7 +52,7 @@ export type Walkable =
   | { readonly explorable: Explorable }
   | { readonly open: System; replayed(): { readonly result: ReplayResult; readonly trace: readonly Observation[] } };
 
-export const isOfGenericEngine = ({ setting }: SavedWalk): boolean => setting.engine === 'open';
+export const isOfGenericEngine = ({ setting }: SavedPath): boolean => setting.engine === 'open';
 
 export const unfitForWalk = ({ name }: System): Parsed<never> =>
   refused('/draft', `${name} is a draft of delegated tasks`, 'name a draft of composites, or a protocol');
@@ -74,7 +74,7 @@ export interface Searches {
   /** Refuses a model that cannot be proved. */
   proof(asked: Given, options: ProveOptions): AskedProof;
   /** Absent if its searches save no schedules. `system` is the one that was asked for, which may be of another kind. */
-  walkable?(saved: SavedWalk, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
+  walkable?(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
   /** For a kind with a family of drafts. */
   comparison?(asked: AskedComparison): ComparedFamily;
   /** Only for composites. */
@@ -90,6 +90,6 @@ export interface GenericSearches {
     bounds: CompositeBounds,
     options: VerificationOptions & { readonly oneKindAtATime: boolean },
   ): Slices<Verified>;
-  walkable(saved: SavedWalk, system: System): Parsed<Walkable>;
+  walkable(saved: SavedPath, system: System): Parsed<Walkable>;
   readonly comparison: GenericComparison;
 }

@@ -4,7 +4,7 @@ import { type InputProblem, type Parsed, parsed, refused } from '../../model/inp
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
-import { replayedWalk } from '../../sims/model-checker/replayed-walk.ts';
+import { replaySavedPath } from '../../sims/model-checker/explorer/replay.ts';
 import { failureMembers, judgeReplay, replayResult } from '../../sims/run/failure.ts';
 import { runTape } from '../../sims/run/run.ts';
 import { traceLines } from '../../sims/run/trace-lines.ts';
@@ -78,7 +78,7 @@ async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> 
     });
     if (!read.ok) return read;
     const { value: walk } = read;
-    const played = 'open' in walk ? walk.replayed() : replayedWalk(walk.explorable, walk.saved);
+    const played = 'open' in walk ? walk.replayed() : replaySavedPath(walk.explorable, walk.saved);
     return parsed({ ...played, system: walk.system });
   }
   const read = readAnyFailure(value, named);

@@ -2,8 +2,8 @@
 
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { verificationText } from '../../reports/index.ts';
-import type { Progress } from '../../sims/model-checker/explored.ts';
-import type { FoundTrace } from '../../sims/model-checker/verified.ts';
+import type { Progress } from '../../sims/model-checker/search/options.ts';
+import type { FoundTrace } from '../../sims/model-checker/verification-result.ts';
 import { integerFrom } from '../inputs/documents.ts';
 import { modelKindOf } from '../kinds/index.ts';
 import type { Search, Verifier } from '../kinds/searches.ts';

@@ -21,7 +21,7 @@ export const LONGEST: readonly string[] = [
   'test/projects/projects.full.test.ts',
   'test/released/stored.slow.test.ts',
   'test/runs/authors/side-by-side.full.test.ts',
-  'test/sims/model-checker/covered-states.full.test.ts',
+  'test/sims/model-checker/reductions/covered-states.full.test.ts',
 ];
 
 const isLong = ({ moduleId }: TestSpecification): boolean => LONGEST.includes(relative(ROOT, moduleId));

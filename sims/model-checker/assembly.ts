@@ -13,7 +13,7 @@ import type { Property } from '../../properties/property.ts';
 import type { Observer } from './observer.ts';
 
 /** Fixed properties of a child. Children of the same kind are interchangeable. */
-export interface Kind {
+export interface ChildKind {
   readonly group: Group;
   /** Verdict of the real verification of its handle. */
   readonly verification: Verification;
@@ -40,12 +40,12 @@ export interface Fact {
   readonly counts: readonly Count[];
 }
 
-export type Place = 'head' | 'leg' | 'child' | 'log' | 'operator';
+export type MachineRole = 'head' | 'leg' | 'child' | 'log' | 'operator';
 
 /** An event that may happen at any moment unless the machine ignores it. */
 export interface Spontaneous {
   readonly name: string;
-  readonly at: Place;
+  readonly at: MachineRole;
   /** Absent if no machine receives an event. */
   readonly event?: EventObject;
   /** Replaces `event` if the composite handle was revoked. */
@@ -86,7 +86,7 @@ export type Outcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a ch
 export type Caller = 'head' | 'child' | 'operator';
 
 /** An access as events of the log. If there are several, the one whose fact holds is used. */
-export interface Asked {
+export interface LogEvent {
   readonly event: EventObject;
   /** A fact that must hold, or must not hold. */
   readonly when?: string;
@@ -103,7 +103,7 @@ export interface Assembly {
   /** Whether a decision that reaches a sink also ends other pending acts there. */
   readonly endsWhateverIsPending?: boolean;
   /** The kind of each child; absent if all are alike. */
-  readonly kinds?: readonly Kind[];
+  readonly kinds?: readonly ChildKind[];
   /**
    * The parties' timers. An armed timer may fire at any moment. A leg may have timers if there is one head, and if
    * they are not named like those of its child.
@@ -115,7 +115,7 @@ export interface Assembly {
    * The places whose machines a draft has edited. A search leaves out steps that the built-in machines are known not to
    * feel, such as a crash of a head that has finished. At these places it takes them.
    */
-  readonly edited?: readonly Place[];
+  readonly edited?: readonly MachineRole[];
   /**
    * Absent: a message stays, and may arrive again and again. `once`: it arrives once, also at a party that ignores it or is
    * down, and is gone then. That is the harder case for liveness.
@@ -145,7 +145,7 @@ export interface Assembly {
    * environment chooses from.
    */
   readonly kindOf: (message: Message, to: 'child' | 'leg') => string;
-  readonly heardByChild: (message: Message, kind: Kind, revoked: boolean) => readonly EventObject[];
+  readonly heardByChild: (message: Message, kind: ChildKind, revoked: boolean) => readonly EventObject[];
   readonly heardByLeg: (message: Message) => readonly EventObject[];
   /**
    * `atomic`: an access takes effect and is answered in the step that requested it; an access that follows an answer is
@@ -154,7 +154,7 @@ export interface Assembly {
    */
   readonly logAccess: 'atomic' | 'late' | 'split';
   /** An access as events of the log, and the caller's event if no answer arrives. */
-  readonly asked: (access: LogAccess, caller: Caller, revoked: boolean) => readonly Asked[];
+  readonly asked: (access: LogAccess, caller: Caller, revoked: boolean) => readonly LogEvent[];
   readonly unknown: (access: LogAccess) => LogReply;
   readonly outcomes: (caller: Caller, access: LogAccess) => readonly Outcome[];
   /** The first event of a head that restarts after EH_C was revoked. */
@@ -168,7 +168,7 @@ export interface Assembly {
   readonly observer?: Observer;
 }
 
-export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, place: Place): boolean =>
+export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, place: MachineRole): boolean =>
   edited?.includes(place) === true;
 
 /** Whether a head crashes also in a state that has no handler for it. */

@@ -1,5 +1,5 @@
 /** Long passes over a graph, which pause now and then so that Ctrl-C is heard. */
-import type { Progress } from './explored.ts';
+import type { Progress } from './search/options.ts';
 import type { Slices } from './slices.ts';
 
 /** Work that its caller may drop at any pause. It has a result only at its end. */

@@ -1,5 +1,5 @@
 /** Long work in slices. Each reports its progress; a caller that sends `true` back interrupts it and gets the result so far. */
-import type { Progress } from './explored.ts';
+import type { Progress } from './search/options.ts';
 
 export type Slices<Result, Slice = Progress> = Generator<Slice, Result, boolean | undefined>;
 

@@ -7,19 +7,19 @@ import type { ExploredProperty, VerificationResult } from '../../properties/resu
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import type { NamedDraft } from '../run/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
-import { type Closure, closing, closureWords, FAIR, openEnds } from './closure.ts';
-import { narrated, type Way, wayOf } from './counterexample.ts';
-import { coverageOf } from './coverage.ts';
-import { BOUNDLESS, type Explored, type SearchOptions } from './explored.ts';
-import type { Fairness } from './liveness.ts';
-import { type Reductions, Rows } from './rows.ts';
-import { exploring } from './search.ts';
+import { type Path, pathOfSteps, pathToViolation } from './counterexamples/path.ts';
+import type { CheckedSystem } from './counterexamples/timeline.ts';
+import { type Closure, checkingClosure, closureWords, FAIR, openEnds } from './liveness/closure.ts';
+import type { Fairness } from './liveness/fair-cycles.ts';
+import { coverageOf } from './search/coverage.ts';
+import { PLAIN_SEARCH, type SearchOptions, type SearchResult } from './search/options.ts';
+import { exploring } from './search/search.ts';
 import type { Slices } from './slices.ts';
-import { boundedBecause, failureOf, type Verified } from './verified.ts';
-import type { Judged } from './way-timeline.ts';
+import { type Reductions, StateSpace } from './successors/state-space.ts';
+import { boundedBecause, failureOf, type Verified } from './verification-result.ts';
 
 export interface Verifiable {
-  readonly system: NamedDraft & Judged;
+  readonly system: NamedDraft & CheckedSystem;
   /** Of the act. */
   readonly name: string;
   readonly bounds: VerificationResult['bounds'];
@@ -44,19 +44,19 @@ export const NO_CLOSURE = 'left out by --no-closure';
 
 export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Partial<Options>): Slices<Verified> {
   const { system, searched, safety, closure } = verifiable;
-  const options = { ...BOUNDLESS, deadMessages: true, ...limits };
-  const rows = new Rows(searched.assembly(safety), options);
+  const options = { ...PLAIN_SEARCH, deadMessages: true, ...limits };
+  const rows = new StateSpace(searched.assembly(safety), options);
   const explored = yield* exploring(rows, options);
   const interrupted = explored.ended === 'interrupted';
   const fallen = interrupted ? [] : explored.violated.map(({ id }) => id);
-  const ways = yield* shortestWays(searched, safety, fallen, options);
+  const ways = yield* findingShortestPaths(searched, safety, fallen, options);
   const ends = new Map<Property, Closure>();
   const mostGraphStates = Math.min(closure.mostStates, options.mostStates);
   for (const property of interrupted ? [] : verifiable.ends)
-    ends.set(property, yield* closing(closure.settings, property, mostGraphStates, verifiable.fairness));
+    ends.set(property, yield* checkingClosure(closure.settings, property, mostGraphStates, verifiable.fairness));
   const { alone } = verifiable;
   if (alone !== undefined && !interrupted && !fallen.includes(alone.property.id)) {
-    const end = yield* closing(alone.settings, alone.property, mostGraphStates, { ...FAIR, isAlone: true });
+    const end = yield* checkingClosure(alone.settings, alone.property, mostGraphStates, { ...FAIR, isAlone: true });
     if (end.verdict === 'violated' || end.verdict === 'not judged') ends.set(alone.property, end);
   }
   /** A search looks at steps, so it does not see a property that the initial states violate. */
@@ -66,7 +66,7 @@ export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Part
   const found = [
     ...ways.map(([property, way]) => failureOf(system, searched.setting, property, way, [])),
     ...atFirst.map((property) =>
-      failureOf(system, searched.setting, property, narrated([], rows, 0, searched.nameOf), ['at the start']),
+      failureOf(system, searched.setting, property, pathOfSteps([], rows, 0, searched.nameOf), ['at the start']),
     ),
     ...[...ends].flatMap(([property, end]) => failuresOfClosure(system, property, end)),
   ];
@@ -97,23 +97,23 @@ export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Part
 }
 
 /** A search in the order of registry steps, which ends once each of the properties `until` has fallen. */
-export function* shortestWays(
+export function* findingShortestPaths(
   { assembly, nameOf }: Searchable,
   properties: readonly Property[],
   until: readonly string[],
   options: SearchOptions & Reductions,
-): Slices<readonly (readonly [Property, Way])[]> {
+): Slices<readonly (readonly [Property, Path])[]> {
   if (until.length === 0) return [];
-  const rows = new Rows(assembly(properties), options);
+  const rows = new StateSpace(assembly(properties), options);
   const { violated } = yield* exploring(rows, { ...options, order: 'registry steps', until });
   return violated.flatMap((found) =>
     properties
       .filter(({ id }) => id === found.id)
-      .map((each) => [each, wayOf(rows, found, options.symmetry, nameOf)] as const),
+      .map((each) => [each, pathToViolation(rows, found, options.symmetry, nameOf)] as const),
   );
 }
 
-export function searchResult(explored: Explored, options: Options & Pick<SearchOptions, 'order'>) {
+export function searchResult(explored: SearchResult, options: Options & Pick<SearchOptions, 'order'>) {
   const { states, edges, changingEdges, depth, bytes } = explored;
   const reductions = [
     ...(options.symmetry ? ['symmetry'] : []),
@@ -123,7 +123,7 @@ export function searchResult(explored: Explored, options: Options & Pick<SearchO
   return { reductions, order: options.order, bounded, states, edges, changingEdges, depth, bytes };
 }
 
-export function verdictOf(id: string, { violated, exercised, ended }: Explored): PropertyVerdict {
+export function verdictOf(id: string, { violated, exercised, ended }: SearchResult): PropertyVerdict {
   if (violated.some((found) => found.id === id)) return 'violated';
   if (ended !== 'complete') return 'not judged';
   return exercised.includes(id) ? 'held' : 'not exercised';
@@ -132,7 +132,7 @@ export function verdictOf(id: string, { violated, exercised, ended }: Explored):
 export const whyOpen = ({ verdict }: Closure): string | null =>
   verdict === 'not judged' ? 'the graph of all ways has too many states to be judged' : null;
 
-export const failuresOfClosure = (system: NamedDraft & Judged, property: Property, closure: Closure) =>
+export const failuresOfClosure = (system: NamedDraft & CheckedSystem, property: Property, closure: Closure) =>
   openEnds(closure).map(([way, seen]) =>
     failureOf(
       system,

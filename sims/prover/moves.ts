@@ -4,22 +4,22 @@
  */
 import type { Group } from '../../model/outputs.ts';
 import { Memo } from '../../properties/int-tables.ts';
-import { type At, partOf, sideOfHead, withHead } from '../model-checker/at.ts';
-import { BY_A7 } from '../model-checker/liveness.ts';
-import { suffers } from '../model-checker/mishaps.ts';
+import { BY_A7 } from '../model-checker/liveness/fair-cycles.ts';
 import {
-  type HeadPart,
-  Interned,
+  type GlobalState,
+  type HeadState,
+  Interner,
+  keyOfGlobalState,
   keyOfHeads,
-  keyOfTuple,
-  keyOfWhole,
+  keyOfLocalState,
+  type LocalState,
   remembered,
-  type Tuple,
-  type Whole,
-} from '../model-checker/parties.ts';
-import type { Reactions } from '../model-checker/reactions.ts';
-import { Rows } from '../model-checker/rows.ts';
-import { firesAt, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../model-checker/stimuli.ts';
+} from '../model-checker/state/state.ts';
+import { firesAt, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../model-checker/successors/actions.ts';
+import { suffers } from '../model-checker/successors/faults.ts';
+import { type PartialStep, partOf, sideOfHead, withHead } from '../model-checker/successors/partial-step.ts';
+import type { Reactions } from '../model-checker/successors/reactions.ts';
+import { StateSpace } from '../model-checker/successors/state-space.ts';
 import type { Carrier, Condition, Problem, Remembered, Situation, View } from './problem.ts';
 
 /** The parts of a view after a step, with the messages that it has sent. Only the parts that the step reads mean something. */
@@ -56,12 +56,12 @@ export class Moves {
   readonly initial: readonly View[];
   /** In the order in which a head gets them. `fact`: the index of its condition. */
   readonly folds: readonly { readonly fact: number; readonly event: number }[];
-  readonly heads = new Interned<Whole['heads']>(keyOfHeads);
-  readonly shared = new Interned<Whole>(keyOfWhole);
-  readonly locals = new Interned<Tuple>(keyOfTuple);
-  private readonly programs = new Interned<readonly number[]>((items, ints) => ints.addAll(items));
+  readonly heads = new Interner<GlobalState['heads']>(keyOfHeads);
+  readonly shared = new Interner<GlobalState>(keyOfGlobalState);
+  readonly locals = new Interner<LocalState>(keyOfLocalState);
+  private readonly programs = new Interner<readonly number[]>((items, ints) => ints.addAll(items));
   private readonly stimuli: Stimuli;
-  private readonly first: Whole;
+  private readonly first: GlobalState;
   private readonly childMoves = new Memo<readonly Move[]>();
   private readonly arrivals = new Memo<readonly Move[]>();
   private readonly wholeMoves = new Memo<readonly Move[]>();
@@ -70,7 +70,7 @@ export class Moves {
 
   constructor(problem: Problem) {
     const { assembly, monitors, ghost } = problem;
-    const own = new Rows(assembly(ghost === undefined ? monitors : [...monitors, ghost]));
+    const own = new StateSpace(assembly(ghost === undefined ? monitors : [...monitors, ghost]));
     this.problem = problem;
     this.reactions = own.reactions;
     this.stimuli = own.stimuli;
@@ -84,7 +84,7 @@ export class Moves {
   }
 
   /** Accesses whose callers are gone become a set. */
-  viewOf({ heads, composites, operator, strays: all, logDown }: Whole, tuple: Tuple): View {
+  viewOf({ heads, composites, operator, strays: all, logDown }: GlobalState, tuple: LocalState): View {
     const { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory } = tuple;
     const strays = all.length < 2 ? all : [...new Set(all)];
     return {
@@ -151,7 +151,7 @@ export class Moves {
   ofFold({ heads, shared }: View, head: number, fold: number): readonly Move[] {
     const { reactions } = this;
     const event = this.folds[fold]?.event as number;
-    const { state, down } = this.heads.value(heads)[head] as HeadPart;
+    const { state, down } = this.heads.value(heads)[head] as HeadState;
     if (down || isIgnored(reactions.head, state, event)) return [];
     return this.wholeMoves.of(heads, shared, 1 + 2 * fold + head, () => {
       const name = `the coordinator gets ${reactions.head.events[event]?.type}`;
@@ -255,7 +255,7 @@ export class Moves {
   }
 
   /** A search leaves out a crash that a built-in machine ignores, since nothing follows from it. But monitors see it. */
-  private unfeltCrashes(at: At): readonly Step[] {
+  private unfeltCrashes(at: PartialStep): readonly Step[] {
     const { reactions } = this;
     return reactions.assembly.spontaneous.flatMap((each) => {
       const { name, effect, event } = each;
@@ -275,12 +275,12 @@ export class Moves {
   }
 
   /** Some monitors also judge the end of a run, which may come at any moment. */
-  private ending(at: At): Step {
+  private ending(at: PartialStep): Step {
     const end = this.reactions.assembly.observer?.ended(partOf(at).memory, { A7: true, up: true });
     return { name: 'the run ends', results: [{ ...at, violated: end?.violated ?? at.violated }], fault: true };
   }
 
-  private at(shared: number, local: number, heads?: number): At {
+  private at(shared: number, local: number, heads?: number): PartialStep {
     const whole = this.shared.value(shared);
     return this.reactions.start(
       heads === undefined ? whole : { ...whole, heads: this.heads.value(heads) },
@@ -298,7 +298,7 @@ export class Moves {
     });
   }
 
-  private moveOf({ name, fault }: Step, at: At, isOwed: boolean): Move {
+  private moveOf({ name, fault }: Step, at: PartialStep, isOwed: boolean): Move {
     const { heads, shared, local, toChild, toLeg } = this.viewOf(at.whole, at.tuple);
     return {
       heads,

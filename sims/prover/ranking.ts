@@ -2,7 +2,7 @@
  * Finds the ranks that prove a goal. A fair run stays in one strongly connected component of a child's views in the end.
  * It cannot stay in one in which some action is owed in every view and always leads out.
  */
-import { componentsOf } from '../model-checker/components.ts';
+import { componentsOf } from '../model-checker/liveness/components.ts';
 import type { Fixpoint } from './fixpoint.ts';
 import type { Moves } from './moves.ts';
 import type { Claim, Obstacle, Ranking, Rankings, View } from './problem.ts';

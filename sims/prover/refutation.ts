@@ -2,12 +2,12 @@
 import type { Property } from '../../properties/property.ts';
 import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Searchable } from '../model-checker/assembly.ts';
-import { closing } from '../model-checker/closure.ts';
-import { BOUNDLESS } from '../model-checker/explored.ts';
-import type { Fairness } from '../model-checker/liveness.ts';
+import { checkingClosure } from '../model-checker/liveness/closure.ts';
+import type { Fairness } from '../model-checker/liveness/fair-cycles.ts';
+import { PLAIN_SEARCH } from '../model-checker/search/options.ts';
 import type { Slices } from '../model-checker/slices.ts';
-import { failuresOfClosure, shortestWays } from '../model-checker/verification.ts';
-import { type FoundTrace, failureOf } from '../model-checker/verified.ts';
+import { failuresOfClosure, findingShortestPaths } from '../model-checker/verification.ts';
+import { type FoundTrace, failureOf } from '../model-checker/verification-result.ts';
 import type { Failure } from '../run/failure.ts';
 
 export interface BoundedSearch {
@@ -27,7 +27,7 @@ export interface Refutation {
   readonly failure?: Failure;
 }
 
-const OPTIONS = { ...BOUNDLESS, symmetry: true, deadMessages: true, mostStates: 60_000 };
+const OPTIONS = { ...PLAIN_SEARCH, symmetry: true, deadMessages: true, mostStates: 60_000 };
 const MOST_GRAPH_STATES = 20_000;
 
 /** For each property, the shortest counterexample of the first round of searches that has one. */
@@ -42,7 +42,7 @@ export function* refuting(
     const safety = properties.filter(({ id, kind }) => kind === 'safety' && !found.has(id));
     for (const { name, searched, fairness, replay } of round) {
       if ((yield { phase: name, states: 0, waiting: 0, depth: 0, bytes: 0 }) === true) return found;
-      const ways = yield* shortestWays(
+      const ways = yield* findingShortestPaths(
         searched,
         safety,
         safety.map(({ id }) => id),
@@ -52,7 +52,9 @@ export function* refuting(
       for (const end of properties.filter(
         ({ id, kind }) => kind === 'liveness' && fairness !== undefined && !found.has(id),
       ))
-        failures.push(...failuresOfClosure(system, end, yield* closing([searched], end, MOST_GRAPH_STATES, fairness)));
+        failures.push(
+          ...failuresOfClosure(system, end, yield* checkingClosure([searched], end, MOST_GRAPH_STATES, fairness)),
+        );
       for (const { summary: own, trace } of failures) {
         if (own.steps >= (found.get(own.property)?.summary.steps ?? Infinity)) continue;
         const summary = { ...own, scenario: `every schedule with ${name}` };

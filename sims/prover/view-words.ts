@@ -1,6 +1,6 @@
 /** Views in the names of the machines' states. */
 import type { MachineTable } from '../../model/machine/table.ts';
-import type { Link } from '../model-checker/link.ts';
+import type { Channel } from '../model-checker/state/channel.ts';
 import type { Moves } from './moves.ts';
 import type { View } from './problem.ts';
 
@@ -22,7 +22,7 @@ export function viewText(moves: Moves, view: View): string {
   const { child, legs, down } = moves.locals.value(view.local);
   const named = (party: string, table: MachineTable, state: number): string =>
     `${party} ${statePaths(table, state).join(' and ')}`;
-  const messages = (link: Link, bits: number): readonly string[] =>
+  const messages = (link: Channel, bits: number): readonly string[] =>
     link.messagesOf(bits).map((message) =>
       Object.values(message)
         .filter((each) => typeof each === 'string')

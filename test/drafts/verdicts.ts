@@ -11,7 +11,7 @@ import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
 import { Campaign } from '../../sims/run/campaign.ts';
 import type { System } from '../../sims/system.ts';
-import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { canComeUp } from '../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
@@ -51,7 +51,7 @@ export function verified(draft: Draft, bounds: Partial<CompositeBounds> = { coor
   const slices = (draft.open === undefined ? verifying : verifyingOpenDraft)(
     draft,
     actOf(2),
-    { ...CALM, logOutages: 1, childCrashes: 1, lostReplies: 'of writes', ...bounds },
+    { ...FAULT_FREE, logOutages: 1, childCrashes: 1, lostReplies: 'of writes', ...bounds },
     {
       order: 'breadth first',
       symmetry: true,

@@ -11,7 +11,7 @@ import { claimOf } from '../../properties/claims.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import type { Act } from '../../sims/composite/act.ts';
-import { CALM, type CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { DRAFT_READER } from '../command.ts';
 import { CHANGES, OWN_LOGS } from '../drafts/changes.ts';
@@ -61,7 +61,7 @@ function verified({ file, bounds, act = actOf(2) }: Design): VerificationResult 
   const slices = verifying(
     draft.value,
     act,
-    { ...CALM, ...bounds },
+    { ...FAULT_FREE, ...bounds },
     {
       order: 'breadth first',
       symmetry: true,

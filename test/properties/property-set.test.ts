@@ -5,14 +5,14 @@ import { hasProperty, indexesIn, propertySet } from '../../properties/property-s
 import { property } from '../../properties/registry.ts';
 import { CompiledDraft } from '../../sims/composite/compiled-draft.ts';
 import { SCENARIOS } from '../../sims/composite/scenario.ts';
-import { wayOf } from '../../sims/model-checker/counterexample.ts';
-import { BOUNDLESS } from '../../sims/model-checker/explored.ts';
-import { Rows } from '../../sims/model-checker/rows.ts';
-import { explore } from '../../sims/model-checker/search.ts';
+import { pathToViolation } from '../../sims/model-checker/counterexamples/path.ts';
+import { PLAIN_SEARCH } from '../../sims/model-checker/search/options.ts';
+import { explore } from '../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
 import { compositeAssembly } from '../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 
 law.prop([fc.uniqueArray(fc.nat(200)), fc.nat(200)])('a set holds what was put into it', (indexes, asked) => {
@@ -41,9 +41,9 @@ describe('of 70 properties, only the 33rd and the 65th are violated', () => {
   });
 
   test('in the explorer', () => {
-    const rows = new Rows(compositeAssembly(draft, plainAct(2), CALM, properties), { deadMessages: true });
-    const found = explore(rows, { ...BOUNDLESS, symmetry: true, until: ['P33', 'P65'] }).violated;
+    const rows = new StateSpace(compositeAssembly(draft, plainAct(2), FAULT_FREE, properties), { deadMessages: true });
+    const found = explore(rows, { ...PLAIN_SEARCH, symmetry: true, until: ['P33', 'P65'] }).violated;
     expect(found.map(({ id }) => id)).toEqual(['P33', 'P65']);
-    for (const each of found) expect(wayOf(rows, each, true, String).length).toBeGreaterThan(0);
+    for (const each of found) expect(pathToViolation(rows, each, true, String).length).toBeGreaterThan(0);
   });
 });

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import seedrandom from 'seedrandom';
 import { expect, test } from 'vitest';
-import { Walks } from '../../sims/model-checker/walk.ts';
-import { compositeScene } from '../../sims/systems/composite/model-checked/good-end.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/scene.ts';
+import { StepChoices } from '../../sims/model-checker/explorer/choices.ts';
+import { compositeContext } from '../../sims/systems/composite/model-checked/context.ts';
+import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { allowing, named } from '../sims/prover/proofs.ts';
 
 function wordsOfWalks(name: string): readonly string[] {
   const faults = 'usual,loss,refusal,stop,revocation,operator,attack,collect';
-  const walks = new Walks(compositeScene(named(name), plainAct(2), allowing(faults)));
+  const walks = new StepChoices(compositeContext(named(name), plainAct(2), allowing(faults)));
   const random = seedrandom('1');
   const words: string[] = [];
   for (let walk = 0; walk < 150; walk++)

@@ -4,9 +4,9 @@ import { placeOfKey } from '../../../model/machine/statechart.ts';
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import type { explorerPage } from '../../../reports/index.ts';
 import { meaningOf } from '../../../runs/clause-text.ts';
-import type { Explorable } from '../../../sims/model-checker/explorable.ts';
-import { Places } from '../../../sims/model-checker/place.ts';
-import { type SavedWalk, savedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
+import { Explorer } from '../../../sims/model-checker/explorer/explorer.ts';
+import { type SavedPath, savedPathOf } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { NearestViolation } from './nearest-violation.ts';
 
 type Surroundings = Parameters<typeof explorerPage>[1];
@@ -17,24 +17,24 @@ export interface Exploration {
   at(taken: readonly number[]): ExploredPlace | undefined;
   ahead(taken: readonly number[], budget: number): Surroundings['ahead'];
   /** Undefined unless the steps violate something. */
-  saved(taken: readonly number[]): SavedWalk | undefined;
+  saved(taken: readonly number[]): SavedPath | undefined;
   readonly words: Pick<Surroundings, 'meaningOf' | 'protocol'>;
 }
 
-export function tunedExploration(explorable: Explorable): Exploration & { readonly places: Places } {
-  const places = new Places(explorable);
+export function tunedExploration(explorable: Explorable): Exploration & { readonly places: Explorer } {
+  const places = new Explorer(explorable);
   const nearest = new NearestViolation(places);
   return {
     places,
     at: (taken) => places.at(taken),
     ahead: (taken, budget) => nearest.from(taken, budget),
-    saved: (taken) => savedWalk(explorable, places.walks.along(taken) ?? []),
+    saved: (taken) => savedPathOf(explorable, places.walks.along(taken) ?? []),
     words: wordsOf(places),
   };
 }
 
 /** A protocol of one's own brings its rules and its participants, and its ids may be the same as ours. */
-function wordsOf({ explorable: { scene, system }, walks }: Places): Exploration['words'] {
+function wordsOf({ explorable: { scene, system }, walks }: Explorer): Exploration['words'] {
   const { role, keys, initial } = scene.rows.reactions.child;
   if (role !== 'participant') return { meaningOf };
   const participants = Array.from({ length: walks.start.length - 1 }, (_, place) => scene.nameOf(place));

@@ -1,8 +1,8 @@
 /** The shortest schedule from a place of an exploration to a violation, by a breadth-first search with a budget. */
 import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { explorerPage } from '../../../reports/index.ts';
-import type { Places } from '../../../sims/model-checker/place.ts';
-import type { Successor } from '../../../sims/model-checker/successors.ts';
+import type { Explorer } from '../../../sims/model-checker/explorer/explorer.ts';
+import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
 
 /** Steps that are looked at: for every page, and when a user asks for more. */
 export const BUDGETS = { usual: 20_000, further: 200_000 } as const;
@@ -16,11 +16,11 @@ interface Visit {
 }
 
 export class NearestViolation {
-  private readonly places: Places;
+  private readonly places: Explorer;
   /** By state: the rest of a way that was found, so that a user can follow it without another search. */
   private readonly ways = new Map<string, readonly Successor[]>();
 
-  constructor(places: Places) {
+  constructor(places: Explorer) {
     this.places = places;
   }
 

@@ -5,11 +5,11 @@ import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts'
 import { readAnyFailure } from '../../../runs/kinds/engines.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Scenario } from '../../../sims/composite/scenario.ts';
-import type { Explorable } from '../../../sims/model-checker/explorable.ts';
-import { follow } from '../../../sims/model-checker/following.ts';
-import { walkAgain } from '../../../sims/model-checker/replayed-walk.ts';
-import type { Successor } from '../../../sims/model-checker/successors.ts';
-import { Walks } from '../../../sims/model-checker/walk.ts';
+import { StepChoices } from '../../../sims/model-checker/explorer/choices.ts';
+import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
+import { retakeSteps } from '../../../sims/model-checker/explorer/replay.ts';
+import { matchTrace } from '../../../sims/model-checker/no-return/trace-matching.ts';
+import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
 import type { Failure } from '../../../sims/run/failure.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
@@ -32,7 +32,7 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
       const opened = await firstAnswer('explore', (explorer) => explorer.openedWalk(walk.open, walk.saved));
       return opened === undefined ? cannotOpen() : parsed(opened);
     }
-    const { steps, parted } = walkAgain(walk.explorable, walk.saved.schedule);
+    const { steps, parted } = retakeSteps(walk.explorable, walk.saved.schedule);
     return parsed({ ...along(walk.explorable, steps), origin: originOfWalk(walk.saved, parted?.step) });
   }
   const read = readAnyFailure(value, named);
@@ -55,8 +55,8 @@ function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Pa
   const { act: issued, bounds, trace } = asExploration(system.draft, act, scenario, shown);
   const followedWith = (replica: boolean) => {
     const explorable = compositeExplorable(system.draft, issued, { ...bounds, replica });
-    const { successors } = new Walks(explorable.scene);
-    return { explorable, followed: follow(explorable.scene, successors, trace, MOST_FOLLOWED) };
+    const { successors } = new StepChoices(explorable.scene);
+    return { explorable, followed: matchTrace(explorable.scene, successors, trace, MOST_FOLLOWED) };
   };
   const alone = followedWith(false);
   /** No observation says which node of the log has answered. */

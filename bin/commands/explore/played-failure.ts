@@ -2,7 +2,7 @@
 
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
-import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Failure } from '../../../sims/run/failure.ts';
 import { cutAt, runTape } from '../../../sims/run/run.ts';
 import type { AnyScenario, System } from '../../../sims/system.ts';
@@ -16,7 +16,7 @@ export interface OpenedFailure {
 }
 
 /** `parted`: the first step that is not possible any more. */
-export const originOfWalk = ({ id }: SavedWalk, parted: number | undefined): string =>
+export const originOfWalk = ({ id }: SavedPath, parted: number | undefined): string =>
   `This is the failure ${id}.${parted === undefined ? '' : ` From step ${parted} on it goes another way than it is in the file.`}`;
 
 /** The trace of a failure up to its violation. */

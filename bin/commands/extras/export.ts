@@ -20,7 +20,7 @@ import {
   refuseUnknownFaults,
 } from '../../../runs/inputs/exploration.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { ALLOWANCE_HELP, withExploration } from '../../options/exploration-options.ts';
 import { print } from '../../output/terminal.ts';
 
@@ -29,7 +29,7 @@ interface PromelaOptions extends ExplorationOptions {
   readonly property: string;
 }
 
-const JUDGED = PROPERTIES.filter(isJudgedByStep);
+const JUDGED = PROPERTIES.filter(isStepProperty);
 
 export function exportCommand(): Command {
   return new Command('export')

@@ -2,7 +2,7 @@
 import { eventKey } from '../../../model/machine/setup.ts';
 import type { Group, LogAccess, Message } from '../../../model/outputs.ts';
 import type { Condition, Fault, Happening, PartyEvent } from '../../../model/system/model.ts';
-import type { Asked, Assembly, Caller, Outcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { Assembly, Caller, LogEvent, Outcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import type { Inbox } from './inbox.ts';
 import type { Stray } from './log-party.ts';
 import { LOG, type PartyWiring } from './party-wiring.ts';
@@ -141,7 +141,7 @@ export class Happenings {
       }
   }
 
-  private conditionOf({ when, unless }: Pick<Asked, 'when' | 'unless'>): Condition | undefined {
+  private conditionOf({ when, unless }: Pick<LogEvent, 'when' | 'unless'>): Condition | undefined {
     return (when ?? unless) === undefined ? undefined : this.conditions[when === undefined ? 0 : 1];
   }
 }

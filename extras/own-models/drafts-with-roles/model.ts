@@ -24,14 +24,14 @@ import { judgementFor, type Property } from '../../../properties/property.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
 import { SECOND } from '../../../sims/composite/engine-letters.ts';
 import { MAIN_SCENARIOS, type Scenario } from '../../../sims/composite/scenario.ts';
-import { type Caller, isEdited, type Kind } from '../../../sims/model-checker/assembly.ts';
+import { type Caller, type ChildKind, isEdited } from '../../../sims/model-checker/assembly.ts';
 import {
   compositeRules,
   hasOperator,
   SWEEP,
   tellsRetriesApart,
 } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import type { Judging } from '../engine/judging.ts';
@@ -85,7 +85,7 @@ class Composition {
   private readonly children: readonly {
     readonly id: string;
     readonly chart: ChartName;
-    readonly kind: Kind;
+    readonly kind: ChildKind;
     readonly group: Group;
   }[];
   private readonly added: AddedRoles;
@@ -182,7 +182,9 @@ class Composition {
       ...(cast.parties.length > 0 &&
         !keepsOrder && {
           remade: (isKept) =>
-            new Composition(draft, isKept ? setting : { ...setting, bounds: CALM, ownFaults: false }).model(isKept),
+            new Composition(draft, isKept ? setting : { ...setting, bounds: FAULT_FREE, ownFaults: false }).model(
+              isKept,
+            ),
         }),
     };
   }

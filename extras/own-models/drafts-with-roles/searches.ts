@@ -8,11 +8,11 @@ import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, misfitOf } from '../../../sims/composite/act.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verified.ts';
-import { allowedText } from '../../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import { allowedText } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { compositeBounds, compositeSettingSchema } from '../../../sims/systems/composite/model-checked/explorable.ts';
-import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { countKindsOfChildren, smaller } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { isLeftOut } from '../../../sims/systems/composite/required.ts';
 import type { OpenSystem } from '../engine/system.ts';
@@ -37,7 +37,7 @@ export function endScenes(
   const scene = (name: string, children: number, bounds: Partial<CompositeBounds>, isOwn = false) => ({
     name,
     act: smaller(act, children),
-    bounds: { ...CALM, ...bounds },
+    bounds: { ...FAULT_FREE, ...bounds },
     ownFaults: isOwn,
   });
   const kinds = countKindsOfChildren(drafts);
@@ -64,7 +64,7 @@ export function endScenes(
 const isJudgedAtEnds = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
 
 export function systemOfSearch(draft: Draft, search: OpenSearch): OpenSystem {
-  const judged = search.onlyOwn ? [] : PROPERTIES.filter(search.mode === 'search' ? isJudgedByStep : isJudgedAtEnds);
+  const judged = search.onlyOwn ? [] : PROPERTIES.filter(search.mode === 'search' ? isStepProperty : isJudgedAtEnds);
   return openComposite(
     draft,
     search,

@@ -13,7 +13,7 @@ import type { SystemKind } from '../../../sims/run/kind.ts';
 import { PlainSystem } from '../../../sims/run/plain-system.ts';
 import type { Recorder } from '../../../sims/run/recorder.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { canComeUp, isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
@@ -39,7 +39,7 @@ export function openComposite(draft: Draft, setting: Setting, monitors: readonly
 
 /** What may go wrong in a seeded run. Each run draws a few of them. */
 const IN_RUNS: CompositeBounds = {
-  ...CALM,
+  ...FAULT_FREE,
   logAccess: 'split',
   coordinatorCrashes: 2,
   childCrashes: 2,

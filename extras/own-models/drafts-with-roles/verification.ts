@@ -10,15 +10,15 @@ import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import { sampledFailure } from '../../../sims/model-checker/sampled-failure.ts';
+import { sampledFailure } from '../../../sims/model-checker/counterexamples/sampled-failure.ts';
 import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
 import { NO_CLOSURE } from '../../../sims/model-checker/verification.ts';
-import type { Verified } from '../../../sims/model-checker/verified.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { sampling } from '../../../sims/run/sample.ts';
-import { CALM, type CompositeBounds, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { missingBound } from '../../../sims/systems/composite/model-checked/occasions.ts';
+import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { missingBound } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
 import type { SeenInRuns } from '../../../sims/systems/composite/model-checked/seeded-runs.ts';
-import { SMALL_SCENES } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import { SMALL_SETTINGS_TEXT } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { type VerificationOptions, verifying } from '../../../sims/systems/composite/model-checked/verification.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
@@ -40,7 +40,7 @@ const SHARE_OF_RUNS = 4;
 const AMPLE_STATES = 100_000;
 
 function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<OpenSearch, 'bounds' | 'ownFaults'>[] {
-  const { coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue } = CALM;
+  const { coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue } = FAULT_FREE;
   const others = { ...bounds, coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue };
   const kinds = [
     { coordinatorCrashes: bounds.coordinatorCrashes },
@@ -168,7 +168,7 @@ export function* verifyingOpenDraft(
       properties: [...(tuned?.result.properties ?? []), ...properties],
       closure:
         tuned?.result.closure ??
-        (scenes.length === 0 ? null : closure.kind === 'small' ? SMALL_SCENES : 'within the same bounds'),
+        (scenes.length === 0 ? null : closure.kind === 'small' ? SMALL_SETTINGS_TEXT : 'within the same bounds'),
       failures: [...(tuned?.result.failures ?? []), ...found.map(({ summary }) => summary)],
     },
     traces: [...(tuned?.traces ?? []), ...found.flatMap(({ trace }) => trace ?? [])],

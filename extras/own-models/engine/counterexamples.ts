@@ -7,9 +7,9 @@ import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
-import { type SavedWalk, WALK_FORMAT } from '../../../sims/model-checker/saved-walk.ts';
+import { SAVED_PATH_FORMAT, type SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
-import { type FoundTrace, failureOf } from '../../../sims/model-checker/verified.ts';
+import { type FoundTrace, failureOf } from '../../../sims/model-checker/verification-result.ts';
 import { type Lasso, type Obligation, owedIn } from './liveness.ts';
 import type { Breach, Search } from './search.ts';
 import type { Space } from './space.ts';
@@ -19,7 +19,7 @@ import type { Walk } from './walk.ts';
 export interface Counterexample {
   readonly summary: FailureSummary;
   readonly trace: FoundTrace;
-  readonly saved: SavedWalk;
+  readonly saved: SavedPath;
 }
 
 /** Of the liveness property at this place. For a monitor, every state owes an end that it would accept. */
@@ -85,7 +85,7 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
       timeline: timelineOfWalk(system, walk, property),
     },
     saved: {
-      ...WALK_FORMAT,
+      ...SAVED_PATH_FORMAT,
       id,
       draft: system.name,
       property: property.id,

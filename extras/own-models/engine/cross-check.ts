@@ -2,7 +2,7 @@
 import { GrowsWithoutEnd, SystemRefused } from '../../../model/system/model.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verified.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { replayableFailure } from '../../../sims/run/replayable-failure.ts';
 import { sampling } from '../../../sims/run/sample.ts';
 import { OPEN_SCENARIOS, type OpenScenario } from './scenario.ts';

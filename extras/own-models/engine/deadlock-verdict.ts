@@ -5,7 +5,7 @@ import type { Deadlock } from '../../../properties/results/result.ts';
 import { scheduleOf } from '../../../properties/sentences.ts';
 import { unlessDropped } from '../../../sims/model-checker/pace.ts';
 import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
-import { boundedBecause } from '../../../sims/model-checker/verified.ts';
+import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
 import { counterexampleOf } from './counterexamples.ts';
 import { deadlocksIn, EndStates } from './deadlocks.ts';
 import type { Judged } from './liveness-verdicts.ts';

@@ -1,5 +1,10 @@
 /** The states and steps that a search has kept. Whatever is as large as the graph is a typed array. */
-import { type Components, componentsIn, type Digraph, NO_NODE } from '../../../sims/model-checker/components.ts';
+import {
+  type Components,
+  componentsIn,
+  type Digraph,
+  NO_NODE,
+} from '../../../sims/model-checker/liveness/components.ts';
 import { Pace, type Pausing } from '../../../sims/model-checker/pace.ts';
 import type { Search } from './search.ts';
 import type { Step } from './steps.ts';

@@ -3,7 +3,7 @@ import type { Property } from '../../../properties/property.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { type Pausing, unlessDropped } from '../../../sims/model-checker/pace.ts';
 import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
-import { boundedBecause } from '../../../sims/model-checker/verified.ts';
+import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
 import { type Counterexample, counterexampleOf, obligationOf, walkAlongLasso } from './counterexamples.ts';
 import { hidesDeadline, isCutOff, standstillIn } from './hidden.ts';
 import { type Owed, owedIn } from './liveness.ts';

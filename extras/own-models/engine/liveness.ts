@@ -2,7 +2,7 @@
  * Looks in the graph of a search for a way on which something stays owed for ever. Faults are finitely many, so the way
  * ends in a cycle without any, and that cycle must be fair.
  */
-import type { Components } from '../../../sims/model-checker/components.ts';
+import type { Components } from '../../../sims/model-checker/liveness/components.ts';
 import type { Pausing } from '../../../sims/model-checker/pace.ts';
 import { FairGraph, type FairPart } from './fairness.ts';
 import type { Reached } from './graph.ts';

@@ -6,7 +6,7 @@ import { eventWords } from '../../../properties/event-words.ts';
 import type { Property } from '../../../properties/property.ts';
 import { propertySet } from '../../../properties/property-set.ts';
 import type { ExploredPlace, NextStep, Underway } from '../../../properties/results/exploration.ts';
-import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
 import {
   counterexampleOf,
@@ -44,7 +44,7 @@ export class OpenPlaces {
   readonly system: OpenSystem;
   readonly space: Space;
 
-  constructor(system: OpenSystem, setting: SavedWalk['setting'] = { isExact: true }) {
+  constructor(system: OpenSystem, setting: SavedPath['setting'] = { isExact: true }) {
     this.system = system;
     this.space = new Space(system.compiled, optionsOf(setting));
   }
@@ -72,7 +72,7 @@ export class OpenPlaces {
   }
 
   /** Undefined unless the steps violate something. */
-  saved(taken: readonly number[]): SavedWalk | undefined {
+  saved(taken: readonly number[]): SavedPath | undefined {
     const walk = this.along(taken);
     const property = walk && this.judged(walk)[0];
     return walk && property && counterexampleOf(this.system, walk, property).saved;

@@ -6,7 +6,7 @@
 import type { Observation } from '../../../model/observation.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
-import type { SavedWalk, TakenStep } from '../../../sims/model-checker/saved-walk.ts';
+import type { SavedPath, SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
 import { observationLine } from '../../../sims/run/failure.ts';
 import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
@@ -26,7 +26,7 @@ export interface WalkedAgain {
   readonly parted: number | undefined;
 }
 
-export function walkAgain(space: Space, schedule: readonly TakenStep[]): WalkedAgain {
+export function walkAgain(space: Space, schedule: readonly SavedStep[]): WalkedAgain {
   const walk = new Walk(space);
   let parted: number | undefined;
   for (const [index, { step: name, shows }] of schedule.entries()) {
@@ -39,7 +39,7 @@ export function walkAgain(space: Space, schedule: readonly TakenStep[]): WalkedA
   return { walk, parted };
 }
 
-export function replayedOpenWalk(system: OpenSystem, saved: SavedWalk): ReturnType<typeof replayed> {
+export function replayedOpenWalk(system: OpenSystem, saved: SavedPath): ReturnType<typeof replayed> {
   try {
     return replayed(system, saved);
   } catch (error) {
@@ -49,7 +49,7 @@ export function replayedOpenWalk(system: OpenSystem, saved: SavedWalk): ReturnTy
 
 function replayed(
   system: OpenSystem,
-  saved: SavedWalk,
+  saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const recorded = [...system.properties, NO_DEADLOCK].find(({ id }) => id === saved.property) as Property;
   const space = new Space(system.compiled, optionsOf(saved.setting));

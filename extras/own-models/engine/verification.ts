@@ -6,7 +6,7 @@ import type { Property } from '../../../properties/property.ts';
 import { hasProperty, propertySet } from '../../../properties/property-set.ts';
 import type { MachineCoverage, VerificationResult } from '../../../properties/results/result.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { allHold, boundedBecause, type Verified } from '../../../sims/model-checker/verified.ts';
+import { allHold, boundedBecause, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import { beyondWithinWarning, runsBeyondWithin } from './beyond-within.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
 import { counterexampleOf, walkToBreach } from './counterexamples.ts';

@@ -1,5 +1,5 @@
 /** The states that a search has found, packed. A field is as wide as its largest number so far, and is widened as needed. */
-import { StateStore } from '../../../sims/model-checker/state-store.ts';
+import { StateStore } from '../../../sims/model-checker/state/state-store.ts';
 import { Layout } from './layout.ts';
 
 /** So few states are packed anew when a field grows, which keeps each field in one piece. Later they stay as they are. */

@@ -4,7 +4,7 @@ import type { Observation } from '../../../model/observation.ts';
 import { isAddedMessage } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { storedWords } from '../../../properties/stored-words.ts';
-import type { TakenStep } from '../../../sims/model-checker/saved-walk.ts';
+import type { SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { CachedClaim } from './conditions.ts';
 import { stamped } from './narration.ts';
 import type { Search } from './search.ts';
@@ -171,7 +171,7 @@ export class Walk {
   }
 
   /** As a failure file keeps the steps. */
-  taken(): readonly TakenStep[] {
+  taken(): readonly SavedStep[] {
     return this.steps.map(({ step, from, to }) => {
       const lines = this.trace.slice(from, to);
       const shows = lines

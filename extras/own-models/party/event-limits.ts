@@ -2,7 +2,7 @@
  * How often a system lets one party get each type of event. That shows a bound however the model is written: a client that sends
  * three requests and then ends needs no counter for it.
  */
-import { componentsOf } from '../../../sims/model-checker/components.ts';
+import { componentsOf } from '../../../sims/model-checker/liveness/components.ts';
 import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
 
 export interface EventLimit {

@@ -8,7 +8,7 @@ import {
   type Assembly,
   type Count,
   type Fact,
-  type Place,
+  type MachineRole,
   type Spontaneous,
   withoutLog,
 } from '../../../sims/model-checker/assembly.ts';
@@ -17,7 +17,7 @@ import { Alphabet, type Names, type Whereabouts } from '../../../sims/run/alphab
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Happening, OfParticipants, Part } from './model/definition.ts';
 
-const PLACES: Readonly<Record<Part, Place>> = { coordinator: 'head', memory: 'leg', participant: 'child' };
+const PLACES: Readonly<Record<Part, MachineRole>> = { coordinator: 'head', memory: 'leg', participant: 'child' };
 
 /** Name of the budget for messages that get lost. */
 const LOSS = 'lost messages';

@@ -2,8 +2,8 @@
 
 import * as z from 'zod';
 import { propertySet } from '../../../properties/property-set.ts';
-import type { Explorable } from '../../../sims/model-checker/explorable.ts';
-import { Rows } from '../../../sims/model-checker/rows.ts';
+import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { participantName, protocolAssembly } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 
@@ -11,7 +11,7 @@ export const protocolSettingSchema = z.strictObject({ participants: z.int().min(
 
 export function protocolExplorable(system: ProtocolSystem, participants: number): Explorable {
   const { protocol } = system.sent;
-  const rows = new Rows(protocolAssembly(protocol, participants, system.properties), { deadMessages: true });
+  const rows = new StateSpace(protocolAssembly(protocol, participants, system.properties), { deadMessages: true });
   const mishaps = new Set(protocol.mishaps.map(({ name }) => name));
   return {
     system,

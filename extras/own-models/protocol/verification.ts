@@ -2,10 +2,10 @@
 
 import { draftWord } from '../../../model/shell-word.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
-import type { SearchOptions } from '../../../sims/model-checker/explored.ts';
+import type { SearchOptions } from '../../../sims/model-checker/search/options.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { type Verifiable, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
-import { allHold, type Verified } from '../../../sims/model-checker/verified.ts';
+import { allHold, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import { participantName, protocolAssembly } from './assembly.ts';
 import { judgingSpareHandlers } from './spare-handlers.ts';
 import type { ProtocolSystem } from './system.ts';

@@ -5,9 +5,9 @@
 import type { MachineTable } from '../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { Message, Output } from '../../../model/outputs.ts';
-import type { Kind } from '../../../sims/model-checker/assembly.ts';
-import { Facts } from '../../../sims/model-checker/facts.ts';
+import type { ChildKind } from '../../../sims/model-checker/assembly.ts';
 import type { Speaker } from '../../../sims/model-checker/observer.ts';
+import { Facts } from '../../../sims/model-checker/state/facts.ts';
 import { type Choices, MENU } from '../../../sims/run/choices.ts';
 import { EventQueue } from '../../../sims/run/event-queue.ts';
 import { Listener } from '../../../sims/run/listener.ts';
@@ -44,7 +44,7 @@ export class TimedSimulator implements Simulation {
   private readonly listener: Listener;
   private readonly queue = new EventQueue();
   private readonly tables: Tables;
-  private readonly kinds: readonly Kind[];
+  private readonly kinds: readonly ChildKind[];
   private readonly parties: readonly Party[];
   private readonly states: Int32Array;
   private readonly facts: Facts;
@@ -152,7 +152,7 @@ export class TimedSimulator implements Simulation {
     return assembly.spontaneous
       .filter(
         ({ at, of }) =>
-          part === at && (of === undefined || place < 0 || of.includes((this.kinds[place] as Kind).group)),
+          part === at && (of === undefined || place < 0 || of.includes((this.kinds[place] as ChildKind).group)),
       )
       .map(({ name, event, when, budget }) => ({
         party,
@@ -234,7 +234,9 @@ export class TimedSimulator implements Simulation {
     }
     const message = this.messages[what] as Message;
     const heard =
-      kind === TO_LEG ? assembly.heardByLeg(message) : assembly.heardByChild(message, this.kinds[place] as Kind, false);
+      kind === TO_LEG
+        ? assembly.heardByLeg(message)
+        : assembly.heardByChild(message, this.kinds[place] as ChildKind, false);
     const event = this.fateAmong(heard, party * 2 + 1);
     if (event === undefined) return;
     this.narrator?.stimulus(this.now, `${message.type} reaches ${name}`);
@@ -372,7 +374,7 @@ export class TimedSimulator implements Simulation {
 
   private sayLetter(letter: number, place: number): void {
     const { observer } = this.timed.assembly;
-    this.hear(place < 0 ? letter : observer.about(letter, (this.kinds[place] as Kind).group), place);
+    this.hear(place < 0 ? letter : observer.about(letter, (this.kinds[place] as ChildKind).group), place);
   }
 
   private hear(letter: number, place: number): void {

@@ -10,7 +10,7 @@ import {
   type Verifiable,
   verifyingAssembly,
 } from '../../../sims/model-checker/verification.ts';
-import type { Verified } from '../../../sims/model-checker/verified.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import type { SagaDraft } from '../model/draft.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { sagaAssembly } from './assembly.ts';

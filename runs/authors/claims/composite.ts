@@ -7,9 +7,9 @@ import { property } from '../../../properties/registry.ts';
 import type { ClaimAnswer } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
-import { allowedNames } from '../../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo, USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
@@ -33,9 +33,9 @@ import { type ClaimSearch, specialisedSearch } from './search.ts';
 const { atomicityDespiteLies, ...UNDER_HONESTY } = COMPOSITE_THEOREMS;
 
 const LIES: readonly (readonly [name: string, bounds: CompositeBounds])[] = [
-  ['two lies', { ...CALM, rogueActs: 2 }],
-  ['a lie, and an outage of the log', { ...CALM, rogueActs: 1, logOutages: 1 }],
-  ['a lie, and lost replies to writes', { ...CALM, rogueActs: 1, lostReplies: 'of writes' }],
+  ['two lies', { ...FAULT_FREE, rogueActs: 2 }],
+  ['a lie, and an outage of the log', { ...FAULT_FREE, rogueActs: 1, logOutages: 1 }],
+  ['a lie, and lost replies to writes', { ...FAULT_FREE, rogueActs: 1, lostReplies: 'of writes' }],
 ];
 
 /** A split under this fault never closes, and a search shows that in fewer steps than a seeded run. */
@@ -43,7 +43,7 @@ const CLOSURE_WITHOUT_REPLIES: CompositeSetting = {
   name: 'Theorem 2, with lost replies to writes',
   judgedBy: 'closure',
   act: plainAct(2),
-  bounds: { ...CALM, lostReplies: 'of writes' },
+  bounds: { ...FAULT_FREE, lostReplies: 'of writes' },
 };
 
 /** The limits of a search that need not end. The generic engine is several times slower. */

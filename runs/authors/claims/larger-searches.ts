@@ -1,9 +1,9 @@
 /** The searches that take the place of a proof of a composite's claims. They have the faults and sizes that the proof would cover. */
 import type { Draft } from '../../../model/composite/draft.ts';
-import { allowedNames } from '../../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { faultSets } from '../../../sims/systems/composite/model-checked/fault-sets.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { countSpecialChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
 import type { NamedSetting } from '../compared-scenes.ts';
@@ -32,7 +32,7 @@ export function scopeOf(searches: readonly Pick<CompositeSetting, 'act' | 'bound
   const scopes = sizes.map((children) => {
     const ofSize = searches.filter(({ act }) => act.children.length === children).map(({ bounds }) => bounds);
     const names = [...new Set(ofSize.flatMap(allowedNames))];
-    const [only = CALM, ...others] = ofSize;
+    const [only = FAULT_FREE, ...others] = ofSize;
     if (others.length === 0 || names.length === 0) return `${childWords(children)} and ${faultWords(only)}`;
     return `${childWords(children)} and, in separate searches, ${names.join(', ')}`;
   });
@@ -57,7 +57,7 @@ export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly Se
   return [
     ...withBothAccesses(faults, draft).map((bounds) => alone(settingOf('steps', 2, bounds))),
     ...[3, 4].map((children) =>
-      alone({ ...settingOf('steps', children, { ...CALM, refusals, rogueActs }), name: childWords(children) }),
+      alone({ ...settingOf('steps', children, { ...FAULT_FREE, refusals, rogueActs }), name: childWords(children) }),
     ),
   ];
 }
@@ -76,7 +76,7 @@ export function combinedFaults(faults: CompositeBounds, mostTogether = Infinity)
 /** The fewest children meet all faults together. If a machine is edited, the accesses to the log are also split. */
 export function closureGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
   const fewest = Math.max(1, countSpecialChildren(draft));
-  const [, ...splitWithoutFaults] = withBothAccesses(CALM, draft);
+  const [, ...splitWithoutFaults] = withBothAccesses(FAULT_FREE, draft);
   return [
     ...splitWithoutFaults.map((bounds) => alone(settingOf('closure', 2, bounds))),
     /** A stop breaks assumption A4. */

@@ -17,8 +17,8 @@ import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import { unaffectedMachines } from '../../../model/machine/unaffected.ts';
 import { ambiguity } from '../../../model/registry/index.ts';
 import type { ClaimAnswer, RepairsAnswer } from '../../../properties/results/result.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
@@ -49,11 +49,11 @@ const CLAIMS = ['T1', 'NoSplit'];
 const ALL_TOGETHER: CompositeBounds = { ...USUAL, refusals: true };
 
 const ONE_AT_A_TIME: readonly Faults[] = [
-  { name: 'children that refuse', bounds: { ...CALM, refusals: true } },
-  { name: 'a crash of the coordinator', bounds: { ...CALM, coordinatorCrashes: 1 } },
-  { name: 'a crash of a child', bounds: { ...CALM, childCrashes: 1 } },
-  { name: 'an outage of the log', bounds: { ...CALM, logOutages: 1 } },
-  { name: 'lost replies to writes', bounds: { ...CALM, lostReplies: 'of writes' } },
+  { name: 'children that refuse', bounds: { ...FAULT_FREE, refusals: true } },
+  { name: 'a crash of the coordinator', bounds: { ...FAULT_FREE, coordinatorCrashes: 1 } },
+  { name: 'a crash of a child', bounds: { ...FAULT_FREE, childCrashes: 1 } },
+  { name: 'an outage of the log', bounds: { ...FAULT_FREE, logOutages: 1 } },
+  { name: 'lost replies to writes', bounds: { ...FAULT_FREE, lostReplies: 'of writes' } },
 ];
 
 class Undecided extends Error {}

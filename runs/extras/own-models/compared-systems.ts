@@ -12,9 +12,9 @@ import type {
   TellingSchedule,
   VerificationResult,
 } from '../../../properties/results/result.ts';
-import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verified.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { changeOf, type Pair } from '../../authors/compared-scenes.ts';
 import { type Replayed, sideBySide } from '../../authors/side-by-side.ts';
 
@@ -95,7 +95,7 @@ export function telling(
 }
 
 /** What a system does with a schedule, up to the first step that it cannot take. */
-function replayedOn(system: OpenSystem, { schedule, setting, property }: SavedWalk): Replayed {
+function replayedOn(system: OpenSystem, { schedule, setting, property }: SavedPath): Replayed {
   const space = new Space(system.compiled, optionsOf(setting));
   const { walk } = walkAgain(space, schedule);
   const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);

@@ -8,8 +8,8 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import type { ComparedProperty, ComparedVerdict, ComparisonResult } from '../../../properties/results/result.ts';
-import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { interruptibly } from '../../authors/claims/search.ts';
@@ -39,7 +39,9 @@ export function setupsOf(
       : [{ name: 'with the allowed faults', act: plainAct(2), bounds: allowed, ownFaults }];
   return [
     ...settings.map((setting) => ({ name: setting.name, search: { ...about, bounds: boundsOfSetting(setting) } })),
-    ...(ownFaults ? [{ name: "the faults of the draft's roles", search: { ...about, bounds: CALM, ownFaults } }] : []),
+    ...(ownFaults
+      ? [{ name: "the faults of the draft's roles", search: { ...about, bounds: FAULT_FREE, ownFaults } }]
+      : []),
     ...(areOwed ? ends : []).map(({ name, ...scene }) => ({
       name: `how it ends, ${name}`,
       search: { ...scene, mode: 'ends', onlyOwn } as const,

@@ -15,9 +15,9 @@ import { verifyingProtocol } from '../../../extras/own-models/protocol/verificat
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { problemsOf } from '../../../model/json/schema-problems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
-import type { SavedWalk } from '../../../sims/model-checker/saved-walk.ts';
+import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Limits } from '../../../sims/model-checker/verification.ts';
-import type { Verified } from '../../../sims/model-checker/verified.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import type { System } from '../../../sims/system.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
@@ -126,7 +126,7 @@ function protocolProof({ file, inline }: Given, options: ProveOptions): AskedPro
   };
 }
 
-function openWalkable(saved: SavedWalk, system: System): Parsed<Walkable> {
+function openWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
   const on = (open: OpenSystem): Parsed<Walkable> =>
     parsed({ open: open as unknown as System, replayed: () => replayedOpenWalk(open, saved) });
   if (system instanceof OpenSystem) return on(system);
@@ -136,7 +136,7 @@ function openWalkable(saved: SavedWalk, system: System): Parsed<Walkable> {
   return open.ok ? on(open.value) : open;
 }
 
-function protocolWalkable({ setting }: SavedWalk, system: System): Parsed<Walkable> {
+function protocolWalkable({ setting }: SavedPath, system: System): Parsed<Walkable> {
   if (!(system instanceof ProtocolSystem)) return unfitForWalk(system);
   const read = protocolSettingSchema.safeParse(setting);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };

@@ -5,11 +5,11 @@ import { crossCheckOf } from '../../prover/cross-check.ts';
 import type { Provable } from '../../prover/proving.ts';
 import { statePaths } from '../../prover/view-words.ts';
 import { replayableFailure } from '../../run/replayable-failure.ts';
-import { DELEGATION_BOUNDS } from './bounds.ts';
 import type { Delegation } from './delegation.ts';
+import { DELEGATION_BOUNDS } from './model-checked/bounds.ts';
+import { SAFETY, searchableTask } from './model-checked/verification.ts';
 import { DELEGATION_SCENARIOS } from './scenario.ts';
 import { DelegationSystem } from './system.ts';
-import { SAFETY, searchableTask } from './verification.ts';
 
 const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
 

@@ -1,9 +1,9 @@
 /** Spin finds in an exported model what our model checker finds. `CHECKS=search` runs every row. */
 import { expect, test } from 'vitest';
 import { promela } from '../../../extras/spin/promela.ts';
-import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../sims/model-checker/rows.ts';
-import { explore } from '../../../sims/model-checker/search.ts';
+import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { KNOWN } from '../../known.ts';
 import { byLevel } from '../../level.ts';
 import { sampleOf } from '../../search.ts';
@@ -17,7 +17,7 @@ test.each(byLevel({ run: rows.slice(0, 1), full: rows }))(
   KNOWN,
   (row) => {
     const assembly = assemblyOf(row);
-    const { ended, states, violated } = explore(new Rows(assembly), BOUNDLESS);
+    const { ended, states, violated } = explore(new StateSpace(assembly), PLAIN_SEARCH);
     expect(ended).toBe('complete');
     expect(spinOnExport(promela(assembly, row.draft))).toEqual({ states, violated: violated.length > 0 });
   },

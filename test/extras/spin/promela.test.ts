@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { promela } from '../../../extras/spin/promela.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { assemblyOf, EXPORTED } from '../../sims/model-checker/exports.ts';
 
 test('the same draft gives the same text, a mutation of it another one', () => {
@@ -14,9 +14,9 @@ test('the same draft gives the same text, a mutation of it another one', () => {
 });
 
 test('Spin is given every bound that an exploration has', () => {
-  const bounds = Object.keys(CALM) as (keyof CompositeBounds)[];
+  const bounds = Object.keys(FAULT_FREE) as (keyof CompositeBounds)[];
   const isTried = (name: keyof CompositeBounds) =>
-    EXPORTED.some((exported) => ({ ...CALM, ...exported.bounds })[name] !== CALM[name]);
+    EXPORTED.some((exported) => ({ ...FAULT_FREE, ...exported.bounds })[name] !== FAULT_FREE[name]);
   expect(bounds.filter((name) => !isTried(name))).toEqual([]);
 });
 

@@ -19,7 +19,7 @@ import { systemOf } from '../../../runs/kinds/engines.ts';
 import { NOTICES } from '../../../runs/notices.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { runTape } from '../../../sims/run/run.ts';
-import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/bounds.ts';
+import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/model-checked/bounds.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 
 const task = { ...ANY_TASK, taskId: 'task', organization: 'supplier' };

@@ -3,24 +3,24 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { DEFECTS, type Defect } from '../../../runs/authors/defects.ts';
-import { wayOf } from '../../../sims/model-checker/counterexample.ts';
-import { BOUNDLESS, type SearchOptions } from '../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../sims/model-checker/rows.ts';
-import { explore } from '../../../sims/model-checker/search.ts';
+import { pathToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
+import { PLAIN_SEARCH, type SearchOptions } from '../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { sampleOf } from '../../search.ts';
 import { actOf } from '../../sims/model-checker/acts.ts';
 
-const BY_STEP = PROPERTIES.filter(isJudgedByStep);
+const BY_STEP = PROPERTIES.filter(isStepProperty);
 
 function searched(name: string, { bounds, children = 2 }: Defect, options: Partial<SearchOptions>) {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
-  const assembly = compositeAssembly(draft.value, actOf(children), { ...CALM, ...bounds }, BY_STEP);
-  const rows = new Rows(assembly, { deadMessages: true });
-  return { rows, explored: explore(rows, { ...BOUNDLESS, symmetry: true, ...options }) };
+  const assembly = compositeAssembly(draft.value, actOf(children), { ...FAULT_FREE, ...bounds }, BY_STEP);
+  const rows = new StateSpace(assembly, { deadMessages: true });
+  return { rows, explored: explore(rows, { ...PLAIN_SEARCH, symmetry: true, ...options }) };
 }
 
 describe.each(DEFECTS.map((defect) => [defect.ambiguity, defect.draft, defect] as const))(
@@ -33,7 +33,7 @@ describe.each(DEFECTS.map((defect) => [defect.ambiguity, defect.draft, defect] a
       for (const [id, steps] of Object.entries(defect.falls)) {
         const found = explored.violated.find((each) => each.id === id);
         expect(found, id).toBeDefined();
-        if (found !== undefined) expect(wayOf(rows, found, true, String).length, id).toBe(steps);
+        if (found !== undefined) expect(pathToViolation(rows, found, true, String).length, id).toBe(steps);
       }
     });
   },

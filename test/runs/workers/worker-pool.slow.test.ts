@@ -3,7 +3,7 @@ import { REFERENCE } from '../../../model/composite/draft.ts';
 import { onDemandPool } from '../../../runs/workers/worker-pool.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
 import { Campaign } from '../../../sims/run/campaign.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 
 const plan = { act: plainAct(2), scenarios: MAIN_SCENARIOS, seed: 'pool' };

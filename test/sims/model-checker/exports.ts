@@ -9,7 +9,7 @@ import { PROPERTIES } from '../../../properties/registry.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { actOf } from './acts.ts';
 
 export interface ExportedDraft {
@@ -73,5 +73,5 @@ export function assemblyOf({ draft, property, bounds, act = actOf(2), rules }: E
   if (!named.ok) throw new Error(`no draft ${draft}`);
   const judged = PROPERTIES.filter(({ id }) => id === property);
   const changed = { ...named.value, rules: { ...named.value.rules, ...rules } };
-  return compositeAssembly(changed, act, { ...CALM, ...bounds }, judged);
+  return compositeAssembly(changed, act, { ...FAULT_FREE, ...bounds }, judged);
 }

@@ -2,8 +2,8 @@
 
 import type { Observation } from '../../../model/observation.ts';
 import type { RegistryStep } from '../../../scripts/explored-differences.ts';
-import type { Rows } from '../../../sims/model-checker/rows.ts';
-import { type Successor, successorsOf } from '../../../sims/model-checker/successors.ts';
+import type { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
+import { type Successor, successorsOf } from '../../../sims/model-checker/successors/successors.ts';
 
 /**
  * `refusedAt`: the first step (from 1) that is impossible on every path. Null if all steps are possible; `states` are
@@ -19,7 +19,11 @@ export interface Followed {
  * effect, timers that are armed. One of our steps may be several of the schedule (the last vote together with COMMIT);
  * it must then show them in order and count as that many.
  */
-export function follow(rows: Rows, schedule: readonly RegistryStep[], nameOf: (place: number) => string): Followed {
+export function follow(
+  rows: StateSpace,
+  schedule: readonly RegistryStep[],
+  nameOf: (place: number) => string,
+): Followed {
   const start = Int32Array.from([rows.initialWhole, ...rows.initialTuples]);
   /** By number of completed steps. */
   const reached = Array.from({ length: schedule.length + 1 }, () => new Map<string, Int32Array>());
@@ -40,14 +44,14 @@ export function follow(rows: Rows, schedule: readonly RegistryStep[], nameOf: (p
   return { refusedAt: null, ends: [...(reached.at(-1)?.values() ?? [])] };
 }
 
-const lengthOf = ({ assembly }: Rows, { said }: Successor): number =>
+const lengthOf = ({ assembly }: StateSpace, { said }: Successor): number =>
   assembly.observer?.length(
     said.map(({ letter, child, composite }) => ({ letter, ofChild: child !== null, composite })),
     false,
   ) ?? 0;
 
 function showsAll(
-  rows: Rows,
+  rows: StateSpace,
   { said }: Successor,
   wanted: readonly RegistryStep[],
   nameOf: (place: number) => string,

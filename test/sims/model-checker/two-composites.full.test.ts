@@ -5,17 +5,17 @@ import { CompositeJudge } from '../../../properties/judge.ts';
 import { judgementFor } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { childAt } from '../../../sims/composite/act.ts';
-import { wayOf } from '../../../sims/model-checker/counterexample.ts';
-import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../sims/model-checker/rows.ts';
-import { explore } from '../../../sims/model-checker/search.ts';
+import { pathToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
+import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { isJudgedByStep } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { sampleOf } from '../../search.ts';
 import { actOf } from './acts.ts';
 
-const BY_STEP = PROPERTIES.filter(isJudgedByStep);
+const BY_STEP = PROPERTIES.filter(isStepProperty);
 const ids = (found: readonly { readonly id: string }[]) => found.map(({ id }) => id).sort();
 
 function searched(name: string, bounds: Partial<CompositeBounds>, children: number, until?: readonly string[]) {
@@ -23,12 +23,14 @@ function searched(name: string, bounds: Partial<CompositeBounds>, children: numb
   if (!parsed.ok) throw new Error(`not a draft: ${name}`);
   const draft = parsed.value;
   const act = actOf(children);
-  const rows = new Rows(compositeAssembly(draft, act, { ...CALM, ...bounds }, BY_STEP), { deadMessages: true });
+  const rows = new StateSpace(compositeAssembly(draft, act, { ...FAULT_FREE, ...bounds }, BY_STEP), {
+    deadMessages: true,
+  });
   return {
     rows,
     draft,
     act,
-    explored: explore(rows, { ...BOUNDLESS, symmetry: true, ...(until === undefined ? {} : { until }) }),
+    explored: explore(rows, { ...PLAIN_SEARCH, symmetry: true, ...(until === undefined ? {} : { until }) }),
   };
 }
 
@@ -78,7 +80,7 @@ describe('two composites under one id in a log that is keyed by the id alone (AM
   test.each(['EXTRA', 'BIND'])('the trace of %s names both, and is judged the same without tables', (id) => {
     const found = explored.violated.find((each) => each.id === id);
     if (found === undefined) throw new Error(`${id} holds`);
-    const { trace, at } = wayOf(rows, found, true, (place) => childAt(act, place));
+    const { trace, at } = pathToViolation(rows, found, true, (place) => childAt(act, place));
     expect(new Set(trace.map(({ composite }) => composite))).toEqual(new Set(['C', 'C#2']));
     const cut = trace.slice(0, at + 1);
     const last = cut.at(-1)?.composite;

@@ -9,7 +9,7 @@ import { Fixpoint } from '../../../sims/prover/fixpoint.ts';
 import { Moves } from '../../../sims/prover/moves.ts';
 import type { Claim, Problem, Ranking, Rankings, View } from '../../../sims/prover/problem.ts';
 import { rankingsOf } from '../../../sims/prover/ranking.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { problemsOf } from '../../../sims/systems/composite/proved/provable.ts';
 import { allowing, invariantOf, named } from './proofs.ts';
 

@@ -5,17 +5,17 @@ import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../../runs/inputs/examples.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
-import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../sims/model-checker/rows.ts';
-import { exploring } from '../../../sims/model-checker/search.ts';
+import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
+import { exploring } from '../../../sims/model-checker/search/search.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
-import { plainAct } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo } from '../../../sims/systems/composite/proved/faults.ts';
 import { everyKindOf, problemsOf } from '../../../sims/systems/composite/proved/provable.ts';
-import { delegationAssembly } from '../../../sims/systems/delegation/assembly.ts';
-import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/bounds.ts';
+import { delegationAssembly } from '../../../sims/systems/delegation/model-checked/assembly.ts';
+import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/model-checked/bounds.ts';
 import { provableGate } from '../../../sims/systems/delegation/provable.ts';
 import { draftOf } from '../../drafts/verdicts.ts';
 import { fullRows } from '../../level.ts';
@@ -26,7 +26,7 @@ import { allowing, invariantOf, named } from './proofs.ts';
 function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): number {
   const { moves, views } = invariantOf({ ...problem, claims: [] });
   const ours = moves.reactions;
-  const rows = new Rows(
+  const rows = new StateSpace(
     { ...concrete, ...(ours.assembly.observer && { observer: ours.assembly.observer }) },
     { deadMessages },
   );
@@ -36,7 +36,7 @@ function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): n
     for (let child = 1; child < state.length; child++)
       pairs.add((state[0] as number) * 2 ** 24 + (state[child] as number));
   };
-  expect(finished(exploring(rows, { ...BOUNDLESS, symmetry: true, visit })).ended).toBe('complete');
+  expect(finished(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, visit })).ended).toBe('complete');
   expect(pairs.size).toBeGreaterThan(50);
   const state = (role: 'head' | 'leg' | 'child' | 'log' | 'operator', number: number) =>
     ours[role]?.keys.indexOf(theirs[role]?.keys[number] as string) ?? 0;

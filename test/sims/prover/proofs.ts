@@ -7,13 +7,13 @@ import { Fixpoint } from '../../../sims/prover/fixpoint.ts';
 import { Moves } from '../../../sims/prover/moves.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
-import { allowedFrom } from '../../../sims/systems/composite/model-checked/allowances.ts';
-import { CALM, type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { allowedFrom } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 
 export const named = (name: string): Draft => orThrow(name, parseDraft(name));
 
 export const allowing = (faults: string, logAccess: CompositeBounds['logAccess'] = 'atomic'): CompositeBounds => ({
-  ...CALM,
+  ...FAULT_FREE,
   ...orThrow(faults, allowedFrom(faults)),
   logAccess,
 });

@@ -13,13 +13,13 @@ import { property } from '../../../properties/registry.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
 import { taskExample } from '../../../runs/inputs/examples.ts';
-import { closing } from '../../../sims/model-checker/closure.ts';
-import { BOUNDLESS } from '../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../sims/model-checker/rows.ts';
-import { exploring } from '../../../sims/model-checker/search.ts';
+import { checkingClosure } from '../../../sims/model-checker/liveness/closure.ts';
+import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
+import { exploring } from '../../../sims/model-checker/search/search.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { Campaign } from '../../../sims/run/campaign.ts';
-import { plainAct, searchableComposite } from '../../../sims/systems/composite/model-checked/scene.ts';
+import { plainAct, searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { defaultFaults } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
@@ -37,15 +37,15 @@ function refutedOf(draft: Draft): readonly string[] {
   const searched = (children: number) => searchableComposite(draft, plainAct(children), allowing('usual,refusal'));
   const safety = ['T1', 'NoSplit', ...UNCOUNTED.flat()].map(property).filter((each) => isRequired(each, draft));
   const { violated } = finished(
-    exploring(new Rows(searched(2).assembly(safety), { deadMessages: true }), {
-      ...BOUNDLESS,
+    exploring(new StateSpace(searched(2).assembly(safety), { deadMessages: true }), {
+      ...PLAIN_SEARCH,
       symmetry: true,
       mostStates: 5_000,
     }),
   );
   const staysOpen =
     isRequired(property('T2'), draft) &&
-    finished(closing([searched(1)], property('T2'), 10_000)).verdict === 'violated';
+    finished(checkingClosure([searched(1)], property('T2'), 10_000)).verdict === 'violated';
   return [...simulated(draft, 1_000).violated, ...violated.map(({ id }) => id), ...(staysOpen ? ['T2'] : [])];
 }
 

@@ -22,13 +22,13 @@ import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
 import { SECOND } from '../../../composite/engine-letters.ts';
 import type {
-  Asked,
   Assembly,
+  ChildKind,
   Count,
   Fact,
-  Kind,
+  LogEvent,
+  MachineRole,
   Outcome,
-  Place,
   Spontaneous,
 } from '../../../model-checker/assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
@@ -72,7 +72,11 @@ export function compositeAssembly(
 }
 
 /** How the parties meet, and what may go wrong; the open engine follows the same rules. */
-export function compositeRules(draft: Draft, act: Act, bounds: CompositeBounds): Omit<Assembly, Place | 'observer'> {
+export function compositeRules(
+  draft: Draft,
+  act: Act,
+  bounds: CompositeBounds,
+): Omit<Assembly, MachineRole | 'observer'> {
   const { rules } = draft;
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
   const folds = foldsIn(draft, joinRule);
@@ -162,10 +166,10 @@ export function tellsRetriesApart({ rules, written, open }: Draft): boolean {
 /**
  * Two composites are two lists of children under one id at the same sinks: the more they share, the more can go wrong.
  */
-function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBounds): readonly Kind[] {
+function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBounds): readonly ChildKind[] {
   const mistakes = composites === 2 && draft.rules.decisionFor === 'whatever_is_pending';
   const preparing = children.filter((child) => groupOf(child) === 'preparing').length;
-  const first = children.map((child, sink): Kind => {
+  const first = children.map((child, sink): ChildKind => {
     const start = startOfChild(draft, sink, preparing);
     return {
       group: groupOf(child),
@@ -174,7 +178,7 @@ function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBound
       ...(start === 0 ? {} : { start }),
     };
   });
-  return composites === 1 ? first : [...first, ...first.map((kind): Kind => ({ ...kind, composite: 1 }))];
+  return composites === 1 ? first : [...first, ...first.map((kind): ChildKind => ({ ...kind, composite: 1 }))];
 }
 
 /** CEF-LOG-08: without a log, the coordinator's own journal replaces it, and children cannot ask it. */
@@ -191,7 +195,7 @@ function outcomesOf(
   ];
 }
 
-function nodes(name: string, replica: boolean): readonly Asked[] {
+function nodes(name: string, replica: boolean): readonly LogEvent[] {
   const primary = { event: type(name) };
   return replica ? [primary, { event: type(`${name}.replica`) }] : [primary];
 }

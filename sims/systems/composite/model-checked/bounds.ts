@@ -30,7 +30,7 @@ export interface CompositeBounds extends MishapLimits {
 const NEVER: Limits = { number: 0, switch: false, replies: 'none' };
 
 /** No faults; only the order of events varies. */
-export const CALM: CompositeBounds = {
+export const FAULT_FREE: CompositeBounds = {
   logAccess: 'atomic',
   composites: 1,
   ...(Object.fromEntries(EXPLORED.map(({ bound }) => [bound.limits, NEVER[bound.kind]])) as unknown as MishapLimits),
@@ -39,7 +39,7 @@ export const CALM: CompositeBounds = {
 
 /** The bounds that are not zero, in words and in a fixed order. */
 export function namedBounds(bounds: CompositeBounds): readonly { readonly name: string; readonly value: string }[] {
-  return Object.keys(CALM).flatMap((key) => {
+  return Object.keys(FAULT_FREE).flatMap((key) => {
     const value = bounds[key as keyof CompositeBounds];
     if (key === 'composites' && value === 1) return [];
     if (key !== 'logAccess' && (value === 0 || value === false || value === 'none')) return [];

@@ -6,10 +6,10 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf, resized } from '../../../composite/act.ts';
-import { BOUNDLESS } from '../../../model-checker/explored.ts';
-import { type Reductions, Rows } from '../../../model-checker/rows.ts';
-import { exploring } from '../../../model-checker/search.ts';
+import { PLAIN_SEARCH } from '../../../model-checker/search/options.ts';
+import { exploring } from '../../../model-checker/search/search.ts';
 import type { Slices } from '../../../model-checker/slices.ts';
+import { type Reductions, StateSpace } from '../../../model-checker/successors/state-space.ts';
 import { compositeAssembly } from './assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 
@@ -44,8 +44,8 @@ export function* tooLarge(
     [3, []],
     [2, properties],
   ] as const) {
-    const rows = new Rows(compositeAssembly(draft, resized(act, children), bounds, judged), options);
-    const explored = yield* exploring(rows, { ...BOUNDLESS, symmetry: options.symmetry, mostStates: MOST });
+    const rows = new StateSpace(compositeAssembly(draft, resized(act, children), bounds, judged), options);
+    const explored = yield* exploring(rows, { ...PLAIN_SEARCH, symmetry: options.symmetry, mostStates: MOST });
     if (explored.ended === 'interrupted') return undefined;
     sizes.push(explored.states);
   }

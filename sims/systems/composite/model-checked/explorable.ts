@@ -5,11 +5,11 @@ import { type Parsed, parsed } from '../../../../model/input.ts';
 import { judgementFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, actSchema } from '../../../composite/act.ts';
-import type { Explorable } from '../../../model-checker/explorable.ts';
+import type { Explorable } from '../../../model-checker/explorer/explorable.ts';
 import { isRequired } from '../required.ts';
-import { allowedFrom, allowedText } from './allowances.ts';
-import { CALM, type CompositeBounds } from './bounds.ts';
-import { compositeScene } from './good-end.ts';
+import { allowedFrom, allowedText } from './allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
+import { compositeContext } from './context.ts';
 
 export const compositeSettingSchema = z.strictObject({
   act: actSchema,
@@ -28,7 +28,7 @@ export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBou
     },
     subject: act.compositeId,
     setting: { act, allow: allowedText(bounds), logAccess: bounds.logAccess },
-    scene: compositeScene(draft, act, bounds),
+    scene: compositeContext(draft, act, bounds),
   };
 }
 
@@ -37,5 +37,5 @@ export function compositeBounds({
   logAccess,
 }: Omit<z.infer<typeof compositeSettingSchema>, 'act'>): Parsed<CompositeBounds> {
   const allowed = allowedFrom(allow);
-  return allowed.ok ? parsed({ ...CALM, ...allowed.value, logAccess }) : allowed;
+  return allowed.ok ? parsed({ ...FAULT_FREE, ...allowed.value, logAccess }) : allowed;
 }

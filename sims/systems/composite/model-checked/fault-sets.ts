@@ -1,6 +1,6 @@
 /** The combinations of some faults. A search of all faults together is often too large, and these are searched in its place. */
-import { allowedFrom, allowedText } from './allowances.ts';
-import { CALM, type CompositeBounds } from './bounds.ts';
+import { allowedFrom, allowedText } from './allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 function subsetsOf<Item>(items: readonly Item[], size: number): readonly (readonly Item[])[] {
   if (size === 0) return [[]];
@@ -12,6 +12,6 @@ export function faultSets(bounds: CompositeBounds, size: number): readonly Compo
   const faults = allowedText(bounds).split(',');
   return subsetsOf(faults, size).flatMap((chosen) => {
     const allowed = allowedFrom(chosen.join());
-    return allowed.ok ? [{ ...CALM, ...allowed.value }] : [];
+    return allowed.ok ? [{ ...FAULT_FREE, ...allowed.value }] : [];
   });
 }

@@ -3,7 +3,7 @@
  * needs. Missing rows need a clock (M-15, M-16), the end of a run with a coordinator (M-52), or no schedule at all.
  */
 
-import { CALM, type CompositeBounds } from './bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 export interface ExploredMutant {
   readonly id: `M-${string}`;
@@ -71,5 +71,5 @@ export const EXPLORED_MUTANTS: readonly ExploredMutant[] = [
 ];
 
 export function boundsOf({ bounds }: ExploredMutant): CompositeBounds {
-  return { ...CALM, ...bounds };
+  return { ...FAULT_FREE, ...bounds };
 }

@@ -3,9 +3,9 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
-import { noReturnIn } from '../../../model-checker/no-return.ts';
+import { noReturnIn } from '../../../model-checker/no-return/point-of-no-return.ts';
 import type { NoReturn } from '../../../run/no-return.ts';
-import { compositeScene } from './good-end.ts';
+import { compositeContext } from './context.ts';
 import { asExploration } from './simulated-run.ts';
 
 const MOST_CHILDREN = 4;
@@ -20,7 +20,7 @@ export function compositeNoReturn(draft: Draft, act: Act, scenario: Scenario, tr
     return { unknown: `it is searched for with up to ${MOST_CHILDREN} children, and this schedule has ${length}` };
   const explored = asExploration(draft, act, scenario, trace);
   const find = (replica: boolean) =>
-    noReturnIn(compositeScene(draft, explored.act, { ...explored.bounds, replica }), explored.trace, LIMITS);
+    noReturnIn(compositeContext(draft, explored.act, { ...explored.bounds, replica }), explored.trace, LIMITS);
   const found = find(false);
   /** No observation says which node of the log has answered. */
   return 'unknown' in found && scenario.faults.replica > 0 ? find(true) : found;

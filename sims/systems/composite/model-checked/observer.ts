@@ -13,11 +13,11 @@ import { EngineLetters, SECOND } from '../../../composite/engine-letters.ts';
 import type { Heard, Observer, Said } from '../../../model-checker/observer.ts';
 
 /** TB needs a clock, and liveness depends on cycles, not on single steps. */
-export function isJudgedByStep({ id, kind }: Property): boolean {
+export function isStepProperty({ id, kind }: Property): boolean {
   return kind === 'safety' && id !== 'TB';
 }
 
-export const BY_STEP = PROPERTIES.filter(isJudgedByStep);
+export const STEP_PROPERTIES = PROPERTIES.filter(isStepProperty);
 
 /** A received decision must have been sent before, so this adds the sending. */
 const sentBefore = (received: Observation & { readonly type: 'decision.received' }): Observation =>

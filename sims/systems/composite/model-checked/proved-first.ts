@@ -10,7 +10,7 @@ import { Attempt } from '../../../prover/attempt.ts';
 import { eachUpTo } from '../proved/faults.ts';
 import { problemsOf } from '../proved/provable.ts';
 import type { CompositeBounds } from './bounds.ts';
-import { countSpecialChildren, faultsOfAllScenes, smaller } from './small-closure.ts';
+import { countSpecialChildren, faultsOfSmallSettings, smaller } from './small-closure.ts';
 
 /** The memories of these monitors multiply the states of a search. Theorem 1, NoSplit and NO-TIMEOUT-RELEASE are always searched. */
 const COSTLY_MONITORS: readonly PropertyId[] = ['I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
@@ -46,6 +46,6 @@ export function* provingClosure(draft: Draft, act: Act): Slices<boolean> {
   if (countPreparing(act) <= special) return false;
   const sizes = special === 0 ? [2] : [special + 1, special];
   const acts = sizes.map((size) => smaller(act, size));
-  const proved = yield* provedAmong(['T2'], draft, acts, faultsOfAllScenes(draft));
+  const proved = yield* provedAmong(['T2'], draft, acts, faultsOfSmallSettings(draft));
   return proved.includes('T2');
 }

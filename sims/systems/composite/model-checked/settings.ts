@@ -3,8 +3,8 @@
  * is small, so all of them together cost less than one search in which everything may happen.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { allowedNames, allowedText } from './allowances.ts';
-import { CALM, type CompositeBounds } from './bounds.ts';
+import { allowedNames, allowedText } from './allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 export interface Setting {
   readonly name: string;
@@ -52,7 +52,7 @@ export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds |
   const hasOtherShape = ({ bounds, children }: Setting): boolean =>
     (bounds.composites ?? bounds.logAccess ?? children) !== undefined;
   const isAllowed = ({ bounds }: Setting): boolean =>
-    allowedNames({ ...CALM, ...bounds }).every((name) => allowedNames(allowed).includes(name));
+    allowedNames({ ...FAULT_FREE, ...bounds }).every((name) => allowedNames(allowed).includes(name));
   const beside = settingsFor(drafts, undefined).filter(hasOtherShape).filter(isAllowed);
   return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...beside];
 }

@@ -5,7 +5,7 @@ import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
 import { SECOND } from '../../../composite/engine-letters.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
-import { CALM, type CompositeBounds } from './bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 const ROGUE_ACTS = 4;
 
@@ -54,7 +54,7 @@ function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Sc
   const isRefused = trace.some(({ type }) => REFUSALS.has(type));
   const promised = new Set(trace.filter(({ type }) => type === 'prepared').map(({ party }) => party));
   return {
-    ...CALM,
+    ...FAULT_FREE,
     logAccess: logAccess === 'split' ? 'split' : 'late',
     coordinatorCrashes: crashes('coordinator'),
     childCrashes: crashes('child'),

@@ -6,12 +6,12 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
-import { type Closure, closing } from '../../../model-checker/closure.ts';
+import { type Closure, checkingClosure } from '../../../model-checker/liveness/closure.ts';
 import type { Slices } from '../../../model-checker/slices.ts';
 import { fairnessOf } from '../fairness.ts';
-import { CALM, type CompositeBounds } from './bounds.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { faultSets } from './fault-sets.ts';
-import { searchableComposite } from './scene.ts';
+import { searchableComposite } from './searchable.ts';
 
 const COMMON = { lostReplies: 'of writes', refusals: true } as const;
 
@@ -31,8 +31,8 @@ const MOST_STATES = 60_000;
 const scenesText = (children: number): string =>
   `in small composites of at most ${children} children that can prepare, with a crash, an outage, a lost message and refusals`;
 
-export const SMALL_SCENES = scenesText(2);
-export const smallScenesText = (draft: Draft, act: Act): string =>
+export const SMALL_SETTINGS_TEXT = scenesText(2);
+export const smallSettingsText = (draft: Draft, act: Act): string =>
   scenesText(Math.max(2, Math.min(countSpecialChildren(draft) + 1, act.children.length)));
 
 /** The first children that can prepare, and one child of each other kind. */
@@ -63,27 +63,27 @@ function scenesOf(draft: Draft): typeof SCENES {
 }
 
 /** What a proof must cover in order to replace the scenes. */
-export const faultsOfAllScenes = (draft: Draft): CompositeBounds =>
-  Object.assign({ ...CALM }, ...scenesOf(draft).map(({ bounds }) => bounds));
+export const faultsOfSmallSettings = (draft: Draft): CompositeBounds =>
+  Object.assign({ ...FAULT_FREE }, ...scenesOf(draft).map(({ bounds }) => bounds));
 
 /** Ends with the first scene that does not close. */
-export function closingSmall(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
+export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
   const scenes = scenesOf(draft).map(({ children, bounds }) =>
-    searchableComposite(draft, smaller(act, children), { ...CALM, ...bounds }),
+    searchableComposite(draft, smaller(act, children), { ...FAULT_FREE, ...bounds }),
   );
-  return closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
+  return checkingClosure(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
 }
 
 /**
  * In place of a proof that has failed. That proof combines a lost message with every other fault, and the scenes do so only for a lone
  * child. A further search that is too large leaves the verdict of the scenes as it is.
  */
-export function* closingWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
-  const small = yield* closingSmall(draft, act, mostStates);
+export function* checkingClosureWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
+  const small = yield* checkingSmallSettings(draft, act, mostStates);
   const twoChildren = smaller(act, 2);
   if (small.verdict !== 'held' || twoChildren.children.length < 2) return small;
-  const withLoss = faultSets(faultsOfAllScenes(draft), 2).filter(({ losses }) => losses > 0);
+  const withLoss = faultSets(faultsOfSmallSettings(draft), 2).filter(({ losses }) => losses > 0);
   const scenes = withLoss.map((bounds) => searchableComposite(draft, twoChildren, bounds));
-  const further = yield* closing(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
+  const further = yield* checkingClosure(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
   return further.verdict === 'violated' ? further : small;
 }

@@ -8,14 +8,14 @@ import type { Property } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../../properties/results/result.ts';
 import type { Act } from '../../../composite/act.ts';
-import type { Closure, ClosureScope } from '../../../model-checker/closure.ts';
-import type { Explored } from '../../../model-checker/explored.ts';
-import type { Fairness } from '../../../model-checker/liveness.ts';
+import type { Closure, ClosureScope } from '../../../model-checker/liveness/closure.ts';
+import type { Fairness } from '../../../model-checker/liveness/fair-cycles.ts';
+import type { SearchResult } from '../../../model-checker/search/options.ts';
 import { NO_CLOSURE, verdictOf, whyOpen } from '../../../model-checker/verification.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
 import type { CompositeBounds } from './bounds.ts';
-import { isJudgedByStep } from './observer.ts';
-import { missingBound } from './occasions.ts';
+import { missingBound } from './needed-faults.ts';
+import { isStepProperty } from './observer.ts';
 import type { SeenInRuns } from './seeded-runs.ts';
 
 const NOT_JUDGED_BY_STEP: Readonly<Record<'TB' | 'liveness', string>> = {
@@ -48,7 +48,7 @@ export function judged(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
-  explored: Explored,
+  explored: SearchResult,
   closure: Closure | undefined,
   scope: ClosureScope,
 ): ExploredProperty {
@@ -62,7 +62,7 @@ export function judged(
     const verdict = closure.verdict === 'held' && explored.ended !== 'complete' ? 'not judged' : closure.verdict;
     return { property: id, required: excuse === null, excuse: excuse ?? whyOpen(closure), verdict };
   }
-  if (!isJudgedByStep(each)) {
+  if (!isStepProperty(each)) {
     const leftOut = id === 'T2' && scope.kind === 'left out' ? NO_CLOSURE : undefined;
     const excuse = !isRequired(each, draft)
       ? whyNotClaimed(each, draft)

@@ -12,28 +12,33 @@ import { PROPERTIES, property } from '../../../../properties/registry.ts';
 import type { VerificationResult } from '../../../../properties/results/result.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Searchable } from '../../../model-checker/assembly.ts';
-import { type Closure, type ClosureScope, closing, closureWords } from '../../../model-checker/closure.ts';
-import { type Way, wayOf } from '../../../model-checker/counterexample.ts';
-import { coverageOf } from '../../../model-checker/coverage.ts';
-import { type Explored, LARGE_LEVEL, type SearchOptions } from '../../../model-checker/explored.ts';
-import { type Reductions, Rows } from '../../../model-checker/rows.ts';
-import { sampledFailure } from '../../../model-checker/sampled-failure.ts';
-import { exploring } from '../../../model-checker/search.ts';
+import { type Path, pathToViolation } from '../../../model-checker/counterexamples/path.ts';
+import { sampledFailure } from '../../../model-checker/counterexamples/sampled-failure.ts';
+import {
+  type Closure,
+  type ClosureScope,
+  checkingClosure,
+  closureWords,
+} from '../../../model-checker/liveness/closure.ts';
+import { coverageOf } from '../../../model-checker/search/coverage.ts';
+import { LARGE_LEVEL, type SearchOptions, type SearchResult } from '../../../model-checker/search/options.ts';
+import { exploring } from '../../../model-checker/search/search.ts';
 import { counting, type Slices } from '../../../model-checker/slices.ts';
-import { failuresOfClosure, searchResult, shortestWays } from '../../../model-checker/verification.ts';
-import { failureOf, type Verified } from '../../../model-checker/verified.ts';
+import { type Reductions, StateSpace } from '../../../model-checker/successors/state-space.ts';
+import { failuresOfClosure, findingShortestPaths, searchResult } from '../../../model-checker/verification.ts';
+import { failureOf, type Verified } from '../../../model-checker/verification-result.ts';
 import { fairnessOf } from '../fairness.ts';
 import { isLeftOut, isRequired } from '../required.ts';
 import { CompositeSystem } from '../system.ts';
-import { allowedNames } from './allowances.ts';
+import { allowedNames } from './allow-option.ts';
+import { blindSpots } from './blind-spots.ts';
 import { type CompositeBounds, namedBounds } from './bounds.ts';
 import { type Estimate, tooLarge } from './estimate.ts';
-import { BY_STEP } from './observer.ts';
+import { STEP_PROPERTIES } from './observer.ts';
 import { provingClosure, provingCostlyMonitors } from './proved-first.ts';
-import { searchableComposite } from './scene.ts';
+import { searchableComposite } from './searchable.ts';
 import { inSeededRuns } from './seeded-runs.ts';
-import { closingSmall, closingWithoutProof, smallScenesText } from './small-closure.ts';
-import { unseen } from './unseen.ts';
+import { checkingClosureWithoutProof, checkingSmallSettings, smallSettingsText } from './small-closure.ts';
 import { judged, judgedBeside, withoutOccasion } from './verdicts.ts';
 
 export interface VerificationOptions extends Reductions, Pick<SearchOptions, 'order' | 'symmetry' | 'packed'> {
@@ -70,8 +75,8 @@ export function* verifying(
   /** A draft that fails a seeded run is searched only until its violations are found, so proofs would save little. */
   const triesProofs = options.searchAlone !== true && inRuns.violated.size === 0;
   const provedMonitors = triesProofs ? yield* provingCostlyMonitors(draft, act, bounds) : [];
-  const monitors = BY_STEP.filter(({ id }) => !provedMonitors.includes(id));
-  const rows = new Rows(searched.assembly(monitors), options);
+  const monitors = STEP_PROPERTIES.filter(({ id }) => !provedMonitors.includes(id));
+  const rows = new StateSpace(searched.assembly(monitors), options);
   const estimate = yield* tooLarge(draft, act, bounds, monitors, options);
   /** A search that cannot fit is not started: the result has one state and the reason. */
   const mostStates = estimate === undefined ? options.mostStates : 0;
@@ -81,7 +86,7 @@ export function* verifying(
   const groupedFrom = inRuns.runs > 0 && inRuns.violated.size === 0 ? LARGE_LEVEL : undefined;
   const all = yield* exploring(rows, { ...options, mostStates, never: [], ample, groupedFrom });
   const violated = all.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft));
-  const explored: Explored = { ...all, violated, exercised: [...all.exercised, ...provedMonitors] };
+  const explored: SearchResult = { ...all, violated, exercised: [...all.exercised, ...provedMonitors] };
   const ways = yield* waysOf(searched, monitors, options, rows, explored);
   const closed = yield* closureOf(draft, act, bounds, options, explored);
   const judgedDraft = { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) };
@@ -103,14 +108,14 @@ export function* verifying(
         scope: options.closure,
         isComplete: explored.ended === 'complete',
       }),
-      unseen(draft, act, bounds, options.closure.kind !== 'left out'),
+      blindSpots(draft, act, bounds, options.closure.kind !== 'left out'),
     ),
   );
   const isClosureProved = closed === PROVED_CLOSURE;
   const isHeld = (id: PropertyId): boolean =>
     properties.some((each) => each.property === id && each.verdict === 'held');
   const proved = [...(isClosureProved ? ['T2'] : []), ...provedMonitors].filter(isHeld);
-  const closureScope = options.closure.kind === 'small' ? smallScenesText(draft, act) : 'within the same bounds';
+  const closureScope = options.closure.kind === 'small' ? smallSettingsText(draft, act) : 'within the same bounds';
   const result: VerificationResult = {
     draft: draft.name,
     composite: act.compositeId,
@@ -153,19 +158,19 @@ function* closureOf(
   act: Act,
   bounds: CompositeBounds,
   { closure, mostGraphStates, mostStates, searchAlone }: VerificationOptions,
-  { ended }: Explored,
+  { ended }: SearchResult,
 ): Slices<Closure | undefined> {
   if (closure.kind === 'left out' || ended === 'interrupted') return undefined;
   if (closure.kind === 'small') {
     if (!isRequired(property('T2'), draft)) return undefined;
     /** After an incomplete search nothing passes, so only a counterexample could count. */
-    if (searchAlone === true || ended !== 'complete') return yield* closingSmall(draft, act, mostStates);
+    if (searchAlone === true || ended !== 'complete') return yield* checkingSmallSettings(draft, act, mostStates);
     if (yield* provingClosure(draft, act)) return PROVED_CLOSURE;
     const isProvable = draft.switches.profile === 'strict';
-    return yield* (isProvable ? closingWithoutProof : closingSmall)(draft, act, mostStates);
+    return yield* (isProvable ? checkingClosureWithoutProof : checkingSmallSettings)(draft, act, mostStates);
   }
   const limit = Math.min(mostGraphStates, mostStates);
-  return yield* closing(
+  return yield* checkingClosure(
     [searchableComposite(draft, act, bounds)],
     property('T2'),
     limit,
@@ -178,14 +183,20 @@ function* waysOf(
   searched: Searchable,
   monitors: readonly Property[],
   options: VerificationOptions,
-  rows: Rows,
-  { violated, ended }: Explored,
-): Slices<ReadonlyMap<string, Way>> {
-  const ways = new Map(violated.map((found) => [found.id, wayOf(rows, found, options.symmetry, searched.nameOf)]));
+  rows: StateSpace,
+  { violated, ended }: SearchResult,
+): Slices<ReadonlyMap<string, Path>> {
+  const ways = new Map(
+    violated.map((found) => [found.id, pathToViolation(rows, found, options.symmetry, searched.nameOf)]),
+  );
   if (options.order === 'registry steps' || ended === 'interrupted') return ways;
   /** A search that did not end breadth first would not end in this order either. */
   const mostStates = ended === 'ample' ? AMPLE_STATES : options.mostStates;
-  const shortest = yield* shortestWays(searched, monitors, [...ways.keys()], { ...options, mostStates, never: [] });
+  const shortest = yield* findingShortestPaths(searched, monitors, [...ways.keys()], {
+    ...options,
+    mostStates,
+    never: [],
+  });
   for (const [{ id }, way] of shortest) if (way.length < (ways.get(id)?.length ?? Infinity)) ways.set(id, way);
   return ways;
 }

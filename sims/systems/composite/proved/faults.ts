@@ -2,8 +2,8 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines } from '../../../../model/composite/machines.ts';
 import { EXPLORED } from '../../../composite/mishaps.ts';
-import { allowedFrom, allowedText, boundFrom } from '../model-checked/allowances.ts';
-import { CALM, type CompositeBounds } from '../model-checked/bounds.ts';
+import { allowedFrom, allowedText, boundFrom } from '../model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
 
 export const BUDGETS = EXPLORED.filter(({ bound }) => bound.kind === 'number').map(({ bound }) => bound.limits);
 
@@ -14,12 +14,16 @@ export const eachUpTo = (bounds: CompositeBounds, most: number): CompositeBounds
 });
 
 /** A second coordinator squares the number of views, so it is no part of this. */
-const EVERY_FAULT: CompositeBounds = Object.assign({ ...CALM }, ...EXPLORED.map((row) => boundFrom(row, undefined)), {
-  secondCoordinator: false,
-});
+const EVERY_FAULT: CompositeBounds = Object.assign(
+  { ...FAULT_FREE },
+  ...EXPLORED.map((row) => boundFrom(row, undefined)),
+  {
+    secondCoordinator: false,
+  },
+);
 
 const usual = allowedFrom('usual');
-export const USUAL: CompositeBounds = { ...CALM, ...(usual.ok && usual.value) };
+export const USUAL: CompositeBounds = { ...FAULT_FREE, ...(usual.ok && usual.value) };
 
 export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['logAccess']): readonly CompositeBounds[] {
   const all: readonly CompositeBounds[] =

@@ -5,7 +5,7 @@ import { tunedExploration } from '../../../../bin/commands/explore/exploration.t
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
 import type { ExploredPlace } from '../../../../properties/results/exploration.ts';
 import { systemNamed } from '../../../../runs/kinds/engines.ts';
-import { CALM } from '../../../../sims/systems/composite/model-checked/bounds.ts';
+import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { compositeExplorable } from '../../../../sims/systems/composite/model-checked/explorable.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 import { draftNamed } from '../../../sims/act-fixture.ts';
@@ -15,7 +15,7 @@ const server = new ExplorationServer({ port: 0, assets: ASSETS, named: systemNam
 let address = '';
 
 beforeAll(async () => {
-  const bounds = { ...CALM, logAccess: 'late', impatience: 2 } as const;
+  const bounds = { ...FAULT_FREE, logAccess: 'late', impatience: 2 } as const;
   server.add(tunedExploration(compositeExplorable(draftNamed('reference+M-20'), actOf(2), bounds)));
   address = await server.start();
 });

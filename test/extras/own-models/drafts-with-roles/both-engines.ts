@@ -5,8 +5,8 @@ import { searching } from '../../../../extras/own-models/drafts-with-roles/searc
 import { type Draft, parseDraft } from '../../../../model/composite/draft.ts';
 import { exploreScene } from '../../../../runs/authors/scenes.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
-import { CALM, type CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../../sims/systems/composite/model-checked/scene.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 
 /** Some wrong drafts have many times the states of the reference. */
 const MOST_STATES = 3_000_000;
@@ -27,7 +27,11 @@ function onOpenEngine(draft: Draft, bounds: CompositeBounds, mode: 'search' | 'e
 }
 
 /** The open engine gives an access that may fail a step of its own, so both are asked for that. */
-const boundsOf = (faults: Partial<CompositeBounds>): CompositeBounds => ({ ...CALM, logAccess: 'late', ...faults });
+const boundsOf = (faults: Partial<CompositeBounds>): CompositeBounds => ({
+  ...FAULT_FREE,
+  logAccess: 'late',
+  ...faults,
+});
 
 /** Returns the properties that both find violated. */
 export function expectSameVerdicts(draft: Draft, faults: Partial<CompositeBounds>, optional = 0): readonly string[] {

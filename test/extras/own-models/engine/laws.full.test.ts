@@ -7,10 +7,10 @@ import { Search } from '../../../../extras/own-models/engine/search.ts';
 import { Space } from '../../../../extras/own-models/engine/space.ts';
 import { protocolAssembly } from '../../../../extras/own-models/protocol/assembly.ts';
 import { always, eventually, messages } from '../../../../index.ts';
-import { BOUNDLESS } from '../../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../../sims/model-checker/rows.ts';
-import { explore } from '../../../../sims/model-checker/search.ts';
+import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../../sims/model-checker/search/search.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
+import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
 import { HASTY, systemOf as protocolOf, TWO_PHASE_COMMIT } from '../protocol/fixture.ts';
 import { simulated, systemOf, UNLIMITED, verdictsOf } from './fixture.ts';
@@ -112,7 +112,7 @@ test.each([TWO_PHASE_COMMIT, HASTY])(
   'a protocol has the same states and violations on both explorers',
   (definition) => {
     const system = protocolOf(definition);
-    const theirs = explore(new Rows(protocolAssembly(system.sent.protocol, 3, system.properties)), BOUNDLESS);
+    const theirs = explore(new StateSpace(protocolAssembly(system.sent.protocol, 3, system.properties)), PLAIN_SEARCH);
     const space = new Space(system.compiled({ participants: 3 }), { isExact: false, symmetry: false });
     const ours = finished(new Search(space, UNLIMITED).run());
     expect(ours.visited.size).toBe(theirs.states);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../extras/sagas/model/mutations.ts';
 import { NO_MISHAPS, SAGA_BOUNDS, type SagaBounds } from '../../../../extras/sagas/system/bounds.ts';
 import { verifyingSaga } from '../../../../extras/sagas/system/verification.ts';
-import type { Verified } from '../../../../sims/model-checker/verified.ts';
+import type { Verified } from '../../../../sims/model-checker/verification-result.ts';
 import { sampleOf } from '../../../search.ts';
 import { planOf, sagaDraft } from './fixture.ts';
 

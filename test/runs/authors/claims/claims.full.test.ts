@@ -8,8 +8,8 @@ import { SAGA_THEOREMS } from '../../../../properties/theorems.ts';
 import { CHANGED, specialisedSearch } from '../../../../runs/authors/claims/search.ts';
 import { compositeStages, type FamilyComparison, familyStages } from '../../../../runs/authors/comparison.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
-import { CALM } from '../../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../../sims/systems/composite/model-checked/scene.ts';
+import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL } from '../../../../sims/systems/composite/proved/faults.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 
@@ -65,7 +65,7 @@ test('if the baseline breaks Theorem 1, both of its lines say so', async () => {
   const onAnswer = () => {
     isAnswered = true;
   };
-  const options = { ...OPTIONS, allowed: CALM, onAnswer, stop: () => isAnswered };
+  const options = { ...OPTIONS, allowed: FAULT_FREE, onAnswer, stop: () => isAnswered };
   const claims = await compositeStages(NO_RUNNER, [draft, draft], options).claims();
   const broken = { verdict: 'broken', inBaseline: true };
   expect(claims.filter(({ property }) => property === 'T1')).toMatchObject([broken, broken]);
@@ -74,7 +74,7 @@ test('if the baseline breaks Theorem 1, both of its lines say so', async () => {
 test('a run shows what each draft does about the same answer of the log', async () => {
   const changed = draftFrom('reference+post-when-abort-loses');
   const sides = [new CompositeSystem(REFERENCE), new CompositeSystem(changed)] as const;
-  const setting = { name: 'calm', judgedBy: 'steps', act: plainAct(2), bounds: CALM } as const;
+  const setting = { name: 'calm', judgedBy: 'steps', act: plainAct(2), bounds: FAULT_FREE } as const;
   const { violations } = await specialisedSearch(sides, setting, OPTIONS).run(CHANGED, ['T1']);
   const { schedule, parting } = violations[0]?.run ?? expect.unreachable();
   const common = parting?.common ?? 0;

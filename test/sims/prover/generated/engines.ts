@@ -5,18 +5,18 @@ import { property } from '../../../../properties/registry.ts';
 import { InputError } from '../../../../runs/input-error.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
-import { closing } from '../../../../sims/model-checker/closure.ts';
-import { BOUNDLESS } from '../../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../../sims/model-checker/rows.ts';
-import { exploring } from '../../../../sims/model-checker/search.ts';
+import { checkingClosure } from '../../../../sims/model-checker/liveness/closure.ts';
+import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
+import { exploring } from '../../../../sims/model-checker/search/search.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
+import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { proving } from '../../../../sims/prover/proving.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign.ts';
 import { cutAt } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrink.ts';
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
-import { BY_STEP } from '../../../../sims/systems/composite/model-checked/observer.ts';
-import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/scene.ts';
+import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
+import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { asExploration } from '../../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
 import { scenariosWithin } from '../../../../sims/systems/composite/proved/scenarios.ts';
@@ -42,16 +42,16 @@ type Verdicts = ReadonlyMap<string, 'held' | 'violated'>;
 /** A property is absent if the search was too large to decide it. */
 function searched(draft: Draft, act: Act, bounds: CompositeBounds, ids: readonly string[]): Verdicts {
   const searchable = searchableComposite(draft, act, bounds);
-  const safety = BY_STEP.filter(({ id }) => ids.includes(id));
+  const safety = STEP_PROPERTIES.filter(({ id }) => ids.includes(id));
   const verdicts = new Map<string, 'held' | 'violated'>();
   if (safety.length > 0) {
-    const rows = new Rows(searchable.assembly(safety), { deadMessages: true });
-    const { violated, ended } = finished(exploring(rows, { ...BOUNDLESS, symmetry: true, mostStates: MOST_STATES }));
+    const rows = new StateSpace(searchable.assembly(safety), { deadMessages: true });
+    const { violated, ended } = finished(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }));
     if (ended === 'complete') for (const { id } of safety) verdicts.set(id, 'held');
     for (const { id } of violated) verdicts.set(id, 'violated');
   }
   if (ids.includes('T2') && bounds.stops === 0) {
-    const { verdict } = finished(closing([searchable], property('T2'), MOST_GRAPH_STATES));
+    const { verdict } = finished(checkingClosure([searchable], property('T2'), MOST_GRAPH_STATES));
     if (verdict === 'held' || verdict === 'violated') verdicts.set('T2', verdict);
   }
   return verdicts;
@@ -74,7 +74,7 @@ function opinionsOf(draft: Draft, bounds: CompositeBounds): Opinions {
     .failing.filter((each) => isClaimed(each.property))
     .filter((each, index, all) => all.findIndex((other) => other.property === each.property) === index);
 
-  const searchable = [...BY_STEP.map(({ id }) => id), 'T2'].filter(isClaimed);
+  const searchable = [...STEP_PROPERTIES.map(({ id }) => id), 'T2'].filter(isClaimed);
   const asSimulated = { ...bounds, logAccess: bounds.logAccess === 'split' ? 'split' : 'late' } as const;
   const bySearch = new Map([
     ...searched(draft, plainAct(1), asSimulated, searchable),

@@ -4,14 +4,14 @@ import { type Draft, REFERENCE } from '../../../../model/composite/draft.ts';
 import { draftOf } from '../../../../model/composite/draft-definition.ts';
 import { PROPERTIES, property } from '../../../../properties/registry.ts';
 import { MAIN_SCENARIOS } from '../../../../sims/composite/scenario.ts';
-import { BOUNDLESS } from '../../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../../sims/model-checker/rows.ts';
-import { explore } from '../../../../sims/model-checker/search.ts';
+import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { compositeAssembly } from '../../../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM } from '../../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../../sims/systems/composite/model-checked/scene.ts';
-import { unseen } from '../../../../sims/systems/composite/model-checked/unseen.ts';
+import { blindSpots } from '../../../../sims/systems/composite/model-checked/blind-spots.ts';
+import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 import { strictAct } from '../../act-fixture.ts';
 
@@ -26,9 +26,9 @@ function violatesInRuns(draft: Draft): boolean {
 }
 
 function violatedInSearch(draft: Draft, attacks: number): readonly string[] {
-  const assembly = compositeAssembly(draft, plainAct(1, 0), { ...CALM, attacks }, [property('BIND')]);
-  const explored = explore(new Rows(assembly, { deadMessages: true }), {
-    ...BOUNDLESS,
+  const assembly = compositeAssembly(draft, plainAct(1, 0), { ...FAULT_FREE, attacks }, [property('BIND')]);
+  const explored = explore(new StateSpace(assembly, { deadMessages: true }), {
+    ...PLAIN_SEARCH,
     order: 'registry steps',
     symmetry: true,
   });
@@ -45,5 +45,7 @@ test('the explorer finds it with one attack, and none in the reference', () => {
 
 test('an exploration without attacks cannot find it, and says that BIND is not judged', () => {
   expect(violatedInSearch(UNCHECKED, 0)).toEqual([]);
-  expect(unseen(UNCHECKED, plainAct(1, 0), CALM, false).get('BIND')).toMatch(/shows only with --allow attack/);
+  expect(blindSpots(UNCHECKED, plainAct(1, 0), FAULT_FREE, false).get('BIND')).toMatch(
+    /shows only with --allow attack/,
+  );
 });

@@ -8,17 +8,17 @@ import { type CompositeSwitchName, SWITCH_NAMES, SWITCHES } from '../../../../mo
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { SCENARIOS } from '../../../../sims/composite/scenario.ts';
-import { FAIR } from '../../../../sims/model-checker/closure.ts';
-import { building } from '../../../../sims/model-checker/graph.ts';
-import { Rows } from '../../../../sims/model-checker/rows.ts';
+import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
+import { FAIR } from '../../../../sims/model-checker/liveness/closure.ts';
+import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
-import { observationsOf } from '../../../../sims/model-checker/step-words.ts';
+import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { proving } from '../../../../sims/prover/proving.ts';
 import { Campaign } from '../../../../sims/run/campaign.ts';
 import { searchCampaign } from '../../../../sims/run/search.ts';
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
-import { BY_STEP } from '../../../../sims/systems/composite/model-checked/observer.ts';
-import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/scene.ts';
+import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
+import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { verifying } from '../../../../sims/systems/composite/model-checked/verification.ts';
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
 import { ENGINES, type Engine, SWITCH_SUPPORT } from '../../../../sims/systems/composite/switch-support.ts';
@@ -101,8 +101,8 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
   },
   verify(draft, act, bounds) {
     const { assembly, nameOf } = searchableComposite(draft, act, bounds);
-    const rows = new Rows(assembly(BY_STEP), { deadMessages: true });
-    const edges = finished(building(rows, OPTIONS.mostStates))?.edges.flat() ?? [];
+    const rows = new StateSpace(assembly(STEP_PROPERTIES), { deadMessages: true });
+    const edges = finished(buildingGraph(rows, OPTIONS.mostStates))?.edges.flat() ?? [];
     const steps = edges.map(({ step }) =>
       JSON.stringify([observationsOf({ rows, nameOf }, step), step.armed, `${step.violated}`]),
     );

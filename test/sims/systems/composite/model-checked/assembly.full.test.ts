@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { type Draft, parseDraft } from '../../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import type { Act } from '../../../../../sims/composite/act.ts';
-import { BOUNDLESS, type SearchOptions } from '../../../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../../../sims/model-checker/rows.ts';
-import { explore } from '../../../../../sims/model-checker/search.ts';
+import { PLAIN_SEARCH, type SearchOptions } from '../../../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/model-checked/assembly.ts';
-import { CALM, type CompositeBounds } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
-import { isJudgedByStep } from '../../../../../sims/systems/composite/model-checked/observer.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
+import { isStepProperty } from '../../../../../sims/systems/composite/model-checked/observer.ts';
 import { isRequired } from '../../../../../sims/systems/composite/required.ts';
 import { sampleOf, searchTest } from '../../../../search.ts';
 import { actOf } from '../../../model-checker/acts.ts';
@@ -19,13 +19,13 @@ function draftOf(name: string): Draft {
 }
 
 const MITIGATION = 'reference+profile=mitigation_cdl';
-const TWO: CompositeBounds = { ...CALM, coordinatorCrashes: 1, lostReplies: 'all', refusedWithoutValue: true };
+const TWO: CompositeBounds = { ...FAULT_FREE, coordinatorCrashes: 1, lostReplies: 'all', refusedWithoutValue: true };
 
 function exploreDraft(name: string, bounds: CompositeBounds, options: Partial<SearchOptions> = {}, act = actOf(2)) {
-  const rows = new Rows(compositeAssembly(draftOf(name), act, bounds, PROPERTIES.filter(isJudgedByStep)), {
+  const rows = new StateSpace(compositeAssembly(draftOf(name), act, bounds, PROPERTIES.filter(isStepProperty)), {
     deadMessages: true,
   });
-  return explore(rows, { ...BOUNDLESS, symmetry: true, mostStates: 2_000_000, ...options });
+  return explore(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: 2_000_000, ...options });
 }
 
 /** test/sims/model-checker/references.full.test.ts makes a similar search through the command. */
@@ -69,7 +69,7 @@ describe('children of every group', () => {
     ['a quorum', MITIGATION, act('QUORUM(1)', first, second)],
     ['a best effort', `${MITIGATION.replace('_cdl', '_nocdl')}`, act('BEST_EFFORT', first, second)],
   ])('%s: the reference violates nothing that it claims', (_, name, composite) => {
-    const explored = exploreDraft(name, { ...CALM, coordinatorCrashes: 1, refusals: true }, {}, composite);
+    const explored = exploreDraft(name, { ...FAULT_FREE, coordinatorCrashes: 1, refusals: true }, {}, composite);
     expect(explored.ended).toBe('complete');
     const required = PROPERTIES.filter((each) => isRequired(each, draftOf(name))).map(({ id }) => id as string);
     expect(explored.violated.map(({ id }) => id).filter((id) => required.includes(id))).toEqual([]);
@@ -77,7 +77,7 @@ describe('children of every group', () => {
 
   test('a handle that fails verification is never promised anything', () => {
     const broken = act('ALL_REQUIRED', first, { ...second, verification: 'EF-040' });
-    const explored = exploreDraft('reference', { ...CALM, coordinatorCrashes: 1 }, {}, broken);
+    const explored = exploreDraft('reference', { ...FAULT_FREE, coordinatorCrashes: 1 }, {}, broken);
     expect(explored.violated.map(({ id }) => id)).toEqual([]);
     expect(explored.exercised).toContain('CODES');
   });
@@ -103,7 +103,7 @@ test.each(
     1,
   ),
 )('with %s the reference violates nothing either', (_, bounds, exercised) => {
-  const explored = exploreDraft('reference', { ...CALM, lostReplies: 'of writes', ...bounds });
+  const explored = exploreDraft('reference', { ...FAULT_FREE, lostReplies: 'of writes', ...bounds });
   expect(explored.ended).toBe('complete');
   expect(explored.violated.map(({ id }) => id)).toEqual([]);
   expect(explored.exercised).toContain(exercised);

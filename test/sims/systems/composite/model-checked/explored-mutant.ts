@@ -4,14 +4,14 @@ import { type Draft, parseDraft } from '../../../../../model/composite/draft.ts'
 import { EXPECTED_VERDICTS } from '../../../../../model/registry/index.ts';
 import { EXPLORED_DIFFERENCES } from '../../../../../scripts/explored-differences.ts';
 import { type Act, childAt } from '../../../../../sims/composite/act.ts';
-import { wayOf } from '../../../../../sims/model-checker/counterexample.ts';
-import { BOUNDLESS } from '../../../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../../../sims/model-checker/rows.ts';
-import { explore } from '../../../../../sims/model-checker/search.ts';
+import { pathToViolation } from '../../../../../sims/model-checker/counterexamples/path.ts';
+import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/model-checked/assembly.ts';
 import { boundsOf, type ExploredMutant } from '../../../../../sims/systems/composite/model-checked/mutants.ts';
-import { BY_STEP } from '../../../../../sims/systems/composite/model-checked/observer.ts';
-import { plainAct } from '../../../../../sims/systems/composite/model-checked/scene.ts';
+import { STEP_PROPERTIES } from '../../../../../sims/systems/composite/model-checked/observer.ts';
+import { plainAct } from '../../../../../sims/systems/composite/model-checked/searchable.ts';
 
 /** One property that must notice a mutant, and the length of the shortest schedule in which it does. */
 export interface ExploredKill {
@@ -44,22 +44,22 @@ export const actFor = ({ children = 2, optional = 0 }: ExploredMutant): Act => p
 export function exploreMutant(mutant: ExploredMutant): ExploredRow {
   const draft = mutantDraft(mutant);
   const act = actFor(mutant);
-  const rows = new Rows(compositeAssembly(draft, act, boundsOf(mutant), BY_STEP), { deadMessages: true });
-  const explored = explore(rows, { ...BOUNDLESS, order: 'registry steps', symmetry: true });
+  const rows = new StateSpace(compositeAssembly(draft, act, boundsOf(mutant), STEP_PROPERTIES), { deadMessages: true });
+  const explored = explore(rows, { ...PLAIN_SEARCH, order: 'registry steps', symmetry: true });
   const expected = EXPECTED_VERDICTS.find(({ id }) => id === mutant.id)?.caughtBy ?? [];
   return {
     id: mutant.id,
     draft: draft.name,
     states: explored.states,
     kills: expected
-      .filter(({ by }) => BY_STEP.some(({ id }) => id === by))
+      .filter(({ by }) => STEP_PROPERTIES.some(({ id }) => id === by))
       .map(({ by, steps }): ExploredKill => {
         const found = explored.violated.find(({ id }) => id === by);
         const difference = EXPLORED_DIFFERENCES.find((each) => each.id === mutant.id && each.by === by);
         return {
           by,
           registry: steps,
-          steps: found === undefined ? null : wayOf(rows, found, true, (place) => childAt(act, place)).length,
+          steps: found === undefined ? null : pathToViolation(rows, found, true, (place) => childAt(act, place)).length,
           expected: difference?.steps ?? steps,
           reason: difference?.reason ?? null,
         };

@@ -7,24 +7,24 @@ import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../../../../../model/re
 import { PROPERTIES, property } from '../../../../../properties/registry.ts';
 import { EXPLORED_DIFFERENCES, SIMULATOR_HAS_MORE } from '../../../../../scripts/explored-differences.ts';
 import type { RecordedTable } from '../../../../../scripts/mutations-page.ts';
-import { closing } from '../../../../../sims/model-checker/closure.ts';
-import { BOUNDLESS } from '../../../../../sims/model-checker/explored.ts';
-import { Rows } from '../../../../../sims/model-checker/rows.ts';
-import { explore } from '../../../../../sims/model-checker/search.ts';
+import { checkingClosure } from '../../../../../sims/model-checker/liveness/closure.ts';
+import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
+import { explore } from '../../../../../sims/model-checker/search/search.ts';
+import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/model-checked/assembly.ts';
 import {
   boundsOf,
   EXPLORED_MUTANTS,
   type ExploredMutant,
 } from '../../../../../sims/systems/composite/model-checked/mutants.ts';
-import { isJudgedByStep } from '../../../../../sims/systems/composite/model-checked/observer.ts';
-import { searchableComposite } from '../../../../../sims/systems/composite/model-checked/scene.ts';
+import { isStepProperty } from '../../../../../sims/systems/composite/model-checked/observer.ts';
+import { searchableComposite } from '../../../../../sims/systems/composite/model-checked/searchable.ts';
 import { sample } from '../../../../level.ts';
 import { sampleOf } from '../../../../search.ts';
 import { follow } from '../../../model-checker/registry-schedule.ts';
 import { actFor, type ExploredRow, exploreMutant, mutantDraft } from './explored-mutant.ts';
 
-const BY_STEP = PROPERTIES.filter(isJudgedByStep);
+const BY_STEP = PROPERTIES.filter(isStepProperty);
 const isAccepted = (id: string, by: string) => ACCEPTED_DIFFERENCES.some((each) => each.id === id && each.by === by);
 
 const known = new Map<string, ExploredRow>();
@@ -66,7 +66,7 @@ describe('the shortest of all schedules', () => {
     ),
   )('%s never closes on some fair way', (_, mutant) => {
     const fairness = { A5: true, A6: true, A7: true };
-    const slices = closing(
+    const slices = checkingClosure(
       [searchableComposite(mutantDraft(mutant), actFor(mutant), boundsOf(mutant))],
       property('T2'),
       100_000,
@@ -117,7 +117,7 @@ describe("the registry's schedule on our machines", () => {
     const mutant = EXPLORED_MUTANTS.find((each) => each.id === id);
     if (mutant === undefined) throw new Error(`${id} is not explored`);
     const properties = BY_STEP.filter((each) => each.id === by);
-    const rows = new Rows(compositeAssembly(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), properties), {
+    const rows = new StateSpace(compositeAssembly(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), properties), {
       deadMessages: true,
     });
     const followed = follow(rows, schedule, (place) => `child ${place + 1}`);
@@ -144,7 +144,10 @@ describe('the same bounds without the mutation', () => {
     const reference = parseDraft('reference');
     if (!reference.ok) throw new Error('no reference');
     const assembly = compositeAssembly(reference.value, actFor(mutant), boundsOf(mutant), BY_STEP);
-    const { ended, violated } = explore(new Rows(assembly, { deadMessages: true }), { ...BOUNDLESS, symmetry: true });
+    const { ended, violated } = explore(new StateSpace(assembly, { deadMessages: true }), {
+      ...PLAIN_SEARCH,
+      symmetry: true,
+    });
     expect(ended).toBe('complete');
     expect(violated.map(({ id }) => id)).toEqual([]);
   });

@@ -7,17 +7,17 @@ import { draftFrom } from '../../../../../runs/inputs/documents.ts';
 import { packaged, STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
 import { verify } from '../../../../../runs/library/verify.ts';
 import type { Act } from '../../../../../sims/composite/act.ts';
-import { BOUNDLESS } from '../../../../../sims/model-checker/explored.ts';
+import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
 import { finished } from '../../../../../sims/model-checker/slices.ts';
-import { CALM, type CompositeBounds } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../../../sims/systems/composite/model-checked/scene.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../../../sims/systems/composite/model-checked/searchable.ts';
 import { verifying } from '../../../../../sims/systems/composite/model-checked/verification.ts';
 import { sampleOf } from '../../../../search.ts';
 import { COMPOSITE_MUTANTS } from '../../../mutants.ts';
 
 const PROVABLE = ['T2', 'I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
 const OPTIONS = {
-  ...BOUNDLESS,
+  ...PLAIN_SEARCH,
   symmetry: true,
   deadMessages: true,
   closure: { kind: 'small' },
@@ -47,12 +47,12 @@ test('the report says what was proved and what was searched, and `proofs: false`
 });
 
 test('closure is not proved if a child may stay cut off from the log', () => {
-  const result = expectSameViolations(draftFrom('reference+A6_scope=global'), plainAct(2), CALM);
+  const result = expectSameViolations(draftFrom('reference+A6_scope=global'), plainAct(2), FAULT_FREE);
   expect(violationsIn(result)).toHaveProperty('T2');
 });
 
 test('nothing counts as proved if the search has stopped early', () => {
-  const { result } = finished(verifying(REFERENCE, plainAct(2), CALM, { ...OPTIONS, mostStates: 10 }));
+  const { result } = finished(verifying(REFERENCE, plainAct(2), FAULT_FREE, { ...OPTIONS, mostStates: 10 }));
   expect([result.proved, result.properties.filter(({ verdict }) => verdict === 'held')]).toEqual([undefined, []]);
 });
 

@@ -1,0 +1,117 @@
+/** Strongly connected components, by Tarjan's algorithm in typed arrays and without recursion. */
+import { Pace, type Pausing } from '../pace.ts';
+import { finished } from '../slices.ts';
+
+/** What `Digraph.successor` gives for an edge that does not count. */
+export const NO_NODE = -1;
+
+/** A directed graph whose nodes are the numbers from 0. */
+export interface Digraph {
+  readonly size: number;
+  degree(node: number): number;
+  successor(node: number, edge: number): number;
+}
+
+/** The components of a graph, in reverse topological order. */
+export class Components {
+  /** All nodes, component by component. */
+  readonly members: Int32Array;
+  /** Per component: where its nodes end in `members`. */
+  private readonly ends: Int32Array;
+
+  constructor(members: Int32Array, ends: Int32Array) {
+    this.members = members;
+    this.ends = ends;
+  }
+
+  get count(): number {
+    return this.ends.length;
+  }
+
+  at(component: number): Int32Array {
+    return this.members.subarray(component === 0 ? 0 : this.ends[component - 1], this.ends[component]);
+  }
+
+  *[Symbol.iterator](): Iterator<Int32Array> {
+    for (let component = 0; component < this.count; component++) yield this.at(component);
+  }
+}
+
+const NOT_VISITED = 0;
+/** The index of a node whose component is complete. It lowers no other node's link. */
+const COMPLETE = 2 ** 31 - 1;
+
+export function* componentsIn(graph: Digraph, pace: Pace): Pausing<Components> {
+  const { size } = graph;
+  const indexes = new Int32Array(size);
+  /** The nodes whose component is still open. */
+  const open = new Int32Array(size);
+  /** The path of the depth-first search: at each depth its node, its next edge, and the lowest index that it links to. */
+  const path = { nodes: new Int32Array(size), edges: new Int32Array(size), lowLinks: new Int32Array(size) };
+  const members = new Int32Array(size);
+  const ends = new Int32Array(size);
+  const counts = { visited: 0, open: 0, members: 0, components: 0 };
+  let depth = -1;
+
+  const enter = (node: number): void => {
+    indexes[node] = ++counts.visited;
+    open[counts.open++] = node;
+    depth++;
+    path.nodes[depth] = node;
+    path.edges[depth] = 0;
+    path.lowLinks[depth] = counts.visited;
+  };
+  const linkTo = (index: number): void => {
+    path.lowLinks[depth] = Math.min(path.lowLinks[depth] as number, index);
+  };
+  const completeComponentOf = (root: number): void => {
+    while (indexes[root] !== COMPLETE) {
+      const member = open[--counts.open] as number;
+      indexes[member] = COMPLETE;
+      members[counts.members++] = member;
+    }
+    ends[counts.components++] = counts.members;
+  };
+  const leave = (node: number): void => {
+    const lowLink = path.lowLinks[depth--] as number;
+    if (lowLink === indexes[node]) completeComponentOf(node);
+    else linkTo(lowLink);
+  };
+
+  for (let root = 0; root < size; root++) {
+    if (indexes[root] === NOT_VISITED) enter(root);
+    while (depth >= 0) {
+      const node = path.nodes[depth] as number;
+      if (path.edges[depth] === graph.degree(node)) {
+        leave(node);
+        if (pace.isPauseDue()) yield;
+        continue;
+      }
+      const successor = graph.successor(node, (path.edges[depth] as number)++);
+      if (successor === NO_NODE) continue;
+      if (indexes[successor] !== NOT_VISITED) {
+        linkTo(indexes[successor] as number);
+        continue;
+      }
+      enter(successor);
+      if (pace.isPauseDue()) yield;
+    }
+  }
+  return new Components(members, ends.subarray(0, counts.components));
+}
+
+/** The same as lists, for a small graph. `next` gives the successors of a node; nodes that `isIn` rejects are ignored. */
+export function componentsOf(
+  size: number,
+  next: (node: number) => readonly number[],
+  isIn: (node: number) => boolean,
+): readonly (readonly number[])[] {
+  const successors = Array.from({ length: size }, (_, node) => (isIn(node) ? next(node).filter(isIn) : []));
+  const graph: Digraph = {
+    size,
+    degree: (node) => (successors[node] as number[]).length,
+    successor: (node, edge) => (successors[node] as number[])[edge] as number,
+  };
+  const components = finished(componentsIn(graph, new Pace()));
+  return Array.from(components, (members) => [...members]).filter((members) => members.every(isIn));
+}

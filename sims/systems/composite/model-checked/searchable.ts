@@ -1,0 +1,30 @@
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { type Act, childAt } from '../../../composite/act.ts';
+import type { Searchable } from '../../../model-checker/assembly.ts';
+import { compositeAssembly } from './assembly.ts';
+import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
+import type { Setting } from './settings.ts';
+
+export const boundsOfSetting = ({ bounds }: Setting): CompositeBounds => ({ ...FAULT_FREE, ...bounds });
+
+/** An act of children without special properties. */
+export function plainAct(required: number, optional = 0): Act {
+  return {
+    compositeId: 'C',
+    joinRule: optional > 0 ? 'ALL_THEN_OPTIONAL' : 'ALL_REQUIRED',
+    children: Array.from({ length: required + optional }, (_, index) => ({
+      child: `child ${index + 1}`,
+      ttlMs: 1000,
+      required: index < required,
+      verification: 'ok' as const,
+    })),
+    deadlineMs: 1000,
+    compositeHandle: 'current',
+  };
+}
+
+export const searchableComposite = (draft: Draft, act: Act, bounds: CompositeBounds): Searchable => ({
+  setting: { act, bounds },
+  assembly: (properties) => compositeAssembly(draft, act, bounds, properties),
+  nameOf: (place) => childAt(act, place),
+});
