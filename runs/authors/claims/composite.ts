@@ -46,8 +46,14 @@ const CLOSURE_WITHOUT_REPLIES: CompositeSetting = {
   bounds: { ...FAULT_FREE, lostReplies: 'of writes' },
 };
 
-/** The limits of a search that need not end. The generic engine is several times slower. */
-const MAX_STATES_WITHOUT_PROOF = { specialised: 60_000, generic: 15_000 };
+/**
+ * A search that takes the place of a proof need not end, so it gets only a share of `--max-states`, but no fewer states than `least`
+ * if the user allows so many. The generic engine is several times slower.
+ */
+const LIMITS_WITHOUT_PROOF = {
+  specialised: { least: 60_000, share: 0.3 },
+  generic: { least: 15_000, share: 0.075 },
+} as const;
 
 /** `runs`: those of the specialised simulator. */
 export async function compositeClaims(
@@ -142,7 +148,8 @@ function groupsWithoutProof(drafts: Pair<Draft>, { allowed }: ComparisonOptions)
 /** The proof, and the searches with the faults and sizes that it would have covered. */
 function beyondTheBounds(drafts: Pair<Draft>, options: CompositeOptions): Pick<ClaimPlan, 'proof' | 'largerSearches'> {
   const isGeneric = needsGenericEngine(drafts);
-  const mostStates = Math.min(options.mostStates, MAX_STATES_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised']);
+  const { least, share } = LIMITS_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised'];
+  const mostStates = Math.min(options.mostStates, Math.max(least, Math.round(share * options.mostStates)));
   return {
     proof: isGeneric ? undefined : proofFor(drafts[1], options),
     largerSearches: groupsWithoutProof(drafts, options).map(({ settings, ...group }) => ({
