@@ -5,6 +5,7 @@ import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
 import { addressText, remoteHostOf } from '../io/address.ts';
 import type { Contact } from '../io/socket-watch.ts';
+import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
 import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
@@ -52,9 +53,6 @@ const ONE_INSTANCE =
 
 const ONE_CONNECTION =
   'a concurrent call that overtakes the held call, if both share one connection, as in gRPC. A module or a command with `replicas: 2` has two';
-
-const TIME_IN_CALL =
-  'minutes that pass during a call, so a lock whose lease expires would pass, and so would a poll whose timeout is taken for a refusal. Check yourself that each write under a lease is fenced, and that a timeout throws';
 
 const BEYOND_RECORDS: Readonly<Record<Records, readonly string[]>> = {
   'test provider': [
@@ -152,7 +150,6 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     unmovedClocks: [...trial.unmovedClocks],
     unseen: [
       ...trial.unseen,
-      ...(hasServer ? [TIME_IN_CALL] : []),
       ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : []),
       ...(mayEnterService(target) ? [ONE_PROCESS_OF_SERVICE] : []),
       ...(mayShareConnection ? [ONE_CONNECTION] : []),
@@ -173,6 +170,14 @@ function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles }: Learnt): rea
 function insideLeftOut({ holdsService, whyServiceIsDirect, gapOfService }: Learnt): readonly string[] {
   if (whyServiceIsDirect !== null) return [insideGap(whyServiceIsDirect)];
   return holdsService || gapOfService === null ? [] : [gapOfService];
+}
+
+function slowCallLeftOut({ relayed, records, hasLedger }: Learnt, judged: readonly string[]): readonly string[] {
+  const isProviderOurs = records === 'test provider' || records === 'mock';
+  const hasServer = relayed.some((kind) => kind !== 'request' || !isProviderOurs);
+  if (!hasServer || judged.includes('hooks-slow-call')) return [];
+  const remedy = hasLedger ? CHECK_SLOW_CALLS_YOURSELF : 'With a `ledger`, the case hooks-slow-call tries that';
+  return [`${WITHOUT_SLOW_CALL}. ${remedy}`];
 }
 
 /** The largest gap comes first. `judged` has the ids of the cases with a verdict. */
@@ -196,7 +201,7 @@ export function notTested(learnt: Learnt, judged: readonly string[]): readonly s
     ...insideLeftOut(learnt),
     ...(learnt.lacksFree ? [withoutFree(canReverse)] : []),
     ...(hasFiles ? [ERRORS_OF_FILES] : []),
-    ...unseen.toSorted(),
+    ...[...unseen, ...slowCallLeftOut(learnt, judged)].toSorted(),
     ...(canReverse && !judged.includes('hooks-reverse') ? [WITHOUT_REVERSE] : []),
     ...(hasFiles ? [WITHOUT_POWER_LOSS] : []),
     GENERAL_LIMITS,

@@ -18,6 +18,7 @@ import { otherActs } from './other-acts.ts';
 import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
 import { expectServiceInUse, meetFaults, meetOutage, meetSilence, unconfirmed } from './request-faults.ts';
 import { reversals } from './reversals.ts';
+import { slowCalls } from './slow-call.ts';
 import { meetStoreFaults, NO_STORE } from './store-faults.ts';
 import { letTimePass } from './time.ts';
 
@@ -35,6 +36,10 @@ const NEEDS_OF_TARGET = {
     const { stores, vendorService } = targetOf(trial);
     const mayWriteToService = vendorService !== undefined && !trial.speaksOnlyHttp;
     return stores?.size || mayWriteToService ? null : NO_STORE;
+  },
+  server(trial) {
+    const { stores, vendorService } = targetOf(trial);
+    return stores?.size || vendorService !== undefined ? null : 'only for hooks with a `provider` or a `database`';
   },
   ledger: (trial) =>
     (targetOf(trial).ledger ?? trial.source.file?.spec.ledger) ? null : 'only for hooks with a `ledger`',
@@ -332,4 +337,13 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     skipsTime: true,
   },
   define('many-orders', 'One account gets many orders, and its first keys are still known.', ['ledger'], manyOrders),
+  alsoInService({
+    ...define(
+      'slow-call',
+      'Minutes pass while a call is at work, and concurrent calls follow.',
+      ['ledger', 'server'],
+      slowCalls,
+    ),
+    skipsTime: true,
+  }),
 ];

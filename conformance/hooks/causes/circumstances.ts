@@ -14,7 +14,8 @@ function rivalryOf({ hook, order, overlaps }: Called): Interrupted | undefined {
 }
 
 function interruptionOf(called: Called): Interrupted | undefined {
-  const { storeFault, wasKilled, sent } = called;
+  const { storeFault, wasKilled, sent, overlaps } = called;
+  if ([called, ...overlaps].some(({ wasDelayed }) => wasDelayed)) return { after: 'slow call' };
   /** A mere delay only makes calls overlap. */
   const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
   if (requestFault?.quirk !== undefined) return { after: 'unusual reply', at: 'provider' };

@@ -31,9 +31,9 @@ export class Twins {
   }
 
   private make(original: Order): Order {
-    const { parent, mayLackFundsAt } = original;
+    const { parent, mayBeRefusedAt } = original;
     const twin = parent === undefined ? this.onFreshAccount(original) : reversalOf(this.trial, this.of(parent));
-    return Object.assign(twin, mayLackFundsAt && { mayLackFundsAt });
+    return Object.assign(twin, mayBeRefusedAt && { mayBeRefusedAt });
   }
 
   private onFreshAccount(original: Order): Order {

@@ -72,6 +72,7 @@ async function race(
   open: Promise<Answered>,
   pause: Pause,
   planned: readonly Call[],
+  { areRivalsInTurn = false }: Interruption,
   handling: Handling,
 ): Promise<Pick<Attempt, 'rivals' | 'lastWriter'>> {
   const ask = async (rival: Call): Promise<Answered> => {
@@ -79,14 +80,27 @@ async function race(
     await handling.onRivalResponse?.(answered);
     return answered;
   };
+  const askInTurn = async (): Promise<readonly Answered[]> => {
+    const answered: Answered[] = [];
+    for (const rival of planned) answered.push(await ask(rival));
+    return answered;
+  };
   let haveRivalsEnded = false;
-  const racing = Promise.all(planned.map(ask)).finally(() => {
+  const racing = (areRivalsInTurn ? askInTurn() : Promise.all(planned.map(ask))).finally(() => {
     haveRivalsEnded = true;
   });
   const resumed = pause.untilOthersWait(() => haveRivalsEnded).finally(() => pause.resume());
   const [rivals, called] = await Promise.all([racing, open, resumed]);
   const last = rivals.reduce((latest, each) => ((each.endedAt ?? 0) > (latest.endedAt ?? 0) ? each : latest), called);
   return { rivals, lastWriter: [last.hook, last.order] };
+}
+
+/** The clocks jump while the last call of this order is held. */
+async function delay({ driver }: HooksTrial, order: Order, ms: number): Promise<void> {
+  const held = driver.history.calls.findLast((called) => called.order === order);
+  if (held !== undefined) held.wasDelayed = true;
+  driver.fixture.beforeFault();
+  await driver.fixture.clock?.jump(ms);
 }
 
 async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
@@ -120,12 +134,13 @@ export async function interrupt(
     const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
     if (isReportedByProvider) driver.fixture.beforeFault();
     else announce(pause);
+    if (row.delayMs !== undefined) await delay(trial, order, row.delayMs);
     if (plannedRivals.length > 0) {
       const resume = (): void => {
         if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
         pause.resume();
       };
-      const raced = await race(trial, open, { ...pause, resume }, plannedRivals, handling);
+      const raced = await race(trial, open, { ...pause, resume }, plannedRivals, row, handling);
       driver.accounts?.suspect(...raced.lastWriter);
       return raced;
     }

@@ -37,8 +37,12 @@ export interface Interruption extends Fate {
   readonly afterRetryOf?: Interruption;
   /** The hooks are started anew after their response, since a program may stop working after this fault. */
   readonly needsRestart?: boolean;
+  /** The clocks jump ahead by so much while the call is held, before its concurrent calls begin. */
+  readonly delayMs?: number;
   /** Prepares the concurrent calls, which are the *rivals* of the paused call. */
   rivals?(paused: PausedCall): Promise<readonly Call[]>;
+  /** Each concurrent call begins once the one before it has ended. Otherwise all begin at once. */
+  readonly areRivalsInTurn?: boolean;
   applies?(trial: HooksTrial, paused: keyof Hooks): boolean;
 }
 
@@ -136,6 +140,38 @@ const pair = (first: HookName, second: HookName): Interruption =>
   });
 
 export const RESERVE_WITH_RELEASE: readonly Interruption[] = [pair('reserve', 'release'), pair('release', 'reserve')];
+
+// Minutes that pass during a call. No schedule draws these rows.
+
+/** Few leases and few deadlines of a poll are longer than five minutes. */
+const DELAY_MINUTES = 6;
+
+/** The concurrent calls that follow the minutes. */
+export const RIVALS_OF_SLOW_CALL: readonly Interruption[] = [
+  rival({
+    name: 'rival-order-and-copy',
+    text: 'the same call for another order of its account and a copy of the call run meanwhile',
+    at: ['request', ...IN_STORES],
+    before: 'each write',
+    /** The other order shows a lease on the account that has expired, and the copy a lease on the key. Neither may lock the other out. */
+    rivals: async ({ hook, order, forOtherOrder }) => [await forOtherOrder(hook), [hook, order]],
+    areRivalsInTurn: true,
+  }),
+  rival({
+    name: 'rival-order',
+    text: 'the same call for another order of its account runs meanwhile',
+    at: ['reply'],
+    rivals: async ({ hook, forOtherOrder }) => [await forOtherOrder(hook)],
+  }),
+];
+
+/** Before a write, a lease expires while its holder is at work. Before a reply, the deadline of a poll passes. */
+export const SLOW_CALL: readonly Interruption[] = RIVALS_OF_SLOW_CALL.map((row) => ({
+  ...row,
+  name: `minutes-pass, then ${row.name}`,
+  text: `${DELAY_MINUTES} minutes pass. Then ${row.text.replace(/ meanwhile$/, '')}`,
+  delayMs: DELAY_MINUTES * 60_000,
+}));
 
 // A kill. At a request, `kill-before` and `kill-after` below take its place.
 

@@ -9,6 +9,6 @@ export const takingHook = ({ fixture }: HooksDriver): 'reserve' | 'post' => (fix
 export function competitorOf(driver: HooksDriver, order: Order): Order {
   const charge = driver.accounts?.of(order);
   const rival = driver.order({}, charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) });
-  for (const each of [order, rival]) each.mayLackFundsAt = takingHook(driver);
+  for (const each of [order, rival]) each.mayBeRefusedAt = takingHook(driver);
   return rival;
 }

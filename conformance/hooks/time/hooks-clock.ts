@@ -27,6 +27,8 @@ const COST = { idle: 1, ofProcess: 5, working: 50 } as const;
 const JOB_MS = 200;
 /** For all jobs of one skip. It is less than what is left of a reservation after that. */
 const JOBS_OF_SKIP_MS = 20_000;
+/** A call is held during a jump, and must still end before its timeout. */
+const JOBS_OF_JUMP_MS = 1_000;
 const REST_MS = 3_000;
 
 const OUTSIDE_FUNCTION =
@@ -132,6 +134,13 @@ export class HooksClock {
       await this.rest();
     }
     await this.untilJobsEnd();
+  }
+
+  /** Moves all clocks in one step, as a program sees it after its machine has stood still. Each timer that is due fires once. */
+  async jump(ms: number): Promise<void> {
+    this.jobsDeadline = preciseTime() + JOBS_OF_JUMP_MS;
+    await this.step(ms);
+    await this.rest();
   }
 
   async untilJobsEnd(): Promise<void> {

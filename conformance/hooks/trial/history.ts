@@ -16,8 +16,8 @@ export interface Order {
   isDeclined?: true;
   /** One of its requests has failed for good, although a new one might succeed. */
   hasFailedAtProvider?: true;
-  /** Another order competes for its funds, so the hook that takes them may refuse it. */
-  mayLackFundsAt?: HookName;
+  /** This hook may refuse the order, as when another order competes for its funds. */
+  mayBeRefusedAt?: HookName;
   /** Where a call for it or for its rival was stopped, and what happened there, as a sentence. */
   stop?: string;
   /** What came between its reserve and its post. */
@@ -95,6 +95,8 @@ export interface Called extends Partial<Heard> {
   /** The fault that one of its statements, or one of its writes to a store, has met. */
   storeFault?: Fault | undefined;
   wasKilled?: true;
+  /** Minutes have passed while the call was held. */
+  wasDelayed?: true;
 }
 
 export type Answered = Called & Heard;

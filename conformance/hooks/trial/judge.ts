@@ -227,7 +227,7 @@ function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, 
   }
   const hasNoFundsYet = order.phase === (hook === 'reserve' ? 'new' : 'posting');
   const mayBeRefused =
-    order.isDeclined ?? order.hasFailedAtProvider ?? (hook === order.mayLackFundsAt && hasNoFundsYet);
+    order.isDeclined ?? order.hasFailedAtProvider ?? (hook === order.mayBeRefusedAt && hasNoFundsYet);
   if (mayBeRefused === true && (made ?? 0) === 0) return undefined;
   return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
 }

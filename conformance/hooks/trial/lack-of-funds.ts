@@ -7,7 +7,7 @@ import type { Answered, Called, Count } from './history.ts';
 export function isRefusalOfNewOrder({ hook, order, outcome }: Called, after: Count, canReserve: boolean): boolean {
   const [firstHook, firstPhase] = canReserve ? ['reserve', 'new'] : ['post', 'posting'];
   const isUntouched = [after.held, after.posted].every((count = 0) => count === 0);
-  if (order.mayLackFundsAt !== undefined) return false;
+  if (order.mayBeRefusedAt !== undefined) return false;
   return outcome === 'refused' && hook === firstHook && order.phase === firstPhase && !order.parent && isUntouched;
 }
 

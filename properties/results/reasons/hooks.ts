@@ -20,6 +20,7 @@ export type Circumstances = {
     | 'error'
     | 'unusual reply'
     | 'wait'
+    | 'slow call'
     | 'many orders'
     | 'unknown';
   /** Where the call has met its fault or its kill. */

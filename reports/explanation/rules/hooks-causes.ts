@@ -276,7 +276,22 @@ const AFTER_MANY_ORDERS: CauseRow = {
   fix: 'find the record by `key` itself, or read every page of the list',
 };
 
-const ROWS = [AFTER_MANY_ORDERS, ...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
+const AFTER_SLOW_CALL: readonly CauseRow[] = [
+  {
+    codes: ['refused-without-reason', 'wrong-balance'],
+    when: { after: ['slow call'], response: ['refused'] },
+    cause: 'the hook answers refused once its own time is up, although its request has not failed',
+    fix: 'throw, or answer unknown, when a deadline passes. Answer refused only if your service has refused the order',
+  },
+  {
+    codes: ['wrong-balance', 'twice', 'revived', 'hold-left'],
+    when: { after: ['slow call'] },
+    cause: 'a lock or a lease expires while its holder is still at work, and the holder then writes as if it had the lock',
+    fix: 'make the write itself conditional, on the state that was read or on the token of the lease. A longer lease only makes the bug rarer',
+  },
+];
+
+const ROWS = [AFTER_MANY_ORDERS, ...AFTER_SLOW_CALL, ...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
 
 /** `rules` are those of all hooks. The last row gives no cause where the run shows none. */
 export const causesByCircumstances = (rules: readonly string[]): readonly Advice[] => [

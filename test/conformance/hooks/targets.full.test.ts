@@ -43,7 +43,7 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];
   expect(run('test', 'sink', target, ...share)).toMatchObject({
     code: 0,
-    text: expect.stringContaining(isWhole ? 'held: 31 passed, 9 skipped (40)' : 'held: '),
+    text: expect.stringContaining(isWhole ? 'held: 31 passed, 10 skipped (41)' : 'held: '),
   });
 });
 

@@ -1,0 +1,136 @@
+/** Minutes that pass during a call: a lease without a fence and a poll that gives up wrongly fail, and their twins pass. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import pg from 'pg';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { type Conformance, type CreateHooks, type HookFields, runConformance } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
+import { createHooks as adapter, ledger as adapterLedger, flat, SERVICE } from '../provider/adapter.ts';
+import { blamedIn, PROGRAMS } from '../run.ts';
+
+const WALLET = join(PROGRAMS, 'leased-wallet.mjs');
+const { hooksOf, ledger, SCHEMA } = await import(WALLET);
+const cases = ['hooks-slow-call'];
+
+const DATABASES = {
+  redis: { kind: 'redis' },
+  postgres: {
+    kind: 'postgres',
+    async setup({ databaseUrl }: { databaseUrl: string }) {
+      const pool = new pg.Pool({ connectionString: databaseUrl });
+      await pool.query(SCHEMA).finally(() => pool.end());
+    },
+  },
+} as const;
+
+function expectWholePass({ result, text }: Conformance): void {
+  expect(result.cases.at(-1)?.verdict.verdict, text).toBe('passed');
+  expect(result.unseen).not.toContainEqual(expect.stringContaining('minutes'));
+}
+
+const asFunction = (design: string, options: object) =>
+  runConformance('hooks', (setting) => hooksOf(design, setting.databaseUrl), { ledger, cases, ...options });
+
+function asModule(design: string, options: object) {
+  vi.stubEnv('DESIGN', design);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  return runConformance('sink', `hooks:module:${WALLET}`, { ledger, cases, ...options });
+}
+
+describe.each([
+  ['PostgreSQL, in a function', asFunction, { database: DATABASES.postgres }],
+  ['PostgreSQL, in a module', asModule, { database: DATABASES.postgres }],
+  /** On the one connection of one replica, no command can overtake another. */
+  ['Redis, in two replicas', asModule, { database: DATABASES.redis, replicas: 2 }],
+])('a lease in %s', (_, run, options) => {
+  test('fails if the write is not fenced', KNOWN, async () => {
+    const unfenced = await run('unfenced', options);
+    expect(blamedIn(unfenced.result), unfenced.text).toEqual(['post hooks/wrong-balance']);
+    expect(flat(unfenced)).toMatch(/6 minutes pass.*a lock or a lease expires/);
+  });
+
+  test.each(['fenced', 'impatient'])('passes if the wallet is %s', async (design) => {
+    expectWholePass(await run(design, options));
+  });
+});
+
+/** A model-written service whose captures are pending at the first look. With `maxSkewMs`, it refuses a caller whose clock is ahead. */
+async function slowService(maxSkewMs = Infinity) {
+  const orders = new Map<string, { state: string; account: string; amount: number }>();
+  const server = createServer((request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? '', 'http://service');
+    const { key = '', account = '', amount, sentAt } = Object.fromEntries(searchParams);
+    if (Number(sentAt) - Date.now() > maxSkewMs) return void response.end('refused');
+    if (pathname === '/hold' && !orders.has(key)) orders.set(key, { state: 'held', account, amount: Number(amount) });
+    if (pathname === '/void' && orders.get(key)?.state !== 'paid') orders.set(key, { state: 'void', account, amount: 0 });
+    const order = orders.get(key);
+    if (pathname === '/capture' && order?.state === 'held') order.state = 'pending';
+    response.end(order?.state);
+    if (pathname === '/status' && order?.state === 'pending') order.state = 'paid';
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const sumOf = (account: string, state: string) =>
+    [...orders.values()].reduce((sum, each) => sum + (each.account === account && each.state === state ? each.amount : 0), 0);
+  return {
+    provider: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    ledger: {
+      open: () => {},
+      balance: ({ account }: { account: string }) => ({ held: sumOf(account, 'held'), paid: sumOf(account, 'paid') }),
+    },
+    cases,
+  };
+}
+
+const polling =
+  (atDeadline: 'refused' | 'unknown'): CreateHooks =>
+  ({ providerUrl }) => {
+    const ask = async (method: string, path: string, { key, act }: HookFields) => {
+      const query = `key=${key}&account=${act.account}&amount=${act.amount}&sentAt=${Date.now()}`;
+      return (await fetch(`${providerUrl}${path}?${query}`, { method })).text();
+    };
+    return {
+      reserve: async (call) => ((await ask('POST', '/hold', call)) === 'held' ? 'done' : 'refused'),
+      release: (call) => ask('POST', '/void', call).then(() => 'done'),
+      lookup: async (call) => ((await ask('GET', '/status', call)) === 'paid' ? 'done' : 'absent'),
+      async post(call) {
+        let state = await ask('POST', '/capture', call);
+        for (const deadline = Date.now() + 30_000; state === 'pending'; state = await ask('GET', '/status', call))
+          if (Date.now() > deadline) return atDeadline;
+        return state === 'paid' ? 'done' : 'refused';
+      },
+    };
+  };
+
+test('a poll whose timeout is taken for a refusal fails', KNOWN, async () => {
+  const run = await runConformance('hooks', polling('refused'), await slowService());
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/refused-without-reason']);
+  expect(flat(run)).toContain('answers refused once its own time is up');
+});
+
+test('a poll that answers unknown at its deadline passes', async () => {
+  expectWholePass(await runConformance('hooks', polling('unknown'), await slowService()));
+});
+
+test('hooks are not blamed if their service refuses a clock that is ahead, and the gap is named', async () => {
+  const { ok, result, text } = await runConformance('hooks', polling('unknown'), await slowService(15 * 60_000));
+  expect(ok, text).toBe(true);
+  expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
+});
+
+test('the example passes with a service that the test starts', async () => {
+  const options = { provider: { run: SERVICE }, ledger: adapterLedger, cases };
+  expectWholePass(await runConformance('hooks', adapter, options));
+});
+
+test('a sandbox gets no further payments, and the gap is named', async () => {
+  const { result } = await runConformance('hooks', polling('refused'), {
+    ...(await slowService()),
+    yesSandbox: true,
+    cases: ['hooks-plain', ...cases],
+  });
+  expect(result.cases.at(-1)?.verdict.verdict).toBe('not applicable');
+  expect(result.unseen).toContainEqual(expect.stringContaining('minutes that pass during a call'));
+});
