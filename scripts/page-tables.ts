@@ -1,5 +1,5 @@
 /**
- * The tables of fields, faults, methods and bugs inside written pages. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
+ * The generated tables inside written pages; `HEADS` has their kinds. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
  * the source of the table below it, so each description stands once, where an editor shows it too.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -15,6 +15,8 @@ const HEADS = {
   faults: ['Fault', 'What happens'],
   interruptions: ['Name', 'What happens'],
   methods: ['Method', 'Required params', 'Meaning'],
+  functions: ['Function', 'What it does'],
+  claims: ['Claim', 'What it says'],
   bugs: ['Bug', 'What is wrong', ...Object.values(ROUTE_NAMES)],
 } as const;
 type Kind = keyof typeof HEADS;
@@ -25,12 +27,16 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE = /^<!-- (fields|faults|interruptions|methods|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE = /^<!-- (fields|faults|interruptions|methods|functions|claims|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
 
 /** A key of an object at the top of a file, with the comment before it if it has one. */
 const ENTRY = /^(?: {2}\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)? {2}'?(?<name>[\w.-]+)'?:/gm;
+
+/** An exported function whose comment has an example. The summary is the first paragraph of that comment. */
+const FUNCTION_WITH_EXAMPLE =
+  /^\/\*\*(?<summary>\n(?: \* .*\n)+) \*\n(?: \*(?: .*)?\n)*? \* @example\n(?: \*(?: .*)?\n)+ \*\/\nexport (?:async )?(?:function|const) (?<name>\w+)/gm;
 
 const exportsOf = <Value>(file: string): Promise<Record<string, Value>> => import(pathToFileURL(resolve(file)).href);
 
@@ -87,10 +93,20 @@ async function rowsOfSchema(file: string, pointer: string): Promise<readonly Row
   });
 }
 
-/** The constant has an object with a `text` for each name. */
+/** For each name, the constant has a string, or an object with a `text`. */
 async function rowsOfTexts(file: string, constant: string): Promise<readonly Row[]> {
-  const entries: Record<string, { readonly text: string }> = Object(await exportsOf(file))[constant] ?? {};
-  return Object.entries(entries).map(([name, { text }]) => [name, text]);
+  const entries: Record<string, string | { readonly text: string }> = Object(await exportsOf(file))[constant] ?? {};
+  return Object.entries(entries).map(([name, entry]) => [name, typeof entry === 'string' ? entry : entry.text]);
+}
+
+/** Of the overloads of a function, the last one is the most general, so its comment counts. */
+function rowsOfFunctions(file: string): readonly Row[] {
+  const summaries = new Map<string, string>();
+  for (const { groups = {} } of readFileSync(file, 'utf8').matchAll(FUNCTION_WITH_EXAMPLE)) {
+    const { name = '', summary = '' } = groups;
+    summaries.set(name, inOneLine(summary));
+  }
+  return [...summaries];
 }
 
 /** A source may end in `only` or `without` and some names, so that fields which several objects share stand in one table. */
@@ -110,23 +126,28 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
     faults: rowsOfRegistry,
     interruptions: rowsOfTexts,
     methods: rowsOfMethods,
+    functions: rowsOfFunctions,
+    claims: rowsOfTexts,
     bugs: rowsOfBugs,
   }[kind];
   return selected(await read(file, place), selection);
 }
 
+/** The first cell of each row is set as code. */
+export function markdownTable(head: readonly string[], rows: readonly Row[]): string {
+  const cells = [head, head.map(() => '---'), ...rows.map(([name, ...rest]) => [`\`${name}\``, ...rest])];
+  return cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`).join('\n');
+}
+
 /** One table may have several sources, with ` + ` between them. */
-async function tableOf(kind: Kind, sources: string): Promise<string> {
+export async function tableOf(kind: Kind, sources: string): Promise<string> {
   const rows: Row[] = [];
   for (const source of sources.split(' + ')) {
     const own = await rowsOf(kind, source);
     if (own.length === 0) throw new Error(`there are no ${kind} of ${source}`);
     rows.push(...own);
   }
-  const head = HEADS[kind];
-  const cells = [head, head.map(() => '---'), ...rows.map(([name, ...rest]) => [`\`${name}\``, ...rest])];
-  const lines = cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
-  return `${[`<!-- ${kind} of ${sources} -->`, ...lines].join('\n')}\n`;
+  return markdownTable(HEADS[kind], rows);
 }
 
 /** The pages that have such tables, by their paths from the root, each as it should be. */
@@ -138,7 +159,7 @@ export async function pagesWithTables(): Promise<readonly (readonly [path: strin
     const marked = [...text.matchAll(MARKED_TABLE)];
     for (const [written, kind = '', source = ''] of marked) {
       const table = await tableOf(kind as Kind, source);
-      text = text.replace(written, () => table);
+      text = text.replace(written, () => `<!-- ${kind} of ${source} -->\n${table}\n`);
     }
     if (marked.length > 0) pages.push([path, text]);
   }
