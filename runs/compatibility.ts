@@ -1,6 +1,9 @@
 /**
  * The exports whose form has changed since the first release. Each accepts both forms and calls the current code, so
  * only `index.ts` imports this file.
+ *
+ * `runTape`, `shrink`, `searchCampaign` and `judgeReplay` take a `System`, which is a model under one draft. To make a `System`, call
+ * `systemNamed('reference+M-20')` or `new CompositeSystem(draft)`. `readAnyFailure(json)` returns a saved failure with its `System`.
  */
 import { type Draft, parseDraft } from '../model/composite/draft.ts';
 import { REFERENCE_SWITCHES, type Switches } from '../model/composite/switches.ts';

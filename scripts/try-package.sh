@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the examples of docs/reference/library.md and fast-check.md in an empty project with the packed package: under vitest, under node:test, and
+# Runs the examples of library.md, fast-check.md and logs.md in an empty project with the packed package: under vitest, under node:test, and
 # through the type checker. An example whose first line is `// FILE` is a part of that file.
 # Usage: scripts/try-package.sh PACKED.tgz
 set -euo pipefail
@@ -24,7 +24,7 @@ cp "$root"/test/runs/fast-check/project/* .
 tsx paste.ts >pasted.test.ts
 awk '/^```/ { first = ($0 == "```ts"); file = ""; next }
   first { first = 0; if ($0 ~ /^\/\/ [a-z.]+\.ts$/) file = $2 }
-  file { print >> file }' node_modules/composite-finality/docs/reference/{library,fast-check}.md
+  file { print >> file }' node_modules/composite-finality/docs/{reference/library,reference/fast-check,extras/production/logs}.md
 before=$(ls -A)
 
 export TMPDIR=$work/tmp NO_COLOR=1

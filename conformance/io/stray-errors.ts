@@ -3,7 +3,8 @@
  * leave a rejection unhandled, and call `process.exit`. These must end only the target, and not the test runner.
  *
  * Other tests share the process. The asynchronous context tells whose error it is, and every error that does not come from the work
- * of a run goes its usual way.
+ * of a run goes its usual way. While a suite runs, `process.emit` and `process.exit` are wrapped. This also works if a package such as
+ * Sentry 7 has loaded `node:domain`.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { CouldNotRun, NotApplicable } from './could-not-run.ts';

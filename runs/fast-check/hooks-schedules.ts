@@ -126,7 +126,12 @@ function orderFitting(options: HooksOptions): DrawnOrder {
 }
 
 /**
- * Draws schedules for `runSchedule('hooks', …)`: up to four orders, each with its decision and its faults.
+ * Draws schedules for `runSchedule('hooks', …)`: up to four orders that the sink kit commits or aborts, with lost responses, late calls,
+ * restarts and faults at requests.
+ *
+ * With `database`, a call may be held at a statement or a write, as in `{ at: 'key-1 statement 3 of reserve#1', fault: 'rival-reserve' }`.
+ * With `provider`, `database` or `ledger`, a schedule may advance the clock before a post. Without `provider` or an effects file, each run
+ * first makes one extra payment in a separate `dataDir`, to detect whether the hooks call the test provider.
  *
  * @param options The options of `runSchedule`. With these options, only faults are drawn that your hooks can meet.
  *

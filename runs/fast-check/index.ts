@@ -31,7 +31,8 @@ export type TaskPlan = readonly TaskPlanEntry[];
 
 /**
  * Runs one schedule against your hooks or your sink, with a fresh `dataDir`. The promise rejects with the explained failure, and also
- * if the run could not be judged. The promise has no value, so a property can return it.
+ * if the run could not be judged. The promise has no value, so a property can return it. A schedule that does not apply to the target
+ * is discarded, as by `fc.pre`.
  *
  * @example
  * await fc.assert(fc.asyncProperty(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule)));

@@ -37,11 +37,15 @@ const OPTIONS = [
 const invariantsOfFailures = new Set<string>();
 
 export interface RunScheduleOptions extends Pick<ConformanceOptions, (typeof OPTIONS)[number]> {
-  /** For your own assertions. It is called once the schedule has passed and the target has stopped, before `dataDir` is removed. */
+  /**
+   * Your own check, which throws or returns `false` to fail the run. It is called once the schedule has passed and the target has
+   * stopped, before `dataDir` is removed.
+   */
   readonly afterwards?: (run: ScheduleRun) => unknown;
 }
 
 export interface ScheduleRun {
+  /** The target's folder in this run. */
   readonly dataDir: string;
   /** The faults that were injected, in their order. */
   readonly applied: readonly Injection<string>[];

@@ -201,7 +201,8 @@ function traits(): fc.Arbitrary<readonly Traits[]> {
 }
 
 /**
- * Draws schedules for `runSchedule('sink', …)`: up to three composites, with messages in any order, wrong handles, kills and outages.
+ * Draws schedules for `runSchedule('sink', …)`: up to three composites, with messages in any order, wrong handles, kills, outages and
+ * faults at the sink's calls. The sink must be able to prepare, and must use the virtual clock.
  *
  * @example
  * await fc.assert(fc.asyncProperty(sinkSchedules(), (schedule) => runSchedule('sink', 'module:./sink.ts', schedule)));

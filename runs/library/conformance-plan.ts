@@ -50,7 +50,10 @@ export interface ConformanceOptions extends TargetOptions, RunOptions {
   readonly seed?: string | number;
   /** The only schedule to run: a file, its content, or only the `scenario` and the `steps` of that. */
   readonly schedule?: string | Schedule | NamedSchedule;
-  /** What reports and policies call a target that is a function or an object. The default is the name of the role. */
+  /**
+   * The title of a suite, and what reports and policies call a target that is a function or an object. The default is the name of the
+   * role. If you test two functions in the same role, give each suite its own name.
+   */
   readonly name?: string;
   /** A folder of schedules to play before the generated ones. */
   readonly corpus?: string;

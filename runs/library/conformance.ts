@@ -45,8 +45,9 @@ export interface CaseLog {
 }
 
 export interface Conformance extends Outcome<ConformanceResult> {
+  /** For each case that did not pass, the target's log and the messages that were exchanged. */
   readonly logs: readonly CaseLog[];
-  /** The generated schedules that the target failed in, with the content of each one's file in `schedule`. The option `schedule` takes them. */
+  /** The generated schedules that failed, each as `{ id, schedule }`. To repeat a failure, pass its `schedule` as the option of that name. */
   readonly schedules: readonly NamedSchedule[];
 }
 

@@ -22,7 +22,10 @@ export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, Of
   readonly patienceMs?: number;
 }
 
-/** The longest waits of right targets take about a minute. A call that hangs is reported much sooner, after its own timeout. */
+/**
+ * The limits of a test: of one case; of a case in a group, or of the default search; and of a search whose size the caller sets.
+ * The longest waits of right targets take about a minute. A call that hangs is reported much sooner, after its own timeout.
+ */
 const SECONDS = { case: 300, several: 900, ofChosenSize: 86_400 } as const;
 /** The harness ends a test before the runner does, since it can say why, and stop the target. */
 const MARGIN_SECONDS = 30;
@@ -40,8 +43,11 @@ export function describeConformance<Act = AnyAct>(
   options: DescribeOptions,
 ): void;
 /**
- * Registers the suite of a role with your test runner, as one test for each case. A test fails if its case failed, could not run or
- * was not judged. A case that does not apply to the target is skipped.
+ * Registers the suite of a role with your test runner, as one test for each case.
+ *
+ * A test fails if its case failed, could not run or was not judged. If several tests fail for the same cause, only the first test explains
+ * the cause; with `verbose: true`, every test shows all steps. A case that does not apply to the target is skipped. Cases that apply only
+ * to some sinks or hooks are in groups, such as `the cases for hooks with reverse`, unless you list them in `cases`.
  *
  * @example
  * describeConformance('log', 'sqlite:decisions.db', { describe, it });

@@ -18,7 +18,7 @@ import { OpenRun, type RunPlace } from '../store/open-run.ts';
 import { written } from '../store/results.ts';
 
 export interface Control {
-  /** Ends the run early. Its outcome is then `interrupted`, and covers what was done. */
+  /** Ends the run early. Its outcome is then `interrupted`, has the exit code 130, and covers what was done. */
   readonly signal?: AbortSignal;
   /** Called when the inputs are accepted and the work begins. */
   readonly onStart?: () => void;

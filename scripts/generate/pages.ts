@@ -8,6 +8,7 @@ import { effectsFieldsPage } from '../effects-fields-page.ts';
 import { explorationPage } from '../exploration-page.ts';
 import { machinePictures } from '../machine-pictures.ts';
 import { pagesWithTables } from '../page-tables.ts';
+import { planEntriesPage } from '../plan-entries-page.ts';
 import { publishedSchemas } from '../published-schemas.ts';
 import { switchesPage } from '../switches-page.ts';
 import { traceLinesPage } from '../trace-lines-page.ts';
@@ -18,6 +19,7 @@ for (const [name, schema] of Object.entries(publishedSchemas()))
 writeFileSync(docs('generated/commands.md'), await commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
 writeFileSync(docs('generated/effects-fields.md'), await effectsFieldsPage());
+writeFileSync(docs('generated/plan-entries.md'), planEntriesPage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());
 writeFileSync(docs('generated/switches.md'), switchesPage());

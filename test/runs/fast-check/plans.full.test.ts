@@ -62,7 +62,7 @@ test.each([
 ])('the manual has every entry that is drawn for document %#', (file, draft) => {
   const entries = fc.sample(modelOf(file, { draft }).plans, 500).flat();
   const names = new Set(entries.map((entry) => Object.values(entry)[0]));
-  const page = readFileSync('docs/reference/fast-check.md', 'utf8');
+  const page = readFileSync('docs/generated/plan-entries.md', 'utf8');
   expect(names.size).toBeGreaterThan(20);
   expect([...names].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
