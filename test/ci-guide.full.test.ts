@@ -26,8 +26,7 @@ beforeAll(() => {
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 test('its commands print what it shows', () => {
-  const needsPostgres = (commands: string) => commands.startsWith('export DATABASE_URL');
-  const { ran } = runBlocks(blocks, needsPostgres, { path: project, env });
+  const { ran } = runBlocks(blocks, () => false, { path: project, env });
   expect(ran.length).toBeGreaterThan(5);
   for (const { commands, code, output, shown } of ran)
     expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
@@ -35,7 +34,7 @@ test('its commands print what it shows', () => {
 
 /** Runs the script of the recipe after `before`. The packages are installed already. */
 function gitLabJob(id: string, before: string) {
-  const recipe = blocks.find(({ text }) => text.startsWith('finality:\n  image:'))?.text ?? '';
+  const recipe = readFileSync(new URL('../examples/ci/gitlab-ci.yml', import.meta.url), 'utf8');
   const { variables, script } = parse(recipe.replaceAll('$CI_PROJECT_DIR', project)).finality;
   const ofJob = { GITLAB_CI: 'true', CI_PIPELINE_ID: id, CI_JOB_ID: id, CI_PROJECT_DIR: project };
   const lines = [before, 'rm -f finality.md', ...script.filter((line: string) => line !== 'npm ci')].join('\n');

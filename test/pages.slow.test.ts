@@ -19,7 +19,7 @@ const NOT_RUN: readonly (readonly [page: string, start: string, reason: string])
   ['docs/guides/your-store.md', '', 'goes on from the tutorial; test/vendor-guide.full.test.ts runs both'],
   ['CONTRIBUTING.md', 'npm ci', 'installs everything anew; .ci/run does it'],
   [CI, '', 'needs the packed package; test/ci-guide.full.test.ts runs it with that'],
-  [CI, 'export DATABASE_URL', 'needs PostgreSQL; test/runs/extras/campaigns has it'],
+  ['docs/extras/campaigns.md', 'export DATABASE_URL', 'needs PostgreSQL; test/runs/extras/campaigns has it'],
   [
     'docs/extras/sagas/engines.md',
     '',

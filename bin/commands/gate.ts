@@ -73,7 +73,7 @@ Give the tests the same files in FINALITY_GATE_POLICY and FINALITY_GATE_BASELINE
 if the baseline accepts its failures.
 
 Only the same test of changed code takes a failure back; a repeat does not. If your CI system is not recognized, give each
-pipeline a FINALITY_JOB of its own. docs/guides/ci.md has complete examples.
+pipeline a FINALITY_JOB of its own. docs/guides/ci-recipes.md has complete examples.
 
 Exit codes: 0 yes; 1 no; 2 no, because something is missing; 64 usage; 65 unreadable.
 

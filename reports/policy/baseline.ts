@@ -13,19 +13,19 @@ const text = z.string().min(1).max(4_096);
 export const BASELINE_FORMAT = 'composite-finality/baseline';
 
 const acceptedSchema = z.strictObject({
-  suite: text,
-  /** The draft, document or sink, as the check names it. */
-  subject: text.describe('the draft, document or sink, as the check names it'),
-  check: text,
-  folder: text.optional().describe('the folder of the run, from the root of the repository; any folder by default'),
+  suite: text.describe('The group of checks, such as `cases`.'),
+  subject: text.describe('The draft, document or target, as the check names it.'),
+  check: text.describe('The name of the failed check.'),
+  folder: text
+    .optional()
+    .describe('The folder of the run, from the root of the repository. Without it, the entry excuses every folder.'),
   bugs: z
     .record(text, z.array(text).max(1_000))
     .optional()
-    .describe('for hooks: by target, each hook with its reason code'),
-  reason: text,
-  owner: text,
-  /** The last valid day, as 2027-01-31. */
-  expires: z.iso.date().describe('the last day on which it counts'),
+    .describe('Only for hooks: the accepted bugs of each target. A bug is a hook with its reason code.'),
+  reason: text.describe('Why the failure is accepted.'),
+  owner: text.describe('Who is responsible for the repair.'),
+  expires: z.iso.date().describe('The last day on which the entry counts, as in `2027-01-31`.'),
 });
 export type Accepted = z.infer<typeof acceptedSchema>;
 

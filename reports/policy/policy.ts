@@ -19,19 +19,35 @@ export const POLICY_FORMAT = 'composite-finality/policy';
 
 const evidenceSchema = z
   .strictObject({
-    /** What the table calls it. */
-    name: text.describe('its name in the table'),
-    kind: z.enum(KINDS).describe('which command it comes from'),
-    /** The required values of facts, by their names in the run's record. */
-    facts: z.record(text, value).default({}).describe('facts that must be so, by the names that the record gives them'),
-    /** The number of different runs, for example with different seeds. */
-    runs: z.int().min(1).max(1_000).default(1).describe('how many different runs must be there; 1 by default'),
-    /** The minimum of a fact: a number, or a version (0.10 is newer than 0.9). */
-    atLeast: z.record(text, value).default({}).describe('facts that must be at least so much, or so new'),
-    effort: effortSchema.optional().describe('how hard the run must try; what is not named here is left open'),
-    /** These checks must exist and be required; more are allowed. */
-    checks: z.array(text).max(10_000).default([]).describe('checks that must be there and required; others may be'),
-    maxWarnings: z.int().min(0).optional().describe('the most warnings that the run may have; any number by default'),
+    name: text.describe("What the gate's table calls the entry."),
+    kind: z.enum(KINDS).describe('The kind of run that the entry is about.'),
+    facts: z
+      .record(text, value)
+      .default({})
+      .describe("Which runs the entry is about. A run's record must have exactly these values."),
+    runs: z
+      .int()
+      .min(1)
+      .max(1_000)
+      .default(1)
+      .describe('How many different runs there must be, for example with different seeds.'),
+    atLeast: z
+      .record(text, value)
+      .default({})
+      .describe('The lowest numbers and versions that the facts of a run may have. Version 0.10 is newer than 0.9.'),
+    effort: effortSchema.optional().describe('How hard a run must try. What is not named here is left open.'),
+    checks: z
+      .array(text)
+      .max(10_000)
+      .default([])
+      .describe('The checks that a run must require. A run may have further checks.'),
+    maxWarnings: z
+      .int()
+      .min(0)
+      .optional()
+      .describe(
+        'For the kinds `verification` and `conformance`: how many warnings a run may have. You add this field yourself, and `--write-policy` keeps it. Without it, any number is allowed.',
+      ),
   })
   .refine(({ kind, maxWarnings }) => maxWarnings === undefined || kind === 'verification' || kind === 'conformance', {
     path: ['maxWarnings'],

@@ -4,6 +4,9 @@
  * So before it gives up its exit code, it puts its record where every gate of the workspace looks:
  * - into `.finality/pending` at the root, which containers share and artifacts carry to a later job;
  * - into the folder for temporary files, which outlasts a `rm -rf .finality` between the test and the gate.
+ *
+ * Every gate of the pipeline reads such a record until one has judged it. A test that has failed or is inconclusive then exits with 0, and
+ * one that could not run still exits with 3.
  */
 import { readdirSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

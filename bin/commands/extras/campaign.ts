@@ -23,7 +23,7 @@ export function campaignCommand(): Command {
       'after',
       `
 \`finality sim\` needs no database, and is enough for an hour on one machine. For more, the machines share the work through
-PostgreSQL; the report is the same, byte for byte. docs/guides/ci.md shows how to set it up.
+PostgreSQL; the report is the same, byte for byte. docs/extras/campaigns.md shows how to set it up.
 
 Exit codes: 0 done; 1 violated; 2 inconclusive; 3 the database cannot be used; 64 usage; 65 bad input.
 
