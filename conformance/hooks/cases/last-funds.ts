@@ -1,4 +1,7 @@
-/** Two orders compete for funds that cover only one: one after the other, at once, and with one held at each pause point. */
+/**
+ * Two orders compete for funds that cover only one: one after the other, at once, and with one held at each pause point. No order takes
+ * the very last cent, since a fee or a minimum balance may rightly refuse such an order.
+ */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { Interrupter } from '../interruptions/loop.ts';

@@ -21,6 +21,7 @@ import { type Answered, type Fault, isClear, type Order, type Plan, type Sent } 
 import { deliverLate, ended, expectReleased, fresh, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
+/** So many requests of one call each meet the faults. */
 const MOST_REQUESTS = 6;
 const TRIES_OF_OPEN_ORDER = 3;
 const BYPASSED =

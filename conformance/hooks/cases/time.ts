@@ -1,4 +1,7 @@
-/** Time passes: a reservation must last for its `seconds`, and a key that has ended must stay known. */
+/**
+ * Time passes: a reservation must last for its `seconds`, and a key that has ended must stay known. Hooks that stop working when two
+ * clocks disagree are not blamed, such as hooks that sign their requests with the time.
+ */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';

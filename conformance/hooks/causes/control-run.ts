@@ -1,6 +1,7 @@
 /**
  * Before a report blames an interruption, a *control run* repeats the same calls and amounts without it: one after the other, in hooks
- * that have just started, on fresh keys and accounts. If the control fails too, the report shows that simpler run.
+ * that have just started, on fresh keys and accounts. If the control fails too, the report shows that simpler run. If the control
+ * cannot run, the report has no `Cause`.
  */
 import { sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';

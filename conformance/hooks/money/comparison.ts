@@ -1,6 +1,10 @@
 /**
  * Compares the balances of a case with what is due, and asks the invariant `always`, whenever the calls have ended. A balance may lag,
  * so a difference counts only if it lasts. Once one was seen to lag, the case waits for its balances only at its end.
+ *
+ * Behind a service, or with several stores, the ledger also settles what the responses leave open. If the reply to a `post` was lost and
+ * `paid` shows the payment, `lookup` must not return `absent`. If both `lookup` and the ledger miss the payment of a `post` that was done,
+ * the report names `post`.
  */
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';

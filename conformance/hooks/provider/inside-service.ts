@@ -1,6 +1,8 @@
 /**
  * The statements of a service that the suite has started are pause points too, if the service works through relays to its stores.
  * The first case that wants such points finds that out. If the service does not, it keeps the direct URLs for the rest of the run.
+ * Only `hooks-last-funds` and the cases `hooks-…-statements` use these points. No call is held at a statement that a job sends while no
+ * call is open.
  */
 import { preciseTime } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';

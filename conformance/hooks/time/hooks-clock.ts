@@ -20,7 +20,10 @@ import { SkippingClock } from './skipping-clock.ts';
  * budget is used up. Then the clock jumps to the end of the stretch, where each timer that is due fires once.
  */
 const STRETCH_ENDS = [0.5, 0.8, 1] as const;
-/** A timer that looks at the clock every second, and mostly does nothing, sees five whole minutes. */
+/**
+ * A timer that looks at the clock every second, and mostly does nothing, sees five whole minutes. In a whole skip, a repeating timer
+ * fires at most about 1,200 times, and about 30 times if its job uses the service or the store.
+ */
 const BUDGET = 400;
 const COST = { idle: 1, ofProcess: 5, working: 50 } as const;
 /** A job that takes longer without a statement may be waiting for another timer. */

@@ -1,6 +1,8 @@
 /**
  * Loads a module in TypeScript, which Node 20 cannot do. jiti resolves and runs its files. It also compiles them, unless their meaning
- * depends on the project's tsconfig.json: then the project's own TypeScript does.
+ * depends on the project's tsconfig.json: then the project's own TypeScript does. That holds for every file if the tsconfig.json, or the file
+ * under its `references` that includes the module, has `experimentalDecorators`. It also holds for a file with a decorator, or with a field
+ * such as `id!: number` in a subclass. The output is kept in `node_modules/.cache` until a source or a declaration changes.
  */
 import { relative } from 'node:path';
 import type { Jiti, JitiOptions, TransformOptions } from 'jiti';
