@@ -45,7 +45,10 @@ export interface Ledger {
   act?(order: { readonly account: string; readonly amount: number; readonly currency: string }): object;
   /** The most that an account can have, such as the seats of a hall. It must be 20 or more, and the default is 1,000,000. */
   readonly maxFunds?: number | undefined;
-  /** How many payments the case `hooks-many-orders` makes on one account. The default is 110, and 0 if the hooks call another machine. */
+  /**
+   * How many payments the case `hooks-many-orders` makes on one account. The default is 110. It is 0 with `yesSandbox`, and if the hooks
+   * are known to call another machine.
+   */
   readonly pastOrders?: number | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. */
+/**
+ * The free funds of an account are the largest amount that `reserve` accepts. So hooks show a balance without any books. The funds are
+ * measured only if the hooks can reserve, keep their books in `dataDir`, do not call `providerUrl`, and are not the routes of an existing API.
+ */
 
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';

@@ -25,7 +25,7 @@ const BEGINS = /^(begin|start transaction)\b/i;
 const ENDS = /(^|; ?)(commit|end|rollback(?!.*\bto\b))\b[^;]*$/i;
 /** Some messages that are no statements never get a response. */
 const RESPONSE_MS = 250;
-/** One pool that all starts share stays below this. */
+/** If `close` leaves more connections open, the relay cuts the oldest. One pool that all starts share stays below this. */
 const MOST_LEFT_OPEN = 20;
 
 export class StatementWatch {
