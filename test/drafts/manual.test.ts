@@ -1,15 +1,12 @@
-/** The drafts that the page for authors shows are files of examples/drafts, which the type check and other tests cover. */
+/** The drafts that the pages for authors show are files of examples/drafts, which the type check and other tests cover. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
-test('the page shows each example as its file has it', () => {
-  const shown = [
-    ...read('docs/guides/authors.md').matchAll(
-      /\(\.\.\/\.\.\/(examples\/drafts\/[\w-]+\.ts)\)[^\n`]*:\n\n```ts\n(import .*?)```/gs,
-    ),
-  ];
+test('the pages show each example as its file has it', () => {
+  const text = ['docs/guides/authors.md', 'docs/extras/own-models/drafts-with-roles.md'].map(read).join('\n');
+  const shown = [...text.matchAll(/\((?:\.\.\/)+(examples\/drafts\/[\w-]+\.ts)\)[^\n`]*:\n\n```ts\n(import .*?)```/gs)];
   expect(shown.length).toBeGreaterThanOrEqual(6);
   for (const [, file = '', code = ''] of shown) expect(read(file), file).toContain(code);
 });
