@@ -1,6 +1,5 @@
 /** The gaps of one run, each with a remedy that its vendor can follow. The limits that every run has are in the manual. */
 
-import * as z from 'zod';
 import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
 import { addressText, remoteHostOf } from '../io/address.ts';
@@ -9,37 +8,12 @@ import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.
 import { WITHOUT_TIME } from './cases/time.ts';
 import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
+import type { Learnt } from './learnt.ts';
 import { gapOfService, insideGap, mayEnterService, ONE_PROCESS_OF_SERVICE } from './provider/inside-service.ts';
 import { addressOf } from './provider/vendor-service.ts';
-import { RECORDS, type Records } from './trial/history.ts';
-import type { HooksTarget, HooksTrial, Learnt } from './trial/trial.ts';
-
-const lines = z.array(z.string()).readonly().default([]);
-
-/** Stored results of earlier releases have `sight` in the place of `records`. */
-export const learntSchema: z.ZodType<Learnt> = z
-  .strictObject({
-    sight: z.enum(RECORDS).nullish(),
-    records: z.enum(RECORDS).nullable().default(null),
-    canReserve: z.boolean().default(false),
-    canReverse: z.boolean().default(false),
-    needsOwnHost: z.boolean().default(false),
-    hasLedger: z.boolean().default(false),
-    lacksFree: z.boolean().default(false),
-    holdsService: z.boolean().default(false),
-    whyServiceIsDirect: z.string().nullable().default(null),
-    gapOfService: z.string().nullable().default(null),
-    callsOtherMachine: z.boolean().default(false),
-    hasFiles: z.boolean().default(false),
-    relayed: lines,
-    wayToRelay: z.string().nullable().default(null),
-    ownLinks: lines,
-    bypasses: lines,
-    ofFile: lines,
-    unmovedClocks: lines,
-    unseen: lines,
-  })
-  .transform(({ sight, records, ...learnt }) => ({ ...learnt, records: records ?? sight ?? null }));
+import type { HooksTarget } from './target.ts';
+import type { Records } from './trial/history.ts';
+import type { HooksTrial } from './trial/trial.ts';
 
 const FAULTS = 'lost requests, lost replies and errors';
 

@@ -11,7 +11,7 @@ import { LEAST_FUNDS } from './money/scale.ts';
 import { runningService, type ServiceSource, serviceForEachCase, sharedService } from './provider/vendor-service.ts';
 import { sourceOfOption, sourceOfService } from './stores/sources.ts';
 import type { StoreSource } from './stores/store.ts';
-import type { HooksTarget } from './trial/trial.ts';
+import type { HooksTarget } from './target.ts';
 
 const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;
 const PROVIDER_FORMS =

@@ -9,7 +9,8 @@ import { newAccount, type TestAccount } from '../money/accounts.ts';
 import { type Called, type History, isClear, isProbe, type Order } from '../trial/history.ts';
 import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../trial/retries.ts';
 import { answered, expectReleased, reversalOf } from '../trial/steps.ts';
-import type { HooksTrial, Violation } from '../trial/trial.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import type { Violation } from '../trial/violation.ts';
 
 /** A further repeat in a row shows nothing new. */
 const MOST_REPEATS = 2;

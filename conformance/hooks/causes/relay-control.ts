@@ -5,7 +5,8 @@
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import type { Order } from '../trial/history.ts';
 import { answered } from '../trial/steps.ts';
-import type { FailedCall, HooksTrial } from '../trial/trial.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import type { FailedCall } from '../trial/violation.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
 
 const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';

@@ -14,10 +14,11 @@ import { define, type HooksCase } from '../cases/cases.ts';
 import { expectServiceInUse } from '../cases/request-faults.ts';
 import { expectStoresInUse } from '../cases/store-faults.ts';
 import { applicable, FAULTS_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../interruptions/table.ts';
+import type { Learnt } from '../learnt.ts';
 import type { Order } from '../trial/history.ts';
 import { PAUSES_MS } from '../trial/retries.ts';
 import { ended, expectReleased } from '../trial/steps.ts';
-import type { HooksTrial, Learnt } from '../trial/trial.ts';
+import type { HooksTrial } from '../trial/trial.ts';
 import { DrawnFaults, hasWait, WAIT } from './drawn-faults.ts';
 
 const scenarioSchema = z.strictObject({

@@ -4,16 +4,16 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import type { Target } from '../../harness/process/targets/target.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../harness/trial.ts';
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
 import { type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../causes/circumstances.ts';
-import type { Hooked } from '../fixture/fixture.ts';
-import { takeTurn } from '../fixture/turns.ts';
+import { takeTurn, turnsNeeded } from '../fixture/turns.ts';
+import type { Learnt } from '../learnt.ts';
 import { BROKEN_BEFORE, MoneyComparison } from '../money/comparison.ts';
 import { PausePointChoice } from '../pause-points/choice.ts';
+import type { HooksTarget } from '../target.ts';
 import { whyTimeStands } from '../time/may-skip.ts';
 import { HooksDriver } from './driver.ts';
 import { findRecords } from './find-records.ts';
@@ -27,7 +27,6 @@ import {
   noteAnswer,
   type Order,
   type Plan,
-  type Records,
 } from './history.ts';
 import {
   attributed,
@@ -39,54 +38,12 @@ import {
   judgeLastTry,
   judgeReference,
   RULE_OF,
-  reasonFor,
   type Suspect,
 } from './judge.ts';
 import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
 import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from './retries.ts';
-
-export type HooksTarget = Target &
-  Hooked & {
-    readonly timeoutMs?: number | undefined;
-    /** The option `yesSandbox` is set. The suite cannot see where a command or a started service connects. */
-    readonly isOnSandbox?: boolean;
-  };
-
-export interface Learnt {
-  readonly records: Records | null;
-  readonly canReserve: boolean;
-  readonly canReverse: boolean;
-  readonly hasLedger: boolean;
-  /** The balances of the ledger have no `free`. */
-  readonly lacksFree: boolean;
-  /** The vendor's service refuses the relay's address in `Host`. */
-  readonly needsOwnHost: boolean;
-  /** The service has worked through relays to its stores, so its statements are pause points. */
-  readonly holdsService: boolean;
-  /** Why the service has got the direct URLs of its stores after all. */
-  readonly whyServiceIsDirect: string | null;
-  /** The line under `Not tested` if neither is known. */
-  readonly gapOfService: string | null;
-  /** The hooks were seen to connect to another machine. */
-  readonly callsOtherMachine: boolean;
-  /** The hooks have written to their data folder. */
-  readonly hasFiles: boolean;
-  /** The kinds of pause points at which a relay can inject faults. */
-  readonly relayed: readonly string[];
-  /** How these hooks could be led through a relay. */
-  readonly wayToRelay: string | null;
-  /** A line if a response of the service has linked to its own address. */
-  readonly ownLinks: readonly string[];
-  /** A line for each address that the hooks were seen to call directly. */
-  readonly bypasses: readonly string[];
-  /** A line for what their effects file asks for in vain. */
-  readonly ofFile: readonly string[];
-  /** What the cases could not look for, as lines under `Not tested`. */
-  readonly unseen: readonly string[];
-  /** The same for time. */
-  readonly unmovedClocks: readonly string[];
-}
+import { checkOf, type FailedCall, snapshotOf, type Violation, withStop } from './violation.ts';
 
 /** What `reserve` accepts, as a measure of one account's balance. */
 export interface FreeFunds {
@@ -94,20 +51,6 @@ export interface FreeFunds {
   mismatch(hook: Exclude<keyof Hooks, 'lookUp'>): Promise<Pick<Breach, 'saw' | 'moved'> | undefined>;
   /** Takes the present funds for right. */
   startOver(): Promise<void>;
-}
-
-export interface Violation {
-  readonly breach: Breach;
-  readonly order: Order | undefined;
-  /** The history as it was then, and the indexes of its events that show the violation. */
-  readonly history: History;
-  readonly events: readonly number[];
-}
-
-/** A call that has not done its work, although nothing has interrupted it. */
-export interface FailedCall extends Pick<Violation, 'order' | 'history'> {
-  /** A whole sentence. */
-  readonly saw: string;
 }
 
 /** What a trial must know of its case before the hooks start. */
@@ -121,18 +64,8 @@ export interface Demands {
 
 type Call = readonly [HookName, Order, (Plan | undefined)?];
 
-const snapshotOf = (live: History): History => ({ ...live, calls: [...live.calls], events: [...live.events] });
-
-const withStop = (breach: Breach, order: Order | undefined): Breach =>
-  order?.stop === undefined ? breach : { ...breach, saw: `${order.stop}. ${breach.saw}` };
-
-const checkOf = ({ breach, events }: Violation, circumstances: Circumstances): Check => ({
-  clause: RULE_OF[breach.hook],
-  ok: false,
-  saw: breach.saw,
-  reason: reasonFor(breach, circumstances, events),
-  after: events.at(-1),
-});
+const SERVICE_MAY_NOT_RECONNECT =
+  'Earlier, the test has disturbed a connection of your service to its store. Check that the service connects again, or exits, after such a fault.';
 
 export class HooksTrial extends Trial {
   /** Baselines know hooks by this name. */
@@ -214,13 +147,7 @@ export class HooksTrial extends Trial {
   }
 
   private async takeTurns(): Promise<void> {
-    const { vendorService: service, stores } = this.options.target as HooksTarget;
-    const isAloneAt = new Map(service && [[service.turnName, this.demands.skipsTime === true]]);
-    /** Two cases that take the same locks in different orders would wait for each other. */
-    if ([...(stores?.values() ?? [])].filter(({ isShared }) => isShared).length > 1)
-      isAloneAt.set('several stores', true);
-    for (const { turnName } of stores?.values() ?? []) if (turnName !== undefined) isAloneAt.set(turnName, true);
-    for (const [name, isAlone] of isAloneAt) {
+    for (const [name, isAlone] of turnsNeeded(this.options.target as HooksTarget, this.demands.skipsTime === true)) {
       const turn = takeTurn(name, isAlone);
       this.turns.push(turn);
       await turn;
@@ -330,9 +257,16 @@ export class HooksTrial extends Trial {
       const isLastTry = tries >= PAUSES_MS.length || preciseTime() > deadline;
       const mayWait = (isExcused: typeof mayBeRecovering): boolean => isExcused(this.driver.history, preciseTime());
       if (isLastTry && (this.violationsOfControl !== undefined || ![mayBeRecovering, mayBeLockedOut].some(mayWait)))
-        this.report(judgeLastTry(called, await this.driver.count(order)), called);
+        this.report(this.withHintOnService(judgeLastTry(called, await this.driver.count(order))), called);
       await sleep(PAUSES_MS[tries] ?? 1_000);
     }
+  }
+
+  /** The hooks may only be passing on that their service has stopped working. */
+  private withHintOnService(breach: Breach): Breach {
+    const { fixture, history } = this.driver;
+    const mayHaveLostStore = fixture.storesOfService.length > 0 && history.connectionLostAt !== undefined;
+    return mayHaveLostStore ? { ...breach, saw: `${breach.saw} ${SERVICE_MAY_NOT_RECONNECT}` } : breach;
   }
 
   /** Judges what the books hold for an order, and returns it. */

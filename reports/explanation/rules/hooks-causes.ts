@@ -286,12 +286,20 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
   {
     codes: ['wrong-balance', 'twice', 'revived', 'hold-left'],
     when: { after: ['slow call'] },
-    cause: 'a lock or a lease expires while its holder is still at work, and the holder then writes as if it had the lock',
+    cause:
+      'a lock or a lease expires while its holder is still at work, and the holder then writes as if it had the lock',
     fix: 'make the write itself conditional, on the state that was read or on the token of the lease. A longer lease only makes the bug rarer',
   },
 ];
 
-const ROWS = [AFTER_MANY_ORDERS, ...AFTER_SLOW_CALL, ...WITHOUT_INTERRUPTION, ...AFTER_RIVALS, ...AFTER_FAULTS, ...AFTER_RESTART_OR_WAIT];
+const ROWS = [
+  AFTER_MANY_ORDERS,
+  ...AFTER_SLOW_CALL,
+  ...WITHOUT_INTERRUPTION,
+  ...AFTER_RIVALS,
+  ...AFTER_FAULTS,
+  ...AFTER_RESTART_OR_WAIT,
+];
 
 /** `rules` are those of all hooks. The last row gives no cause where the run shows none. */
 export const causesByCircumstances = (rules: readonly string[]): readonly Advice[] => [

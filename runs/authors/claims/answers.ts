@@ -107,7 +107,9 @@ class Answering {
     const cut = tried.filter(([, hasEnded]) => !hasEnded);
     const scopes = new Set([this.plan.bounds(property), ...ended.map(([{ covers }]) => `with ${covers}`)]);
     const tooLarge =
-      cut.length === 0 ? '' : `. Too large to search to the end within --max-states: ${cut.map(([{ covers }]) => covers).join('; ')}`;
+      cut.length === 0
+        ? ''
+        : `. Too large to search to the end within --max-states: ${cut.map(([{ covers }]) => covers).join('; ')}`;
     return `${[...scopes].join('; ')}${tooLarge}`;
   }
 

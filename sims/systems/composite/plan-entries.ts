@@ -1,4 +1,4 @@
-/** The entries of a fault plan for a composite. docs/reference/fast-check.md says what each does. */
+/** The entries of a fault plan for a composite. docs/generated/plan-entries.md says what each does. */
 import { type Act, groupOf, resized, withChildren } from '../../composite/act.ts';
 import { SECOND } from '../../composite/engine-letters.ts';
 import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';

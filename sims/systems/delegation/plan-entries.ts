@@ -1,4 +1,4 @@
-/** The entries of a fault plan for a delegated task. docs/reference/fast-check.md says what each does. */
+/** The entries of a fault plan for a delegated task. docs/generated/plan-entries.md says what each does. */
 import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/words.ts';
 import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
 import { CALL, ROLES } from './timing.ts';

@@ -64,7 +64,8 @@ async function slowService(maxSkewMs = Infinity) {
     const { key = '', account = '', amount, sentAt } = Object.fromEntries(searchParams);
     if (Number(sentAt) - Date.now() > maxSkewMs) return void response.end('refused');
     if (pathname === '/hold' && !orders.has(key)) orders.set(key, { state: 'held', account, amount: Number(amount) });
-    if (pathname === '/void' && orders.get(key)?.state !== 'paid') orders.set(key, { state: 'void', account, amount: 0 });
+    if (pathname === '/void' && orders.get(key)?.state !== 'paid')
+      orders.set(key, { state: 'void', account, amount: 0 });
     const order = orders.get(key);
     if (pathname === '/capture' && order?.state === 'held') order.state = 'pending';
     response.end(order?.state);
@@ -73,7 +74,10 @@ async function slowService(maxSkewMs = Infinity) {
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const sumOf = (account: string, state: string) =>
-    [...orders.values()].reduce((sum, each) => sum + (each.account === account && each.state === state ? each.amount : 0), 0);
+    [...orders.values()].reduce(
+      (sum, each) => sum + (each.account === account && each.state === state ? each.amount : 0),
+      0,
+    );
   return {
     provider: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     ledger: {

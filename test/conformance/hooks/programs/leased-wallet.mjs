@@ -96,7 +96,8 @@ export function hooksOf(design, databaseUrl) {
       await store.unlock(act.account, token);
     }
   }
-  const update = (...given) => (design === 'impatient' ? withinFiveSeconds(underLease(...given)) : underLease(...given));
+  const update = (...given) =>
+    design === 'impatient' ? withinFiveSeconds(underLease(...given)) : underLease(...given);
   return {
     reserve: (call) =>
       update(call, (account, order) => {

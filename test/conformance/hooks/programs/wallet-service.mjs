@@ -11,6 +11,8 @@ const pool = new pg.Pool({
   connectionString: has('has its own URL') ? process.env.OWN_URL_OF_BOOKS.trim() : DATABASE_URL,
 });
 if (!has('dies of a cut')) pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}));
+let hasLostConnection = false;
+pool.on('connect', (client) => client.on('end', () => (hasLostConnection = true)));
 await pool.query(`
   CREATE TABLE IF NOT EXISTS accounts (name text PRIMARY KEY, free int, held int, paid int);
   CREATE TABLE IF NOT EXISTS holds (key text PRIMARY KEY, state text, account text, amount int)`);
@@ -66,6 +68,7 @@ createServer(async (request, response) => {
   let client;
   try {
     const body = await json(request);
+    if (has('never reconnects') && hasLostConnection) throw new Error('the connection has ended');
     client = await pool.connect();
     if (isAtomic) await client.query('BEGIN');
     const reply = await ROUTES[name](async (sql, ...values) => (await client.query(sql, values)).rows[0], body);

@@ -38,6 +38,17 @@ test('a capture in two commits fails, and the report names the statement', KNOWN
   expect(flat(run)).toMatch(/is stopped before "UPDATE accounts [^"]*" inside the service/);
 });
 
+test('a service that never connects again fails, and the report points at the service', async () => {
+  const run = await tested('never reconnects', ['lookup-statements']);
+  expect(run.exitCode, run.text).toBe(1);
+  expect(flat(run)).toContain('Check that the service connects again');
+});
+
+test('a right service passes while minutes pass at its statements', async () => {
+  const run = await tested('', ['slow-call']);
+  expect([verdictsOf(run), run.text.includes('minutes')], run.text).toEqual([['passed'], false]);
+});
+
 function testedFile(traits: string, id: string) {
   const ask = (route: string, body: string) => ({ run: `curl -sf {wallet.url}/${route} -d '${body}'` });
   return testFile(
