@@ -31,7 +31,7 @@ const JOB_MS = 200;
 /** For all jobs of one skip. It is less than what is left of a reservation after that. */
 const JOBS_OF_SKIP_MS = 20_000;
 /** A call is held during a jump, and must still end before its timeout. */
-const JOBS_OF_JUMP_MS = 1_000;
+const JOBS_OF_JUMP_MS = 300;
 const REST_MS = 3_000;
 
 const OUTSIDE_FUNCTION =
