@@ -1,6 +1,9 @@
 /**
- * Reads a stream of JSON objects, however it was saved: one a line, pretty-printed, or as the items of an array; with blank lines
- * and comments; as UTF-8 or UTF-16. It holds one object at a time, up to a limit, and goes on after a damaged one.
+ * Reads a stream of JSON objects, however it was saved: one on each line, pretty-printed, or as the items of an array;
+ * with blank lines and comments; as UTF-8 or UTF-16. A damaged object is reported, and the reading goes on after it.
+ *
+ * The class only finds where each object begins and ends, by counting brackets outside strings and comments. It then
+ * gives those bytes to the JSON parser. It holds one object at a time, up to a limit.
  */
 
 import { type InputProblem, LIMITS } from '../input.ts';
@@ -27,29 +30,53 @@ const [OPEN_ARRAY, BACKSLASH, CLOSE_ARRAY, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0
 const BACKTICK = 0x60;
 const isSpace = (byte: number): boolean => byte === SPACE || byte === LF || byte === CR || byte === TAB;
 
-/** `text`: a line that does not begin with a bracket. `skipped`: the rest of a damaged line, or a comment. */
-type Mode = 'code' | 'string' | 'escape' | 'slash' | 'block comment' | 'star' | 'text' | 'skipped';
+/** What the scanner is in the middle of. */
+type Mode =
+  /** JSON outside strings, or the space between two objects. */
+  | 'code'
+  | 'string'
+  /** A string, directly after a backslash. */
+  | 'escape'
+  /** Directly after a slash, which may begin a comment. */
+  | 'slash'
+  | 'block comment'
+  /** A block comment, directly after a star, which may end it. */
+  | 'star'
+  /** A line that does not begin with a bracket, such as a log message. It is reported as one damaged object. */
+  | 'text'
+  /** A line comment, or the rest of a damaged line. Nothing more of that line is read. */
+  | 'skipped';
+
+/** The value of `startLine` while no object is being read. */
+const BETWEEN_OBJECTS = 0;
+/** The value of `lastCodeByte` before the first object. */
+const NO_BYTE = 0;
 
 export class JsonLines {
   private readonly maxBytes: number;
   private readonly limits: JsonLimits;
   private readonly transcoder = new Utf8Transcoder();
+  /** The beginning of the file, for `otherFormat`. */
   private head: Uint8Array = new Uint8Array(0);
+  /** An error of the encoding has ended the reading. */
   private isStopped = false;
   private line = 1;
   private isLineStart = true;
   private mode: Mode = 'code';
-  /** `possible`: no object has been seen outside an array, so a bracket opens one. */
-  private array: 'possible' | 'open' | 'no' = 'possible';
-  /** The line on which the object that is being read began; 0 between objects. */
-  private startLine = 0;
-  /** Its bytes in earlier chunks, copied because the caller may reuse its buffer. */
+  /** Whether the objects are the items of one outer array. `possible`: a `[` would now open such an array. */
+  private outerArray: 'possible' | 'open' | 'no' = 'possible';
+
+  // The other fields describe the object that is being read.
+  private startLine = BETWEEN_OBJECTS;
+  /** The object's bytes in earlier chunks. They are copied, because the caller may reuse its buffer. */
   private pieces: Uint8Array[] = [];
-  private held = 0;
+  /** The number of bytes in `pieces`. */
+  private heldBytes = 0;
+  /** The number of brackets that are open. */
   private depth = 0;
-  /** Its last byte outside strings, comments and white space. */
-  private last = 0;
-  /** Its first line is a lone brace. */
+  /** The last byte outside strings, comments and white space. */
+  private lastCodeByte = NO_BYTE;
+  /** The object is pretty-printed: its first line is a lone `{`. */
   private isPretty = false;
 
   constructor(maxBytes: number = LIMITS.traceLineBytes, rules: JsonLimits = {}) {
@@ -75,17 +102,18 @@ export class JsonLines {
   *end(): Generator<JsonLine> {
     yield* this.write(new Uint8Array(0), true);
     if (this.isStopped) return;
-    const isOpen = this.array === 'open' || this.mode === 'block comment' || this.mode === 'star';
-    if (this.startLine !== 0 && this.mode === 'text') yield this.finish(new Uint8Array(0));
-    else if (this.startLine !== 0 || isOpen) {
-      const what = this.startLine === 0 ? 'an array or a comment is not closed' : 'its last object is not whole JSON';
+    const isInObject = this.startLine !== BETWEEN_OBJECTS;
+    const isInComment = this.mode === 'block comment' || this.mode === 'star';
+    if (isInObject && this.mode === 'text') yield this.finish(new Uint8Array(0));
+    else if (isInObject || isInComment || this.outerArray === 'open') {
+      const what = isInObject ? 'its last object is not whole JSON' : 'an array or a comment is not closed';
       const problem = {
         pointer: '',
         reason: `The file is truncated: ${what}.`,
         remedy: 'Record to the end, or remove the last line and judge what is left.',
       };
       const text = new TextDecoder().decode(concatenated(this.pieces));
-      yield { ok: false, line: this.startLine || this.line, damage: 'truncated', problem, text };
+      yield { ok: false, line: isInObject ? this.startLine : this.line, damage: 'truncated', problem, text };
     }
   }
 
@@ -94,29 +122,32 @@ export class JsonLines {
     return otherFormatProblem(this.head, expected);
   }
 
+  /** Yields the objects that end in this chunk, and keeps the beginning of one that does not. */
   private *split(bytes: Uint8Array): Generator<JsonLine> {
-    /** Where the open object begins in this chunk. */
+    /** Where the object that is being read begins in this chunk. */
     let from = 0;
     const ascii = asciiOf(bytes);
     for (let at = 0; at < bytes.length; at++) {
+      // In these two modes only the end of the line matters.
       if (this.mode === 'skipped' || this.mode === 'text') {
         at = bytes.indexOf(LF, at);
         if (at === -1) break;
       }
       const byte = bytes[at] ?? 0;
-      if (this.startLine !== 0 && this.isBrokenOff(byte)) yield this.finish(bytes.subarray(from, at));
-      if (this.startLine === 0 && this.mode === 'code' && !isSpace(byte)) {
-        /** The usual file has one object a line, which needs no search for its end. */
-        const isFirst = byte === OPEN_OBJECT && this.isLineStart;
-        const end = isFirst ? (ascii?.indexOf('\n', at) ?? bytes.indexOf(LF, at)) : -1;
-        const whole = end === -1 ? undefined : this.wholeLine(bytes, at, end, ascii);
-        if (whole !== undefined) {
-          yield whole;
+      if (this.startLine !== BETWEEN_OBJECTS && this.isBrokenOff(byte)) yield this.finish(bytes.subarray(from, at));
+      const mayBeginObject = this.startLine === BETWEEN_OBJECTS && this.mode === 'code' && !isSpace(byte);
+      if (mayBeginObject) {
+        // The usual file has one object on each line. So the line is first tried as a whole, without counting brackets.
+        const lineBeginsWithBrace = byte === OPEN_OBJECT && this.isLineStart;
+        const lineEnd = lineBeginsWithBrace ? (ascii?.indexOf('\n', at) ?? bytes.indexOf(LF, at)) : -1;
+        const object = lineEnd === -1 ? undefined : this.wholeLine(bytes, at, lineEnd, ascii);
+        if (object !== undefined) {
+          yield object;
           this.line += 1;
-          at = end;
+          at = lineEnd;
           continue;
         }
-        /** Files that were joined each bring their byte order mark. */
+        // If several files were joined, each may begin with a byte order mark, which has three bytes.
         if (hasUtf8Mark(bytes, at)) {
           at += 2;
           continue;
@@ -125,45 +156,47 @@ export class JsonLines {
         this.begin(byte);
       }
       this.advance(byte);
-      if (this.startLine === 0) continue;
-      const isWhole = this.depth === 0 && this.mode === 'code';
-      if (isWhole || this.held + at - from > this.maxBytes) yield this.finish(bytes.subarray(from, at + 1));
+      if (this.startLine === BETWEEN_OBJECTS) continue;
+      const isComplete = this.depth === 0 && this.mode === 'code';
+      const isTooLong = this.heldBytes + at - from > this.maxBytes;
+      if (isComplete || isTooLong) yield this.finish(bytes.subarray(from, at + 1));
     }
-    if (this.startLine === 0) return;
+    if (this.startLine === BETWEEN_OBJECTS) return;
     const rest = bytes.subarray(from);
-    if (this.held + rest.length > this.maxBytes) yield this.finish(rest);
+    if (this.heldBytes + rest.length > this.maxBytes) yield this.finish(rest);
     else {
       this.pieces.push(Uint8Array.from(rest));
-      this.held += rest.length;
+      this.heldBytes += rest.length;
     }
   }
 
-  /** `ascii`: all of `bytes` as text, if each is one character. */
+  /** The line from `from` to `end`, if it is exactly one valid object. `ascii` is the chunk as text, if it is ASCII. */
   private wholeLine(bytes: Uint8Array, from: number, end: number, ascii: string | undefined): JsonLine | undefined {
-    if (bytes[bytes[end - 1] === CR ? end - 2 : end - 1] !== CLOSE_OBJECT || end - from > this.maxBytes)
-      return undefined;
+    const lastByte = bytes[end - 1] === CR ? bytes[end - 2] : bytes[end - 1];
+    if (lastByte !== CLOSE_OBJECT || end - from > this.maxBytes) return undefined;
     const { line } = this;
     const value = ascii === undefined ? undefined : nativeJson(ascii.slice(from, end), this.limits);
     const read: JsonLine =
       value !== undefined && isJsonObject(value)
         ? { ok: true, line, value }
         : this.parse(bytes.subarray(from, end), line);
-    if (read.ok && this.array === 'possible') this.array = 'no';
+    if (read.ok && this.outerArray === 'possible') this.outerArray = 'no';
     return read.ok ? read : undefined;
   }
 
-  /** A byte between objects that is not white space. */
+  /** Handles a byte between two objects that is no white space. It begins an object, unless it is punctuation. */
   private begin(byte: number): void {
     if (byte === COMMA || byte === SLASH) return;
     /** A comment, or the fence of a text that was copied from Markdown. */
     if (byte === HASH || byte === BACKTICK) this.mode = 'skipped';
-    else if (byte === OPEN_ARRAY && this.array === 'possible') this.array = 'open';
-    else if (byte === CLOSE_ARRAY && this.array === 'open') this.array = 'possible';
+    else if (byte === OPEN_ARRAY && this.outerArray === 'possible') this.outerArray = 'open';
+    else if (byte === CLOSE_ARRAY && this.outerArray === 'open') this.outerArray = 'possible';
     else {
-      const isValue = byte === OPEN_OBJECT || byte === OPEN_ARRAY;
-      /** Text after the first bracket of the file shows that it opened no array, as in `[info] started`. */
-      if (this.array === 'possible' || (!isValue && this.line === 1 && this.last === 0)) this.array = 'no';
-      if (!isValue) this.mode = 'text';
+      const isText = byte !== OPEN_OBJECT && byte !== OPEN_ARRAY;
+      // In a file that begins with `[info] started`, the text shows that the bracket has opened no array.
+      const isTextAtFileStart = isText && this.line === 1 && this.lastCodeByte === NO_BYTE;
+      if (this.outerArray === 'possible' || isTextAtFileStart) this.outerArray = 'no';
+      if (isText) this.mode = 'text';
       this.startLine = this.line;
       this.depth = 0;
       this.isPretty = false;
@@ -171,21 +204,29 @@ export class JsonLines {
   }
 
   /**
-   * Whether the open object ends before this byte although it is not whole. A line that continues an object is indented, or
-   * begins with what only an object can continue with; so a line that a crash cut off does not swallow the next one.
+   * Whether the object that is being read ends before this byte, although its brackets are not closed. A crash can cut
+   * a line off, and such a line must not swallow the objects that follow it.
    */
   private isBrokenOff(byte: number): boolean {
+    // Neither a string nor a line of text goes on after a line break.
     if (byte === LF) return this.mode === 'string' || this.mode === 'escape' || this.mode === 'text';
+    // Otherwise an object can break off only before a line that is not indented.
     if (!this.isLineStart || this.mode !== 'code' || isSpace(byte)) return false;
-    if (byte === OPEN_OBJECT) return !this.isPretty || (this.last !== OPEN_ARRAY && this.last !== COMMA);
-    if (byte === QUOTE) return this.last !== OPEN_OBJECT && this.last !== OPEN_ARRAY && this.last !== COMMA;
-    return !this.isPretty && byte !== CLOSE_OBJECT && byte !== CLOSE_ARRAY && byte !== COMMA && byte !== SLASH;
+    const expectsItem = this.lastCodeByte === OPEN_ARRAY || this.lastCodeByte === COMMA;
+    // A line that begins with `{` is the next object, unless it is an item of an array in a pretty-printed object.
+    if (byte === OPEN_OBJECT) return !(this.isPretty && expectsItem);
+    // A line that begins with `"` continues the object where a key or an item may follow.
+    if (byte === QUOTE) return !(expectsItem || this.lastCodeByte === OPEN_OBJECT);
+    // No object begins with one of these bytes, so such a line continues the current one.
+    const isPunctuation = byte === CLOSE_OBJECT || byte === CLOSE_ARRAY || byte === COMMA || byte === SLASH;
+    return !(this.isPretty || isPunctuation);
   }
 
+  /** Moves past one byte, and updates the line, the mode and the depth. */
   private advance(byte: number): void {
     this.isLineStart = byte === LF;
     if (byte === LF) {
-      if (this.startLine === this.line) this.isPretty = this.depth === 1 && this.last === OPEN_OBJECT;
+      if (this.startLine === this.line) this.isPretty = this.depth === 1 && this.lastCodeByte === OPEN_OBJECT;
       this.line += 1;
     }
     switch (this.mode) {
@@ -211,26 +252,30 @@ export class JsonLines {
         return;
       case 'code':
         if (byte === SLASH) this.mode = 'slash';
-        else if (this.startLine !== 0 && !isSpace(byte)) this.inObject(byte);
+        else if (this.startLine !== BETWEEN_OBJECTS && !isSpace(byte)) this.inObject(byte);
     }
   }
 
   private inObject(byte: number): void {
-    this.last = byte;
+    this.lastCodeByte = byte;
     if (byte === QUOTE) this.mode = 'string';
     else if (byte === OPEN_OBJECT || byte === OPEN_ARRAY) this.depth += 1;
     else if (byte === CLOSE_OBJECT || byte === CLOSE_ARRAY) this.depth -= 1;
   }
 
+  /** Ends the object that is being read, and parses it. `rest` is its part in the current chunk. */
   private finish(rest: Uint8Array): JsonLine {
     const line = this.startLine;
-    const isTooLong = this.held + rest.length > this.maxBytes;
-    const bytes = this.held === 0 || isTooLong ? rest : concatenated([...this.pieces, rest]);
-    this.startLine = 0;
+    const isTooLong = this.heldBytes + rest.length > this.maxBytes;
+    const bytes = this.heldBytes === 0 || isTooLong ? rest : concatenated([...this.pieces, rest]);
+    this.startLine = BETWEEN_OBJECTS;
     this.pieces = [];
-    this.held = 0;
+    this.heldBytes = 0;
     const read = isTooLong ? this.tooLong(line) : this.parse(bytes, line);
-    this.mode = read.ok || this.isLineStart || (this.array === 'open' && !isTooLong) ? 'code' : 'skipped';
+    // After a damaged object the rest of its line is skipped. An array is an exception, since it may be one long line.
+    const isNextItemOfArray = this.outerArray === 'open' && !isTooLong;
+    const canGoOnHere = read.ok || this.isLineStart || isNextItemOfArray;
+    this.mode = canGoOnHere ? 'code' : 'skipped';
     return read;
   }
 
@@ -261,7 +306,7 @@ export class JsonLines {
 const DECODER = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const MAX_DECODED_BYTES = 1 << 24;
 
-/** Decoding a chunk at once costs a fraction of decoding each of its lines. */
+/** The chunk as text, if each byte is one character. Decoding it at once is much faster than decoding each line. */
 function asciiOf(bytes: Uint8Array): string | undefined {
   try {
     const text = bytes.length > MAX_DECODED_BYTES ? '' : DECODER.decode(bytes);

@@ -5,6 +5,10 @@
 import { createHmac, createPrivateKey, createPublicKey, sign, timingSafeEqual, verify } from 'node:crypto';
 import { canonicalJson, NotIJson } from './canonical-json.ts';
 
+/**
+ * What a key may sign. `ped`: handles, which are single-use permissions for an act; the draft calls their issuer the
+ * PED. `log`: the decision log's certificates of what it holds. `receipt`: a party's statement of how an act has ended.
+ */
 export type KeyUse = 'ped' | 'log' | 'receipt';
 
 /** The public half of an Ed25519 pair, which is enough to verify. */
