@@ -1,10 +1,19 @@
-/** A message quotes foreign text whole, unless that would flood it. Then it says how much is left out. */
+/** Shortens text from outside, such as the output of a program under test, before an error message quotes it. */
 
 export const MAX_EXCERPT = 500;
 
-/** It cuts at a space, quote or bracket, because half of a secret would not be recognized and hidden. */
-export function excerpt(text: string, length: number = text.length): string {
-  if (length <= MAX_EXCERPT) return text;
-  const start = text.slice(0, MAX_EXCERPT).replace(/[^\s"[\]{}<>]*$/, '');
-  return `${start} (and ${length - start.length} more characters)`;
+/** The characters after the last space, quote or bracket. */
+const LAST_WORD = /[^\s"[\]{}<>]*$/;
+
+/**
+ * Returns `text` if it is short. Otherwise it returns the beginning, and says how many characters are left out. A
+ * caller that has only the beginning of a long text passes the length of the whole text as `wholeLength`.
+ *
+ * The cut never falls inside a word. `runs/secrets.ts` later replaces the secrets in all output by `***`, and it would
+ * not recognize half of a secret.
+ */
+export function excerpt(text: string, wholeLength: number = text.length): string {
+  if (wholeLength <= MAX_EXCERPT) return text;
+  const start = text.slice(0, MAX_EXCERPT).replace(LAST_WORD, '');
+  return `${start} (and ${wholeLength - start.length} more characters)`;
 }

@@ -1,108 +1,164 @@
 /**
- * Names that the whole project shares: states, codes, values and roles, spelled as in the drafts and the adapter
- * contract.
+ * The names that the whole project shares: roles, states, error codes, time bounds and timers. They are spelled as in
+ * the Internet-Draft, and as in the JSON-RPC calls that a program under test must answer. README.md describes the
+ * protocol in which they occur.
  */
 
-/** Value of the Composite Decision Log register of one composite (CEF-LOG-01). RETIRED comes with log life cycles. */
+/** What the decision log holds for one composite (CEF-LOG-01). */
 export type LogValue = 'EMPTY' | 'COMMIT' | 'ABORT';
 export type Decision = 'COMMIT' | 'ABORT';
 
-/**
- * The parties that can act. `engine` reports faults and the end of a run, `world` is the provider behind a sink,
- * `delegator` and `organization` are the two sides of a delegated task.
- */
+/** The kinds of party that can appear in a trace. */
 export const ROLES = [
   'coordinator',
   'child',
   'log',
+  /** A person who intervenes. */
   'operator',
+  /** The provider behind a sink, such as a bank. */
   'world',
+  /** The simulator or model checker itself, which reports faults and the end of a run. */
   'engine',
+  /** The side that hands a task to another organization. */
   'delegator',
+  /** The side that carries out a delegated task. */
   'organization',
+  /** Any party of a system that a user has defined. */
   'party',
 ] as const;
 export type Role = (typeof ROLES)[number];
 
-/** Verdict of a handle verification, computed outside the machines (CEF-COD-01, 02, 03, 06). */
-export const VERIFICATIONS = ['ok', 'EF-023', 'EF-040', 'EF-041', 'EF-081'] as const;
+/** The results of verifying a handle. The machines do no cryptography, so they get this result with the prepare. */
+export const VERIFICATIONS = [
+  'ok',
+  /** The act that the sink would carry out has another digest than the handle names (CEF-COD-01). */
+  'EF-023',
+  /** The handle is for another composite or another sink (CEF-COD-02). */
+  'EF-040',
+  /** The handle has been revoked (CEF-COD-03). */
+  'EF-041',
+  /** The sink cannot reach the store in which it records used handles (CEF-COD-06). */
+  'EF-081',
+] as const;
 export type Verification = (typeof VERIFICATIONS)[number];
 
-/** Why a prepare was rejected. The EF codes are the registry's; the drafts do not name the other reasons. */
-export const REJECTION_CODES = ['EF-023', 'EF-040', 'EF-041', 'EF-081', 'LATE_PREPARE', 'ACT_REFUSED'] as const;
+/** The reasons for which a child votes no: a failed verification, or one of two that the draft has no code for. */
+export const REJECTION_CODES = [
+  'EF-023',
+  'EF-040',
+  'EF-041',
+  'EF-081',
+  /** The prepare has arrived after the decision. */
+  'LATE_PREPARE',
+  /** The sink declines the act itself, as for a lack of funds. */
+  'ACT_REFUSED',
+] as const;
 export type RejectionCode = (typeof REJECTION_CODES)[number];
 
-/**
- * What a coordinator presents at a sink. `bound` matches the act's documents. The others are attacks and accidents that
- * verification must refuse, each with the right code.
- */
+/** What a prepare may present to a sink, each with the result that a correct verification gives. */
 export const PRESENTATIONS = {
+  /** The right handle for the right act. All others are attacks or accidents. */
   bound: 'ok',
-  /** The pending effect differs from the handle's act, although the coordinator's own blob agrees (CEF-PRE-01, M-06). */
+  /** The coordinator describes the handle's act, but the sink is about to carry out another one (CEF-PRE-01). */
   'other effect': 'EF-023',
-  /** A handle that names the same composite id, but another list of children (CEF-DIG-16, M-01). */
+  /** The handle names the same composite id, but another list of children (CEF-DIG-16). */
   'other list': 'EF-040',
-  /** EH_C in place of a child's handle (CEF-DIG-21, M-05). */
+  /** The coordinator's handle for the whole composite, in place of the child's handle (CEF-DIG-21). */
   'composite handle': 'EF-040',
-  /** Current when it was issued, revoked since (CEF-PRE-11, M-11). */
+  /** The handle was valid when it was issued, and has been revoked since (CEF-PRE-11). */
   'revoked handle': 'EF-041',
 } as const satisfies Readonly<Record<string, Verification>>;
 export type Presentation = keyof typeof PRESENTATIONS;
 
-/** What an attacker presents at a sink. A revoked handle is not here, because the revocation event causes it. */
+/** What an attacker presents. A revoked handle is missing here, because revocation is a fault of its own. */
 export const WRONG_PRESENTATIONS = [
   'other effect',
   'other list',
   'composite handle',
 ] as const satisfies readonly Presentation[];
 
-/** The time bounds that parties must keep (CEF-BND-01..04, AMB-26, AMB-27). */
-export const BOUNDS = ['T_prepare', 'T_abort', 'T_hold', 'T_close', 'T_collect'] as const;
+/** The deadlines that a simulated run checks (CEF-BND-01..04). Each is the longest time that something may take. */
+export const BOUNDS = [
+  /** A child answers a prepare. */
+  'T_prepare',
+  /** After a child has voted yes, the log holds a decision. */
+  'T_abort',
+  /** A child leaves HOLD once the log can be reached again. */
+  'T_hold',
+  /** The coordinator has the decision carried out at the children. */
+  'T_close',
+  /** The coordinator collects the votes and decides. */
+  'T_collect',
+] as const;
 
-/** States of a child as the adapter contract names them. HOLD is a sub-state of PREPARED (AMB-18). */
+/** The states that a child reports. */
 export const CHILD_STATES = [
   'NEVER_PREPARED',
+  /** The child has reserved and voted yes, and waits for the decision. */
   'PREPARED',
+  /** The child is prepared and cannot reach the log, so it neither posts nor releases (AMB-18). */
   'HOLD',
+  /** The child has recorded its intent to post, and the effect is still to come. */
   'POSTING',
+  /** The child has posted. */
   'EFFECTUATED',
+  /** The child has given up its reservation after ABORT. */
   'RELEASED',
+  /** The child has voted no. */
   'REJECTED',
+  /** The child was prepared and can never post, for example because a court has frozen the account. */
   'CANNOT_POST',
 ] as const;
 export type ChildState = (typeof CHILD_STATES)[number];
 
-/** States that a composite receipt may carry (CEF-THM-13 and the outcome names of AMB-08, AMB-11). */
+/** The states that the coordinator reports in the receipt for a composite (CEF-THM-13, AMB-08, AMB-11). */
 export const COMPOSITE_STATES = [
+  /** The composite has begun, and is neither prepared nor decided. */
   'NON_EFFECTIVE',
+  /** The required children have prepared. */
   'PREPARED',
+  /** The log holds COMMIT, and some children have still to post. */
   'COMMIT_DECIDED',
+  /** All required children have posted. */
   'EFFECTUATED',
+  /** The log holds ABORT, and no child has posted. */
   'ABORTED',
+  /** One child has posted and another never will, so the effects are being reversed. */
   'COMPENSATING',
+  /** Those effects have been reversed. */
   'CONTAINED',
+  /** A reversal has failed. */
   'UNKNOWN',
+  /** The log holds COMMIT, and no required child can post. */
   'STALLED',
+  /** A composite that needs only k of its children has k that have posted. */
   'QUORUM_MET',
+  /** A composite that only asks for a best effort has been tried. */
   'ATTEMPTED',
 ] as const;
 export type CompositeState = (typeof COMPOSITE_STATES)[number];
 
-/**
- * `reservation` is the child's TTL; `retry` reads an unreachable log again; `hold_limit` is the longest HOLD that the
- * profile documents; `post` and `record` are the two halves of a post in two steps; `provider` is the provider's own
- * expiry; `deadline`, `resend` and `redrive` belong to the coordinator.
- */
+/** The timers of the built-in machines of a composite. */
 export const TIMERS = [
+  /** A prepared child has waited long enough for the decision, and asks the log. This is the child's TTL. */
   'reservation',
+  /** A party asks a log again that has not answered. */
   'retry',
+  /** A child that reads the log before it reserves makes its reservation. */
   'reserve',
+  /** The coordinator stops waiting for votes. */
   'deadline',
+  /** The coordinator repeats the prepares that have no answer. */
   'resend',
+  /** The coordinator repeats the decision to the children that have not carried it out. */
   'redrive',
+  /** A child has been in HOLD for as long as its operator accepts. */
   'hold_limit',
+  /** A child that posts in two steps makes the effect real. */
   'post',
+  /** A child that posts in two steps records that it has done so. */
   'record',
+  /** The provider lets a reservation expire by itself. */
   'provider',
 ] as const;
 export type Timer = (typeof TIMERS)[number];

@@ -1,6 +1,13 @@
 /**
- * The observation vocabulary: what an auditor could see. Every engine writes it and every property reads it. The trace
- * format is a header line, then one JSON object per line; `traceJsonSchema()` publishes it.
+ * The schema of a trace: a header line, and then one observation on each line. Every engine writes observations, and
+ * every property reads them. `kind(type, description, fields)` declares one kind of line.
+ *
+ * The descriptions are published by `traceJsonSchema()`, and use this notation:
+ * - "Oracle:" marks what has really happened, for example at the bank, whatever a party says about it.
+ * - EH_C is the coordinator's handle for the whole composite.
+ * - C' is a compensation: a new act that reverses the effect of a child.
+ * - Theorem 2 of the Internet-Draft says that every composite ends. It rests on the assumptions A4 to A7, which are
+ *   described at `run.ended`.
  */
 import * as z from 'zod';
 import { joinRuleSchema } from './composite/join-rule.ts';
@@ -19,7 +26,8 @@ export const TRACE_FORMAT = 'composite-finality/trace';
 export const TRACE_VERSION = 1;
 
 /**
- * Through the log, or directly at a sink; `unproven` if there is no decision log and the operator says so (CEF-OPS-03).
+ * What an operator can do: write a decision to the log, or make a sink post or release directly. `unproven` means that
+ * the deployment has no log, and that the operator marks the decision as one without proof (CEF-OPS-03).
  */
 export const OPERATOR_ACTS = [
   'CAS ABORT',
@@ -93,6 +101,10 @@ export const observationSchema = z.discriminatedUnion('type', [
     'What the party learned. `value` accompanies the outcomes `value` (of a read), `won` and `refused` (of a CAS). `foreign`: it is the answer for another composite.',
     {
       operation,
+      /**
+       * `refused_no_value`: the log has refused the write without telling what it holds. `refused_handle`: it has
+       * refused the write because the coordinator's handle is revoked. `unknown`: no response has come.
+       */
       outcome: z.enum(['value', 'won', 'refused', 'refused_no_value', 'refused_handle', 'unknown']),
       value: logValue.optional(),
       foreign,
@@ -185,11 +197,20 @@ export const observationSchema = z.discriminatedUnion('type', [
     'The end of the trace. `quiet`: for twice the largest TTL plus retry period there was no fault, nothing under way but retries, every party was up and the log reachable. `assumptions`: which assumptions of Theorem 2 held in this run.',
     {
       quiet: z.boolean(),
+      /**
+       * A4: after COMMIT, every required child can still post. A5: a party that can retry does so in the end. A6: the
+       * log becomes reachable for good. A7: a required child prepares, or a coordinator tries to decide.
+       */
       assumptions: z.looseObject({ A4: z.boolean(), A5: z.boolean(), A6: z.boolean(), A7: z.boolean() }),
       /** Whether a coordinator is there at the end. Absent if unknown. */
       coordinator: z.enum(['up', 'gone']).optional(),
     },
   ),
+
+  // The lines of a delegated task. The delegator hands a task to another organization over the A2A protocol, and holds
+  // a budget for it. After a cancel, the delegation gate keeps that budget held until the organization sends evidence:
+  // an acknowledgement that it has reversed its effects, or a declaration that there were none. "The card" is the
+  // organization's A2A agent card, which lists the extensions that it supports.
   kind(
     'task.delegated',
     'A task is delegated to another organization. In this and the following observations of the delegation gate, `composite` names the task. `tested`: the trace shows this side as the other one sees it over A2A.',
@@ -300,6 +321,9 @@ export const observationSchema = z.discriminatedUnion('type', [
     'The end of the trace of a delegated task; `quiet`: nothing was under way any more; `organization`: `gone` if it never answered again.',
     { quiet: z.boolean(), organization: z.literal('gone').optional() },
   ),
+
+  // The lines of models that users write. "A protocol of one's own" is made with `defineProtocol`, and has a
+  // coordinator and equal participants. "A system of one's own" is made with `defineSystem`, and has any roles.
   kind('protocol.begun', "A run of a protocol of one's own begins, with so many participants.", {
     participants: z.int().min(1),
   }),
@@ -315,12 +339,19 @@ export const observationSchema = z.discriminatedUnion('type', [
   ),
   kind('stepped', "A step of a party in a system of one's own, or a line about its whole run.", {
     step: z.enum(['start', 'message', 'timer', 'event', 'fault', 'crash', 'restart', 'violation']),
+    /** The step in words. */
     text: z.string().max(4096),
+    /** The state of the party after the step. */
     state: z.string().max(4096).optional(),
+    /** The sender of the message that the party has received. */
     from: id.optional(),
+    /** The receiver of a message that the network has lost. */
     lostTo: id.optional(),
+    /** The property that the run violates. */
     violates: id.optional(),
+    /** The party has no transition for the message in its state. */
     isIgnored: z.literal(true).optional(),
+    /** The line is of so little interest that a short report leaves it out. */
     isDetail: z.literal(true).optional(),
   }),
   ...WIRE_OBSERVATIONS,
@@ -342,7 +373,10 @@ export function childOf(observation: Pick<Observation, 'child' | 'party' | 'role
   return observation.child ?? (observation.role === 'child' ? observation.party : undefined);
 }
 
-/** These lines only help a reader. No monitor reads them, they are no registry steps, and a replay does not compare them. */
+/**
+ * Whether a line is about a message that a draft file has added to the protocol. Such lines only help a reader: no
+ * property reads them, they do not count towards the length of a run, and a replay does not compare them.
+ */
 export const isAddedMessage = ({ type }: Pick<Observation, 'type'>): boolean =>
   type === 'message.sent' || type === 'message.received';
 
@@ -352,7 +386,7 @@ export const traceHeaderSchema = z.looseObject({
   /** Full draft name, if one of our engines wrote the trace. */
   draft: z.string().max(1024).optional(),
   /**
-   * Nothing is missing in the trace, which only an engine can guarantee. A missing alert or answer is then a breach.
+   * Nothing is missing in the trace, which only an engine can guarantee. A missing alert or answer is then a violation.
    */
   complete: z.boolean().optional(),
   /** Name of the draft file, if it changes more than the draft's name says. */
