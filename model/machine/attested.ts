@@ -1,31 +1,36 @@
 /**
- * Which observations of an edited machine count. The monitors believe what they observe, so a machine may report what it does
- * itself, but a fact about the outside only in a step that this fact has caused. Otherwise a timer could report that a person
- * has decided. Whatever a machine's list lacks is for the engine or for another party to report.
+ * Removes the observations that an edited machine is not entitled to report. The monitors believe every observation, so
+ * an author could otherwise pass a check by mistake, with a timer that reports "a person has decided".
+ *
+ * A machine may always report its own actions. It may report a fact about the outside only in a step that this fact has
+ * caused; we then say that the cause *attests* the observation.
  */
 import type { ObservationBody, ObservationType } from '../observation.ts';
 import type { Output } from '../outputs.ts';
-import type { ClosedMachine } from './closed-machine.ts';
+import { type ClosedMachine, eventOfRow } from './closed-machine.ts';
 import type { EventObject } from './setup.ts';
 
 /** What has caused a step. */
 export interface Cause {
   readonly event: EventObject & Readonly<Record<string, unknown>>;
-  /** The draft has added this message. The engine knows that another party has sent it, but not what it means. */
+  /** The event is a message that the draft file has added. The engine knows its sender, but not what it means. */
   readonly isAddedMessage: boolean;
 }
 
 type Attests<Body> = (cause: Cause, observation: Body) => boolean;
 
-/** What one machine may observe. */
+/** The observations that one machine may report. All others are for the engine or for another party to report. */
 export interface Observable {
-  /** Its own acts, which count in any step. */
+  /** The machine's own actions, which count in any step. */
   readonly acts: readonly ObservationType[];
-  /** Facts about the outside, each with the causes that attest it. */
+  /** The facts about the outside, each with the test of whether a cause attests it. */
   readonly facts: { readonly [Body in ObservationBody as Body['type']]?: Attests<Body> };
 }
 
-/** A machine that owns up to an effect or a loss is believed, since leaving that out could hide a violation. */
+/**
+ * Any machine may raise an alert, start a timer, or admit to an effect (`posted`, `….committed`) or to a loss (of a
+ * reservation: `dropped`; of a journal). Removing such an observation could hide a violation.
+ */
 const OF_ANY_MACHINE: readonly ObservationType[] = [
   'alert',
   'timer.armed',
@@ -36,19 +41,28 @@ const OF_ANY_MACHINE: readonly ObservationType[] = [
   'journal.lost',
 ];
 
-/** The engine has injected one of these events. An event that has a sender is a message, whatever its name. */
+/** Tests whether the engine has injected one of these events. An event with a sender (`from`) is only a message. */
 export const injected =
   (...types: readonly string[]) =>
   ({ event }: Cause): boolean =>
     types.includes(event.type) && event.from === undefined;
 
-/** `given`: the events of the machine before the draft changed it. `isOrder`: the event comes from the machine's own party. */
-export function causeOf(event: EventObject, given: readonly EventObject[], isOrder: boolean): Cause {
-  const isNew = 'from' in event || !given.some(({ type }) => type === event.type);
-  return { event: { ...event }, isAddedMessage: isNew && !isOrder && !/^(TIMER|FOLD)\./.test(event.type) };
+/** Timers and folds come from the engine, also those that a draft file has added. */
+const TIMER_OR_FOLD = /^(TIMER|FOLD)\./;
+
+/**
+ * `builtInEvents` is the machine's alphabet before the draft file has edited it. `isOrder` says that the event comes
+ * from another machine of the same party, so that it is no message.
+ */
+export function causeOf(event: EventObject, builtInEvents: readonly EventObject[], isOrder: boolean): Cause {
+  // The built-in messages do not name their sender, so an event that does is an added one.
+  const hasSender = 'from' in event;
+  const isAdded = hasSender || !builtInEvents.some(({ type }) => type === event.type);
+  const isMessage = !isOrder && !TIMER_OR_FOLD.test(event.type);
+  return { event: { ...event }, isAddedMessage: isAdded && isMessage };
 }
 
-/** Every output counts, but for an observation that its cause does not attest. */
+/** Whether an output is kept. Only an observation can be removed. */
 export function counts(output: Output, cause: Cause, { acts, facts }: Observable): boolean {
   if (output.type !== 'observe') return true;
   const { observation } = output;
@@ -57,7 +71,10 @@ export function counts(output: Output, cause: Cause, { acts, facts }: Observable
   return attests?.(cause, observation) === true;
 }
 
-/** The table without the observations that do not count, and a note on each kind of them. `causes`: one for each event. */
+/**
+ * Returns the table without the observations that do not count, and a warning for each type of them. `causes` has one
+ * entry for each event of the table's alphabet.
+ */
 export function attested(
   table: ClosedMachine,
   observable: Observable,
@@ -65,7 +82,7 @@ export function attested(
 ): { readonly table: ClosedMachine; readonly notes: readonly string[] } {
   const unattested = new Map<ObservationType, Set<string>>();
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
-    const cause = causes[row % table.alphabet.length] as Cause;
+    const cause = causes[eventOfRow(table, row)] as Cause;
     const kept = outputs.filter((output) => counts(output, cause, observable));
     for (const output of outputs) {
       if (output.type !== 'observe' || kept.includes(output)) continue;

@@ -1,20 +1,29 @@
-/** The guards and actions of a draft's chart in words. A function without a name is shown as its source. */
+/**
+ * Prints the guards and actions of a chart as text, such as `send VOTE PREPARED, start the timer reservation`, for the
+ * reports that list transitions. A function that an author has written is shown as its source.
+ */
 
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import type { Output } from '../outputs.ts';
 import { placeOf } from './statechart.ts';
 
-/** The members of XState's own guards and actions that hold what the author has written. */
+/** XState's helpers return functions, which keep the author's arguments in these properties. */
 interface XStateHelper {
   readonly name: string;
+  /** The operands of `and`, `or` and `not`. */
   readonly guards?: readonly unknown[];
+  /** The argument of `stateIn`. */
   readonly stateValue?: unknown;
+  /** The argument of `assign`. */
   readonly assignment?: unknown;
+  /** The argument of `raise`. */
   readonly event?: unknown;
+  /** The argument of `enqueueActions`. */
   readonly collect?: unknown;
 }
 
+/** A value as source code on one line. Of an arrow function only the body is shown. */
 function sourceOf(written: unknown): string {
   if (typeof written === 'function')
     return String(written)
@@ -54,22 +63,31 @@ function outputText(output: Output): string {
 const withSource = (name: string, source: string): string =>
   /^inline \d+ in /.test(name) ? source : `${name} (${source})`;
 
-export class ChartWords {
-  private readonly own: AnyStateMachine['implementations'];
-  private readonly given: AnyStateMachine['implementations'];
+/**
+ * Whether a guard is true in every situation. A built-in guard without parameters reads neither context nor event, so
+ * the draft's rules have fixed its result. XState's helpers, which have the property `check`, cannot be called directly.
+ */
+function isAlwaysTrue(guard: unknown): boolean {
+  if (typeof guard !== 'function') return false;
+  const isConstant = guard.length === 0 && !('check' in guard);
+  return isConstant && guard() === true;
+}
 
-  /** A named guard or action that is not the one of `given` is shown with its source. */
-  constructor(machine: AnyStateMachine, given: AnyStateMachine) {
-    this.own = machine.implementations;
-    this.given = given.implementations;
+export class ChartWords {
+  private readonly edited: AnyStateMachine['implementations'];
+  private readonly builtIn: AnyStateMachine['implementations'];
+
+  /** `machine` is `builtIn` after an author's edits. A guard or action that the author has replaced shows its source. */
+  constructor(machine: AnyStateMachine, builtIn: AnyStateMachine) {
+    this.edited = machine.implementations;
+    this.builtIn = builtIn.implementations;
   }
 
-  /** Empty without a guard, and for a built-in guard that reads only the rules and holds under them. */
+  /** The text is empty if there is no guard, or if it is a built-in one that is always true. */
   ofGuard(guard: unknown): string {
-    const builtIn: unknown = typeof guard === 'string' && !this.isReplaced('guards', guard) && this.given.guards[guard];
-    const alwaysHolds =
-      typeof builtIn === 'function' && builtIn.length === 0 && !('check' in builtIn) && builtIn() === true;
-    return guard === undefined || alwaysHolds ? '' : this.condition(guard);
+    if (guard === undefined) return '';
+    const isBuiltIn = typeof guard === 'string' && !this.isReplaced('guards', guard);
+    return isBuiltIn && isAlwaysTrue(this.builtIn.guards[guard]) ? '' : this.condition(guard);
   }
 
   ofActions(actions: readonly unknown[]): string {
@@ -77,12 +95,12 @@ export class ChartWords {
   }
 
   private isReplaced(kind: 'guards' | 'actions', name: string): boolean {
-    return this.own[kind][name] !== this.given[kind][name];
+    return this.edited[kind][name] !== this.builtIn[kind][name];
   }
 
   private condition(guard: unknown): string {
     if (typeof guard === 'string')
-      return this.isReplaced('guards', guard) ? withSource(guard, this.condition(this.own.guards[guard])) : guard;
+      return this.isReplaced('guards', guard) ? withSource(guard, this.condition(this.edited.guards[guard])) : guard;
     if (typeof guard !== 'function') return this.withParameters(guard);
     const { name, guards, stateValue } = guard as XStateHelper;
     if (stateValue !== undefined) return `in ${placeOf(stateValue)}`;
@@ -103,7 +121,7 @@ export class ChartWords {
 
   private action(action: unknown): string {
     if (typeof action === 'string')
-      return this.isReplaced('actions', action) ? withSource(action, this.action(this.own.actions[action])) : action;
+      return this.isReplaced('actions', action) ? withSource(action, this.action(this.edited.actions[action])) : action;
     if (typeof action === 'function') {
       const { assignment, event, collect } = action as XStateHelper;
       if (assignment !== undefined) return `assign ${sourceOf(assignment)}`;

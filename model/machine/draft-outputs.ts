@@ -1,9 +1,13 @@
-/** The outputs as draft files see them: those of `setup.ts`, which also take messages, orders and timers with new names. */
+/**
+ * The functions with which a draft file writes outputs, as in `outputs.start('patience')`. They are those of
+ * `setup.ts` with two differences: their types also admit new names of messages, orders and timers, and they check for
+ * surplus arguments (`surplus.ts`).
+ */
 
 import type { Timer } from '../names.ts';
 import { type LegOrder, type Message, SENDER } from '../outputs.ts';
 import * as known from './setup.ts';
-import { checkedAction } from './surplus.ts';
+import { warningOfSurplusData } from './surplus.ts';
 
 export { type EventObject, eventKey, OUTPUT_ACTIONS, type RoleMachine } from './setup.ts';
 
@@ -12,19 +16,28 @@ type Or<Known extends string> = Known | (string & Record<never, never>);
 
 type AnyMessage = Message | { readonly type: string; readonly [member: string]: unknown };
 
-export const send = checkedAction('send', (message: AnyMessage) => known.send(message as Message));
-/** `to`: `head`, `child` or a role of the file, which means all its other parties; or one party, such as `child 2`. */
-export const sendTo = checkedAction(
+/** Sends a message from a child to the coordinator, or from a leg of the coordinator to its child. */
+export const send = warningOfSurplusData('send', (message: AnyMessage) => known.send(message as Message));
+/** `to` is `head`, `child` or a role of the file, which means all its other parties; or one party, such as `child 2`. */
+export const sendTo = warningOfSurplusData(
   'sendTo',
   (to: string, message: AnyMessage) => ({ type: 'send', params: { message, to } }) as ReturnType<typeof known.send>,
 );
-/** Answers a message that has named its receiver. */
-export const reply = checkedAction('reply', (message: AnyMessage) => sendTo(SENDER, message));
-export const start = checkedAction('start', (timer: Or<Timer>) => known.start(timer as Timer));
-export const resume = checkedAction('resume', (timer: Or<Timer>) => known.resume(timer as Timer));
-export const disarm = checkedAction('disarm', (timer: Or<Timer>) => known.disarm(timer as Timer));
-export const tell = checkedAction('tell', (order: Or<LegOrder>) => known.tell(order as LegOrder));
-export const answer = checkedAction('answer', known.answer);
-export const call = checkedAction('call', known.call);
-export const later = checkedAction('later', known.later);
-export const observe = checkedAction('observe', known.observe);
+/** Responds to a message that was sent with `sendTo`. */
+export const reply = warningOfSurplusData('reply', (message: AnyMessage) => sendTo(SENDER, message));
+/** Starts a timer with its full duration. The machine later gets the event `TIMER.<name>`. */
+export const start = warningOfSurplusData('start', (timer: Or<Timer>) => known.start(timer as Timer));
+/** Starts a timer with the deadline of its first start, for example after a crash. */
+export const resume = warningOfSurplusData('resume', (timer: Or<Timer>) => known.resume(timer as Timer));
+/** Stops a timer. */
+export const disarm = warningOfSurplusData('disarm', (timer: Or<Timer>) => known.disarm(timer as Timer));
+/** Gives an order to other machines of the same party, as the coordinator's head does to its legs. */
+export const tell = warningOfSurplusData('tell', (order: Or<LegOrder>) => known.tell(order as LegOrder));
+/** The decision log responds to a `call`. */
+export const answer = warningOfSurplusData('answer', known.answer);
+/** Reads or writes the decision log. */
+export const call = warningOfSurplusData('call', known.call);
+/** The decision log postpones a write, and later gets the event `WRITE.COMMIT` or `WRITE.ABORT`. */
+export const later = warningOfSurplusData('later', known.later);
+/** Writes a line to the trace. */
+export const observe = warningOfSurplusData('observe', known.observe);

@@ -1,6 +1,9 @@
 /**
- * A chart as a flat list of its transitions in words, at the states where they are written. An outline is plain data, so it can leave
- * the process that has run a draft file. `outline-changes.ts` compares two outlines.
+ * An outline is a chart as a flat list of its transitions in words. It is plain data, so it can leave the process that
+ * has run a draft file. `outline-changes.ts` compares two outlines, to show an author what a draft has changed.
+ *
+ * A transition that the author has written also lists the rows of the machine's table that take it. An engine records
+ * the rows that it uses, so a report can say which of the author's transitions no run has taken.
  */
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { usedIn } from '../plain/pruned.ts';
@@ -12,27 +15,36 @@ import type { MachineTable } from './table.ts';
 
 export interface OutlinedTransition {
   readonly from: string;
-  /** An event or `always`. The other parts of a state are listed as `entry`, `exit`, `initial`, `tags` and `context`. */
+  /**
+   * The event, or `always`. The other parts of a state are listed like transitions, with the trigger `entry`, `exit`,
+   * `initial`, `tags` or `context`.
+   */
   readonly trigger: string;
-  /** Each of these three is empty if the transition has none. */
+  /** This and the next two fields are empty if the transition has no guard, no target or no actions. */
   readonly guard: string;
   readonly to: string;
   readonly actions: string;
-  /** Only if a draft file has written the transition: the rows of the machine's table that take it, as `rowKey` each. */
+  /** The `rowKey` of each row that takes the transition. Only a transition that a draft file has written has them. */
   readonly rows?: readonly string[];
 }
 
-/** By the names of the machines. */
+/** The outline of each machine, by the machine's name. */
 export type Outlines = Readonly<Record<string, readonly OutlinedTransition[]>>;
 
-/** The key of a state may end with the name of its chart, which is left out here. */
-const rowKey = (role: string, stateKey: string, event: string): string =>
-  `${role} ${JSON.stringify((JSON.parse(stateKey) as readonly unknown[]).slice(0, 2))} ${event}`;
+/**
+ * Names a row by its role, state and event, so that it has the same name in every table. Of the state's key only the
+ * value and the context are used. The rest differs between tables that hold the same chart.
+ */
+function rowKey(role: string, stateKey: string, event: string): string {
+  const [value, context] = JSON.parse(stateKey) as readonly unknown[];
+  return `${role} ${JSON.stringify([value, context])} ${event}`;
+}
 
-/** The rows that have come up in an engine, as `rowKey` each. */
+/** The `rowKey` of each row that an engine has used: in some run, the machine got that event in that state. */
 export const rowsHeardIn = (table: MachineTable): readonly string[] =>
   table.heardRows().map(({ state, event }) => rowKey(table.role, state, event));
 
+/** Two transitions are the same if they have the same signature. */
 export const signatureOf = ({ from, trigger, guard, to, actions }: OutlinedTransition): string =>
   JSON.stringify([from, trigger, guard, to, actions]);
 
@@ -47,6 +59,7 @@ function outlined(transition: AnyTransitionDefinition, words: ChartWords): Outli
   };
 }
 
+/** Lists what a state has besides transitions. The root state also lists the variables of the context. */
 function partsOfState(node: AnyStateNode, words: ChartWords): readonly OutlinedTransition[] {
   const part = { from: pathOf(node), guard: '', to: '', actions: '' };
   const variables = node.parent === undefined ? Object.entries(Object(node.machine.config.context)) : [];
@@ -63,18 +76,19 @@ function partsOfState(node: AnyStateNode, words: ChartWords): readonly OutlinedT
   ].filter(({ to, actions }) => to !== '' || actions !== '');
 }
 
-/** All that is written, for a machine that has no table. `given`: the built-in chart that a draft file has edited. */
+/** The outline of a whole chart, whether its parts are used or not. `builtIn` is the machine before an author's edits. */
 export function wholeOutline(
   machine: AnyStateMachine,
-  given: AnyStateMachine = machine,
+  builtIn: AnyStateMachine = machine,
 ): readonly OutlinedTransition[] {
-  const words = new ChartWords(machine, given);
+  const words = new ChartWords(machine, builtIn);
   return nodesOf(machine.root).flatMap((node) => [
     ...partsOfState(node, words),
     ...transitionsOf(node).map((transition) => outlined(transition, words)),
   ]);
 }
 
+/** Searches all states that the machine can reach, for the rows that take this transition. */
 function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): readonly string[] {
   const chart = statesOf(role);
   const rows: string[] = [];
@@ -88,12 +102,15 @@ function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): r
   return rows;
 }
 
-/** A built-in chart has the branches of every reading, so only its used ones are listed. What a draft file has written always is. */
-export function outlineOf(role: RoleMachine, given: AnyStateMachine = role.machine): readonly OutlinedTransition[] {
-  const words = new ChartWords(role.machine, given);
+/**
+ * The outline that reports show. A built-in chart also has branches for rules that this draft does not choose, so only
+ * its reachable parts are listed. What the author has written is always listed.
+ */
+export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.machine): readonly OutlinedTransition[] {
+  const words = new ChartWords(role.machine, builtIn);
   const used = usedIn(role);
-  const builtIn = new Set(wholeOutline(given).map(signatureOf));
-  const isBuiltIn = (each: OutlinedTransition): boolean => builtIn.has(signatureOf(each));
+  const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
+  const isBuiltIn = (each: OutlinedTransition): boolean => builtInSignatures.has(signatureOf(each));
   const listed = (transition: AnyTransitionDefinition): readonly OutlinedTransition[] => {
     const each = outlined(transition, words);
     if (isBuiltIn(each)) return used.has(transition) ? [each] : [];

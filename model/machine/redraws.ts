@@ -1,21 +1,29 @@
-/** The calls of `redraw` in one function of a draft. The machine that it returns is checked, and any other gets a warning. */
+/**
+ * Provides the `redraw` that an author's function gets, and warns if an edit is lost. `redraw` returns an edited copy of
+ * the machine, and only the machine that the function returns is checked. There are two ways to call it several times:
+ *
+ *     ({ redraw }) => { redraw(first); return redraw(second); }       // Chained: the result has both edits.
+ *     ({ redraw }) => (isFast ? redraw(first) : redraw(second))       // Alternatives: each edits the built-in machine.
+ */
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import { NameRefused } from './chart-names.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
-import { placeOfCall, remarksIn } from './surplus.ts';
+import { placeOfCall, warningsIn } from './surplus.ts';
 import { partsOf } from './written-parts.ts';
 
 type Change = Redrawing<Record<never, never>>;
 
+/** One call of `redraw`. */
 interface Call {
   readonly machine: AnyStateMachine;
+  /** Where the call stands, as ` in line 12`. */
   readonly place: string;
-  /** The author's code has read its chart, as it does to build another machine from it. */
+  /** The author's code has read `machine.config`, so it may have copied the edit into another machine. */
   isRead: boolean;
 }
 
-/** The machine of a call as the author gets it. What its own methods read does not count. */
+/** Wraps the machine in a proxy that sets `isRead`. Its methods are bound, so that their own reads do not count. */
 const notingReads = (call: Call): AnyStateMachine =>
   new Proxy(call.machine, {
     get(machine, member): unknown {
@@ -27,25 +35,28 @@ const notingReads = (call: Call): AnyStateMachine =>
 
 const COMMENTS = /\/\/.*|\/\*[\s\S]*?\*\//g;
 /**
- * Since version 0.7.0, the next call goes on from one that stands as a statement. At run time that looks like an alternative which
- * was not chosen, so only the source tells: the call follows the end of a statement, a brace, the head of an `if`, or an `else`.
+ * Matches a call whose result is thrown away: one that follows `;`, a brace, the `)` of an `if`, or `else`. Such a call
+ * makes sense only in a chain. At run time a chain cannot be told from alternatives, so the source has to tell.
  */
-const AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
+const CALL_AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
 
 export class Redraws {
-  private readonly given: AnyStateMachine;
+  private readonly builtIn: AnyStateMachine;
   private readonly copy: typeof copyOf;
-  /** By what they have returned. */
+  /** This is the second run of the author's function, on the proxies of `watched-edits.ts`. */
+  private readonly isWatchedRun: boolean;
+  /** The calls so far, each under the proxy that it has returned. */
   private readonly calls = new Map<AnyStateMachine, Call>();
   private readonly notes = new Set<string>();
   /** Each call begins with the result of the one before. */
   private readonly isChained: boolean;
 
-  /** `source`: the code of the author's function. */
-  constructor(given: AnyStateMachine, source: string, copy = copyOf) {
-    this.isChained = AS_STATEMENT.test(source.replace(COMMENTS, ''));
-    this.given = given;
+  /** `source` is the code of the author's function. Only `watched-edits.ts` has another way to `copy` a chart. */
+  constructor(builtIn: AnyStateMachine, source: string, copy = copyOf) {
+    this.isChained = CALL_AS_STATEMENT.test(source.replace(COMMENTS, ''));
+    this.builtIn = builtIn;
     this.copy = copy;
+    this.isWatchedRun = copy !== copyOf;
   }
 
   readonly redraw = (...changes: readonly Change[]): AnyStateMachine => {
@@ -55,7 +66,7 @@ export class Redraws {
     const change: Change = (states, chart) => {
       for (const each of changes) this.edit(() => each(states, chart), chart, place);
     };
-    const base = (this.isChained ? this.machines.at(-1) : undefined) ?? this.given;
+    const base = (this.isChained ? this.machines.at(-1) : undefined) ?? this.builtIn;
     const call: Call = { machine: redraw(base, change, this.copy), place, isRead: false };
     const result = notingReads(call);
     this.calls.set(result, call);
@@ -84,9 +95,10 @@ export class Redraws {
     return [...this.notes, ...others.map(noteOf)];
   }
 
+  /** Runs one edit. An edit must change the chart in place, so it is a mistake if it returns a new object instead. */
   private edit(change: () => unknown, chart: object, place: string): void {
-    /** The copies of a watched edit give a new proxy at each read, so nothing can be looked for in them. */
-    if (this.copy !== copyOf) return void change();
+    // A watched run gets a new proxy at each read, so its objects cannot be compared. The first run has checked them.
+    if (this.isWatchedRun) return void change();
     const [partsBefore, textBefore] = [partsOf(chart), JSON.stringify(chart)];
     const returned = change();
     if (!isObject(returned) || partsBefore.has(returned)) return;
@@ -99,12 +111,15 @@ export class Redraws {
   }
 }
 
-/** The reason has the line, so there is no name to look for in the file. */
+/** `NameRefused` takes a name to look for in the author's file. These reasons already have their line, and need none. */
 const refusal = (reason: string, remedy: string): NameRefused => new NameRefused(reason, reason, remedy);
 
-/** The warnings about surplus arguments in all machines of a draft or protocol. Throws `NameRefused`. */
+/**
+ * The warnings about surplus arguments (`surplus.ts`) in the machines that an author has written. It throws
+ * `NameRefused` if such an argument matters, as the data in `tell('ASK', { epoch: 1 })` does if a guard reads `epoch`.
+ */
 export function surplusNotes(machines: unknown): readonly string[] {
-  const { warnings, refusal: reason } = remarksIn(machines);
+  const { warnings, refusal: reason } = warningsIn(machines);
   if (reason !== undefined) throw refusal(reason, 'give each value a call, an order or a message of its own');
   return warnings;
 }

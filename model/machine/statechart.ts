@@ -1,10 +1,11 @@
 /**
- * Draws a machine from its closed table, so the picture shows only what it does under the rules of its draft. States
- * that differ only in their context are drawn as one, so an event may lead from one state to several.
+ * Draws a machine as a Mermaid or Graphviz diagram. It draws from the machine's table (`closed-machine.ts`), so the
+ * picture shows only what the machine does under the rules of its draft. States that differ only in their context are
+ * drawn as one, so an event may lead from one state to several.
  */
 
 import type { Output } from '../outputs.ts';
-import type { ClosedMachine } from './closed-machine.ts';
+import { type ClosedMachine, eventOfRow, stateOfRow } from './closed-machine.ts';
 
 export interface Chart {
   /** The first is the initial state. */
@@ -13,21 +14,22 @@ export interface Chart {
   readonly arrows: readonly { readonly from: number; readonly to: number; readonly labels: readonly string[] }[];
 }
 
-export function chartOf({ states, rows, alphabet }: ClosedMachine): Chart {
+export function chartOf(machine: ClosedMachine): Chart {
+  const { states, rows, alphabet } = machine;
   const places = states.map(({ key }) => placeOfKey(key));
   const names = [...new Set(places)];
   const indexOf = (state: number) => names.indexOf(places[state] ?? '');
   const arrows = new Map<string, { from: number; to: number; labels: Set<string> }>();
   for (const [row, next, outputs] of rows) {
-    const source = Math.floor(row / alphabet.length);
-    const acts = outputs.flatMap(actOf).join(', ');
+    const source = stateOfRow(machine, row);
+    const outputsText = outputs.flatMap(visibleTextOf).join(', ');
     /** No arrow for an event that changes nothing and has no output. */
-    if (places[source] === places[next] && acts === '') continue;
+    if (places[source] === places[next] && outputsText === '') continue;
     const [from, to] = [indexOf(source), indexOf(next)];
     const arrow = arrows.get(`${from} ${to}`) ?? { from, to, labels: new Set<string>() };
     arrows.set(`${from} ${to}`, arrow);
-    const event = alphabet[row % alphabet.length]?.type ?? '';
-    arrow.labels.add(acts === '' ? event : `${event} / ${acts}`);
+    const event = alphabet[eventOfRow(machine, row)]?.type ?? '';
+    arrow.labels.add(outputsText === '' ? event : `${event} / ${outputsText}`);
   }
   return { states: names, arrows: [...arrows.values()].map((each) => ({ ...each, labels: [...each.labels] })) };
 }
@@ -42,16 +44,17 @@ export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
     rows.flatMap(([, , outputs]) => outputs.flatMap((each) => (each.type === 'arm' ? `TIMER.${each.timer}` : []))),
   );
   const isIdle = (type = ''): boolean => type.startsWith('TIMER.') && !started.has(type);
-  const possible = rows.filter(([row]) => !isIdle(alphabet[row % alphabet.length]?.type));
-  const sourceOf = (row: number): number => Math.floor(row / alphabet.length);
-  const reachedBy = (some: ClosedMachine['rows']): ReadonlySet<number> => {
+  const possible = rows.filter(([row]) => !isIdle(alphabet[eventOfRow(machine, row)]?.type));
+  const sourceOf = (row: number): number => stateOfRow(machine, row);
+  const reachedFromInitial = (usable: ClosedMachine['rows']): ReadonlySet<number> => {
     const reached = new Set([0]);
-    for (const state of reached) for (const [row, next] of some) if (sourceOf(row) === state) reached.add(next);
+    for (const state of reached) for (const [row, next] of usable) if (sourceOf(row) === state) reached.add(next);
     return reached;
   };
-  /** A table may have further initial states, for the first and the last child. Their rows stay. */
-  const [before, after] = [reachedBy(rows), reachedBy(possible)];
-  return { ...machine, rows: possible.filter(([row]) => after.has(sourceOf(row)) || !before.has(sourceOf(row))) };
+  const [reachedBefore, reachedNow] = [reachedFromInitial(rows), reachedFromInitial(possible)];
+  // A table may also hold a separate chart for the first or last child. State 0 never led to that chart, so it stays.
+  const isCutOff = (state: number): boolean => reachedBefore.has(state) && !reachedNow.has(state);
+  return { ...machine, rows: possible.filter(([row]) => !isCutOff(sourceOf(row))) };
 }
 
 /** As a Mermaid state diagram. */
@@ -85,8 +88,11 @@ export function statechartDot(machine: ClosedMachine): string {
   ].join('\n');
 }
 
-/** The name in the chart of a state of a table. */
-export const placeOfKey = (key: string): string => placeOf((JSON.parse(key) as readonly unknown[])[0]);
+/** The dotted name of a table's state. Its key is a JSON list that begins with XState's state value. */
+export function placeOfKey(key: string): string {
+  const [stateValue] = JSON.parse(key) as readonly unknown[];
+  return placeOf(stateValue);
+}
 
 /** `{ PREPARED: { HOLD: 'waiting' } }` as `PREPARED.HOLD.waiting`. */
 export function placeOf(value: unknown): string {
@@ -99,8 +105,11 @@ export function placeOf(value: unknown): string {
 const isEmpty = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.keys(value).length === 0;
 
-/** The part of an output that other parties notice; timers and observations would only clutter the picture. */
-function actOf(output: Output): readonly string[] {
+/**
+ * The label of an output, if other parties notice it. Timers and observations would only clutter the picture, except
+ * for the two observations that change the outside world: an effect is `posted`, or a reservation is `dropped`.
+ */
+function visibleTextOf(output: Output): readonly string[] {
   switch (output.type) {
     case 'send':
       return [

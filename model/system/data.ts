@@ -1,4 +1,10 @@
-/** The data of contexts and messages: plain values, arrays, objects, Sets and Maps. */
+/**
+ * The data in the contexts and messages of a user's system: plain values, arrays, objects, Sets and Maps. The engine
+ * has to recognize a state that it has seen before, so this file gives data a canonical text, compares it, and makes
+ * frozen copies of it. It also renames parties in data, for the symmetry reduction.
+ *
+ * The order of a Set, a Map or an object's keys usually does not count, so they are sorted. With `keepsOrder` it does.
+ */
 
 import { isObjectPrototype } from '../json/plain-object.ts';
 import type { PartyEvent } from './model.ts';
@@ -11,10 +17,10 @@ function isPlain(value: object): boolean {
   return isObjectPrototype(prototype) || prototype === null;
 }
 
-/** Sealed values whose order counts. */
+/** The results of `sealed` that were made with `keepsOrder`. Their text is never sorted. */
 const ORDERED = new WeakSet<object>();
 
-/** A cache takes no longer strings, and is emptied when it has so many. */
+/** A cache takes only strings up to this `length`, and is emptied once it holds so many `texts`. */
 const MAX_CACHED = { length: 64, texts: 4_096 };
 
 /** A model has few strings and keys, and a look-up is several times as fast as quoting one again. */
@@ -34,7 +40,7 @@ function cached(textOf: (given: string) => string): (given: string) => string {
 const quoted = cached((text) => JSON.stringify(text));
 const labelOf = cached((key) => `${/^\w+$/.test(key) ? key : JSON.stringify(key)}: `);
 
-/** Equal data, and only that, has equal text. It is also how schedules show data. */
+/** The canonical text, such as `{votes: Set{"a", "b"}}`. Only equal data has equal text. Reports show it too. */
 export function dataText(value: unknown, keepsOrder = false): string {
   if (typeof value === 'string') return quoted(value);
   if (typeof value === 'bigint') return `${value}n`;
@@ -66,7 +72,7 @@ const itself = (text: string): string => text;
 /** Up to this length an insertion sort is faster than the built-in one, above all for items that are nearly in order. */
 const MAX_INSERTED = 16;
 
-/** In place. */
+/** Sorts `items` in place, by their texts. */
 function sorted<Item>(items: Item[], textOf: (item: Item) => string): Item[] {
   if (items.length > MAX_INSERTED) return items.sort((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
   for (let last = 1; last < items.length; last++) {
@@ -79,7 +85,7 @@ function sorted<Item>(items: Item[], textOf: (item: Item) => string): Item[] {
   return items;
 }
 
-/** What is nested more deeply may be a cycle. */
+/** The comparison gives up at this depth, since the data may have a cycle. */
 const MAX_COMPARED_DEPTH = 32;
 
 /**
@@ -152,9 +158,11 @@ const refusing = (...methods: readonly string[]): PropertyDescriptorMap =>
   Object.fromEntries(methods.map((method) => [method, { value: refuseChange }]));
 const READ_ONLY = { set: refusing('add', 'delete', 'clear'), map: refusing('set', 'delete', 'clear') };
 
-type Arrange = <Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[];
+/** Puts the items of one Set, Map or object into some order. */
+export type Arrange = <Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[];
 
-function arranged<Value>(value: Value, arrange: Arrange | undefined): Value {
+/** A frozen deep copy, with each Set, Map and object in the order that `arrange` gives, or else in its own order. */
+export function arranged<Value>(value: Value, arrange: Arrange | undefined): Value {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return Object.freeze(value.map((each) => arranged(each, arrange))) as Value;
   const made = value instanceof Set ? arrangedSet(value, arrange) : arrangedEntries(value, arrange);
@@ -184,52 +192,6 @@ function arrangedEntries(value: object, arrange: Arrange | undefined): object {
 export const sealed = <Value>(value: Value, keepsOrder = false): Value =>
   arranged(value, keepsOrder ? undefined : sortedBy);
 
-/**
- * The same fields with their Sets, Maps and keys in another order. Variant 1 reverses all of them. The next ones reverse only
- * some, so that each two are reversed against each other in one of them. The rest rotate all alike, every other one in reverse.
- */
-export function reorderedFields<Fields extends object>(fields: Fields, variant: number): Fields {
-  const partial = partialOrders(fields);
-  const isPartial = variant > 1 && variant <= 1 + partial;
-  const common = variant === 1 ? 1 : variant - partial;
-  let place = 0;
-  const arrange: Arrange = (items) => {
-    if (isPartial) return items.length > 1 && ((place++ >> (variant - 2)) & 1) === 1 ? items.reverse() : items;
-    const turned = items.map((item, index) => items[(index + (common >> 1)) % items.length] ?? item);
-    return common % 2 === 0 ? turned : turned.reverse();
-  };
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, arranged(value, arrange)])) as Fields;
-}
-
-/** How many variants are worth trying. Unless it `isThorough`, an object counts as having at most three keys. */
-export function otherOrders(fields: object, isThorough: boolean): number {
-  const common = commonOrders(fields, isThorough ? Number.POSITIVE_INFINITY : 3);
-  return common === 0 ? 0 : common + partialOrders(fields);
-}
-
-/** As many as the places of the collections have bits. */
-const partialOrders = (fields: object): number =>
-  32 - Math.clz32(Math.max(0, collectionsIn(Object.values(fields)) - 1));
-
-/** All orders of up to three items, and each item of a larger collection at each place. */
-function commonOrders(fields: object, mostKeys: number): number {
-  const of = (value: unknown): number => {
-    if (typeof value !== 'object' || value === null) return 0;
-    const isCollection = value instanceof Set || value instanceof Map;
-    const size = isCollection ? value.size : Array.isArray(value) ? 0 : Math.min(mostKeys, Object.keys(value).length);
-    return Math.max(size > 2 ? 2 * size - 1 : size - 1, commonOrders(isCollection ? [...value] : value, mostKeys));
-  };
-  return Math.max(0, ...Object.values(fields).map(of));
-}
-
-/** The Sets, Maps and objects that have an order, since they have more than one item. */
-function collectionsIn(value: unknown): number {
-  if (typeof value !== 'object' || value === null) return 0;
-  const items = value instanceof Set || value instanceof Map ? [...value] : Object.values(value);
-  const own = Number(items.length > 1 && !Array.isArray(value));
-  return items.reduce((sum: number, item) => sum + collectionsIn(item), own);
-}
-
 function sortedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[] {
   const text = (item: Item): string => {
     const key = keyOf(item);
@@ -238,7 +200,7 @@ function sortedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[] {
   return sorted(items, text);
 }
 
-/** `ACCEPT {ballot: 1}` */
+/** An event as reports show it, without its sender: `ACCEPT {ballot: 1}`. */
 export function eventText({ type, from: _, ...data }: PartyEvent): string {
   return Object.keys(data).length === 0 ? type : `${type} ${dataText(data)}`;
 }

@@ -1,7 +1,11 @@
-/** A system of one's own: any roles, each an XState machine; a network; faults; and properties as functions. */
+/**
+ * The types and functions with which a user defines a system: roles that are XState machines, a network, faults, and
+ * properties. JavaScript would silently drop an argument too many, so these functions check for such *surplus*
+ * arguments. `withoutSurplus` makes a function throw on them, and `withWarning` attaches a warning to a result.
+ */
 
 import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom, SnapshotFrom } from 'xstate';
-import { placeOfCall, surplusOf, withoutSurplus, withRemark } from '../machine/surplus.ts';
+import { placeOfCall, surplusArguments, withoutSurplus, withWarning } from '../machine/surplus.ts';
 import { builtWith, type ParameterValues } from './parameters.ts';
 
 /** A party as a property sees it. */
@@ -170,16 +174,20 @@ function property<State>(
 ): SystemProperty<State> {
   if (typeof holds !== 'function') throw new TypeError(`${said.kind}() takes a function first, and then its rule`);
   const made = Object.assign((state: State) => holds(state), said, rule === undefined ? {} : { rule });
-  /** The author's own functions, by which a policy knows the property. */
+  // A CI policy stores a digest of each property, to notice if someone weakens it (`runs/fingerprints/closure.ts`).
+  // That digest must cover the author's functions and not our wrapper, so they are kept in the field `conditions`.
   return Object.defineProperty(made, 'conditions', {
     value: [said.from, holds, ...[said.within ?? []].flat()].filter((each) => each !== ANYWHERE),
   });
 }
 
-/** Further conditions must hold too, and further texts join the rule. Both get a warning, since the types allow neither. */
+/**
+ * Makes the property for `always` and `sometimes`. If a caller passes several conditions, all must hold, and several
+ * texts are joined into one rule. Both get a warning, since the types allow neither.
+ */
 function ofStates<State>(kind: 'always' | 'sometimes', given: readonly unknown[]): SystemProperty<State> {
   const first = given[0] as Holds<State>;
-  const rest = surplusOf(given, 1);
+  const rest = surplusArguments(given, 1);
   const further = rest.filter((each) => typeof each === 'function') as Holds<State>[];
   const texts = rest.filter((each) => typeof each === 'string');
   if (typeof first !== 'function' || further.length + texts.length < rest.length)
@@ -189,7 +197,7 @@ function ofStates<State>(kind: 'always' | 'sometimes', given: readonly unknown[]
   if (further.length === 0 && texts.length <= 1) return made;
   const call = `${kind}()${placeOfCall(kind === 'always' ? always : sometimes)}`;
   const surplus = further.length === 0 ? 'texts, which are joined' : 'conditions, which must all hold';
-  return withRemark(made, `${call} is given several ${surplus}: write them as one`);
+  return withWarning(made, `${call} is given several ${surplus}: write them as one`);
 }
 
 /** It holds in every state. `rule` says so in a sentence, for reports. */
@@ -209,8 +217,10 @@ interface Deadline {
   readonly within?: number;
 }
 
-/** `rest`: the rule and the deadline, in any order. */
-function ofProgress<State>(from: Holds<State>, to: Holds<State>, rest: readonly unknown[]): SystemProperty<State> {
+/** Makes the property for `leadsTo` and `eventually`. `optional` has the rule and the deadline, in any order. */
+function ofProgress<State>(from: Holds<State>, to: Holds<State>, optional: readonly unknown[]): SystemProperty<State> {
+  // No argument is skipped here. The call only removes `undefined` and `null`.
+  const rest = surplusArguments(optional, 0);
   if (typeof from !== 'function' || rest.some((each) => typeof each === 'function'))
     throw new TypeError('leadsTo() takes two functions and eventually() one, and then the rule as a text');
   const texts = rest.filter((each) => typeof each === 'string');
@@ -228,10 +238,10 @@ type RuleAndDeadline = [rule?: string | Deadline | undefined, deadline?: Deadlin
 
 /** Whenever `from` holds, `to` holds then or later, once faults have ended. */
 export function leadsTo<State>(from: Holds<State>, to: Holds<State>, ...rest: RuleAndDeadline): SystemProperty<State> {
-  return ofProgress(from, to, surplusOf(rest, 0));
+  return ofProgress(from, to, rest);
 }
 
 /** From every state it comes to hold, once faults have ended. */
 export function eventually<State>(holds: Holds<State>, ...rest: RuleAndDeadline): SystemProperty<State> {
-  return ofProgress(ANYWHERE, holds, surplusOf(rest, 0));
+  return ofProgress(ANYWHERE, holds, rest);
 }

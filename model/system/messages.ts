@@ -5,7 +5,7 @@
 
 import { type ActionFunction, type EventObject, emit, type MachineContext, type ParameterizedObject } from 'xstate';
 import { isInStep } from '../machine/ambient.ts';
-import { checkedAction, withRemark } from '../machine/surplus.ts';
+import { warningOfSurplusData, withWarning } from '../machine/surplus.ts';
 import type { PartyEvent } from './model.ts';
 
 /** A role, which means all its parties but the sender, or the id of one party. */
@@ -18,9 +18,11 @@ interface Arguments<Context, Event> {
   readonly event: Event;
 }
 
-/** The engine adds `from`. */
+/** The fields of a message that its sender gives. The engine adds `from`. */
 type Data<Event> = Event extends unknown ? Omit<Event, 'type' | 'from'> : never;
+/** The members of the union `Event` that have this `Type`. */
 type Named<Event, Type> = Event extends { readonly type: infer Own } ? (Type extends Own ? Event : never) : never;
+/** The last argument of `send` and `reply`. It is optional if the message has no required field. */
 type DataArgument<Message, Given> =
   Record<never, never> extends Data<Message>
     ? [data?: Data<Message> | ((given: Given) => Data<Message>)]
@@ -87,8 +89,10 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
   });
   const sends: Sends = { message, to: typeof to === 'string' ? to : undefined };
   Object.assign(action, { sends });
-  if (data === undefined || data === null || Object(data) === data || isInStep()) return action;
-  return withRemark(action, `the data of ${message} is no object, so it does not arrive: write { value: … }`);
+  const isUsableData = data === undefined || data === null || Object(data) === data;
+  // Warnings are collected from the definition. An action that is made during a step is not in it, and so gets none.
+  if (isUsableData || isInStep()) return action;
+  return withWarning(action, `the data of ${message} is no object, so it does not arrive: write { value: … }`);
 }
 
 function senderOf({ event }: Given): string {
@@ -99,5 +103,7 @@ function senderOf({ event }: Given): string {
 /** `send` and `reply`, typed so that a wrong role, message or field fails in the editor. */
 export function messages<Events extends Record<keyof Events, EventObject>>(): Messages<Events> {
   const reply = (message: string, data?: object): object => send(senderOf, message, data);
-  return { send: checkedAction('send', send), reply: checkedAction('reply', reply) } as unknown as Messages<Events>;
+  // The wrappers warn an author who passes more arguments than these functions take.
+  const actions = { send: warningOfSurplusData('send', send), reply: warningOfSurplusData('reply', reply) };
+  return actions as unknown as Messages<Events>;
 }

@@ -1,6 +1,7 @@
 /**
- * A system of any shape as the open engine takes it: parties that react to events, a network, what happens by itself,
- * and conditions. `defineSystem`, `defineProtocol` and drafts are all translated to this.
+ * The interface between a system and the generic engine (`extras/own-models/engine/`), which simulates and model-checks
+ * it. Start at `Model`: parties that react to events, a network, events that happen by themselves, and properties. What
+ * a user writes with `defineSystem` or `defineProtocol`, or as a draft with roles of its own, is translated to this.
  */
 import type { ComputedMachine } from '../machine/hidden-state.ts';
 import { MachineRefused, type MachineTable } from '../machine/table.ts';
@@ -13,10 +14,11 @@ export interface PartyEvent {
   readonly [field: string]: unknown;
 }
 
-/** An observation for the monitors and the trace. `child`: the place in `Judging.children` of the one it is about. */
+/** A line that a party writes to the trace, where the monitors of the built-in protocol read it. */
 export interface Said {
   readonly role: Role;
   readonly party?: string;
+  /** In a draft of the built-in two-phase commit: the index of the child (the participant) that the line is about. */
   readonly child?: number;
   readonly body: ObservationBody;
 }
@@ -42,6 +44,7 @@ export type PartyOutput =
   | { readonly type: 'disarm'; readonly timer: string }
   | ({ readonly type: 'observe' } & Said);
 
+/** The result of one step of a party. */
 export interface Reaction<State> {
   readonly state: State;
   readonly outputs: readonly PartyOutput[];
@@ -53,33 +56,46 @@ export interface Reaction<State> {
   readonly isDone?: true;
   /** The machine stops with an error, which ends all its timers. */
   readonly fails?: true;
-  /** What a crash inside the step may leave, with the messages that have gone out. */
+  /**
+   * The other results of this step if the party crashes in the middle of it. If a step saves a field and then sends a
+   * message, one such result has the field saved and the message unsent.
+   */
   readonly torn?: readonly Reaction<State>[];
-  /** Of the last in `torn`: the message is used up, and the party is as a crash before the step would have left it. */
+  /** This marks the result in `torn` in which the party has consumed the message, but has saved and sent nothing. */
   readonly leavesNoTrace?: true;
 }
 
-/** What conditions and schedules see of a state. */
+/** The state of one party, as properties and reports see it. */
 export interface StateView {
-  /** `PREPARED.HOLD` */
+  /** The dotted path of the state, such as `PREPARED.HOLD`. */
   readonly name: string;
+  /** XState's state value. */
   readonly value: unknown;
   readonly context: Readonly<Record<string, unknown>>;
-  /** For a party that keeps track of its own crashes. */
+  /** Only a party that keeps track of its own crashes sets this. */
   readonly isDown?: boolean;
   /** The machine has stopped with an error. */
   readonly hasFailed?: boolean;
-  /** The context in other orders of its Sets and keys, if it stands for such. */
+  /**
+   * The engine sorts Sets, Maps and keys, so one state stands for all their orders. This gives the context in other
+   * orders, to test that a property does not depend on the order.
+   */
   readonly reordered?: () => readonly StateView['context'][];
-  /** The context with the objects that the machine itself has made, if it has objects. */
+  /**
+   * `context` is a frozen copy. This gives the context with the objects that the machine itself has made, to test that a
+   * property does not depend on their identity.
+   */
   readonly originals?: () => StateView['context'];
-  /** While its start is still to come: what conditions see instead, unless it is down. */
+  /**
+   * If a crash can interrupt a party's initial entry actions, they are a step of their own. Until that step, this gives
+   * the state after it, which properties see instead unless the party is down.
+   */
   readonly started?: () => StateView;
   hasTag(tag: string): boolean;
   matches(state: unknown): boolean;
 }
 
-/** Pure functions. The engine calls each once for a state and an event, and keeps the answer. */
+/** How one party behaves, as pure functions. The engine calls each once for a state and an event, and caches that. */
 export interface Behaviour<State = unknown> {
   start(): Reaction<State>;
   /** Undefined if the state does not take the event. */
@@ -94,9 +110,9 @@ export interface Behaviour<State = unknown> {
   view(state: State): StateView;
   /** The state with ids of parties replaced, for symmetry. Absent if states contain none. */
   renamed?(state: State, names: ReadonlyMap<string, string>): State;
-  /** If the states are the numbers of this table, pages draw its chart. */
+  /** The transition table whose state numbers are the states, if there is one. HTML reports draw it. */
   readonly table?: MachineTable;
-  /** A sample of its reactions so far, if they run code of the author. */
+  /** A sample of the steps so far that run the author's code. They are repeated, to test that this code is pure. */
   computed?(): ComputedMachine;
   /** Its states and transitions by name, each with whether a reaction so far has come to it. */
   coverage?(): Readonly<Record<'states' | 'transitions', ReadonlyMap<string, boolean>>>;
@@ -108,6 +124,7 @@ export interface Behaviour<State = unknown> {
  */
 export type Rest = 'finished' | 'idle' | 'waiting' | 'unknown';
 
+/** Tells a party that may stay in its state for ever from one that is in a deadlock. */
 export interface Ends {
   restOf(view: StateView): Rest;
   /** False if `restOf` is always `unknown`. */
@@ -121,13 +138,13 @@ export interface Party {
   readonly id: string;
   readonly role: string;
   readonly behaviour: Behaviour;
-  /** The party tells of itself by `observe`. Absent: the engine writes a line for each of its steps. */
+  /** The party writes its own lines to the trace, by `observe`. Otherwise the engine writes one for each step. */
   readonly speaks?: true;
-  /** The party on whose machine it runs, so that no partition parts them. */
+  /** The id of a party on the same computer. No network partition separates the two. */
   readonly host?: string;
   /** A message that it does not take waits for a state that does. */
   readonly letsMessagesWait?: boolean;
-  /** It only gets calls, and changes no run. Observers stand behind all other parties. */
+  /** The party only watches the others, and has no influence on a run. Observers come last in `Model.parties`. */
   readonly isObserver?: true;
   /** For the check of deadlocks. */
   readonly ends?: Ends;
@@ -139,7 +156,7 @@ export interface PartyView extends StateView {
   readonly isUp: boolean;
 }
 
-/** The parties by role. */
+/** The global state that a condition sees: the parties of each role. */
 export type World = Readonly<Record<string, readonly PartyView[]>>;
 export type Condition = (world: World) => boolean;
 
@@ -199,6 +216,7 @@ export const repeatsOf = (
   ...(redelivers && order === 'fifo' && { redelivers }),
 });
 
+/** A property to check. `rule` says it in a sentence, and `within` is a deadline in ms. */
 export type Claim = {
   readonly id: string;
   readonly rule: string;
@@ -211,7 +229,10 @@ export type Claim = {
   | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition; readonly within?: number }
 );
 
-/** Parties that can change places together: a child and its leg. `child`: as in `Said`. */
+/**
+ * One of several interchangeable units, for the symmetry reduction. It is usually one party. In the built-in two-phase
+ * commit it is a child together with the coordinator's machine for that child, and `child` is the index of that child.
+ */
 export interface Member {
   readonly parties: readonly string[];
   readonly child?: number;
@@ -244,7 +265,7 @@ export interface Model {
   readonly claims: readonly Claim[];
   /** Lists of members that are interchangeable. The engine tests that they are. */
   readonly symmetric: readonly (readonly Member[])[];
-  /** Timers that a campaign must see fire. */
+  /** The timers whose firing a simulation counts like a fault, so that it notices if one never fires in any run. */
   readonly countedTimers?: readonly string[];
   /** Absent: nothing is assumed of delays. */
   readonly time?: Time;
@@ -252,15 +273,15 @@ export interface Model {
   readonly remade?: (keepsOrder: boolean) => Model;
   /** What the steps so far have shown that a verdict does not cover. */
   readonly warnings?: () => readonly string[];
-  /** Going by the steps so far, and without those that the author has marked. */
+  /** The handlers that no step so far has triggered, except those that the author has listed as `unreachable`. */
   readonly idleHandlers?: () => readonly IdleHandler[];
   /** The same system with one more fault each. A model is undefined if the system is refused under that fault. */
   readonly withFurtherFaults?: () => readonly { readonly fault: string; readonly model: () => Model | undefined }[];
   /** The same system, in which the events of these handlers may come at any time. Undefined if that one is refused. */
   readonly withEventsOf?: (handlers: readonly IdleHandler[]) => Model | undefined;
-  /** The texts and numbers that the author has written. */
+  /** The strings and numbers in the author's definition. They serve as trial values when a condition is tested. */
   readonly literals?: () => readonly unknown[];
-  /** Why a condition cannot see what it asks for, going by the steps so far. `isPartial`: there may be other steps. */
+  /** Explains why a condition could never see what it asks for, if that is so. `isPartial`: the search is incomplete. */
   readonly blindSpot?: (isPartial?: boolean) => string | undefined;
 }
 

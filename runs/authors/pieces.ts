@@ -1,6 +1,7 @@
 /** The pieces of a chart that influence its behaviour, each with its transitions. */
 
-import { marked, omissionMarkedBy, omissionsOf } from '../../model/machine/omissions.ts';
+import { marked, omissionMarkedBy } from '../../model/machine/omission-marks.ts';
+import { omissionsOf } from '../../model/machine/omissions.ts';
 import type { RoleMachine } from '../../model/machine/setup.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 

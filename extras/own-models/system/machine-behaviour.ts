@@ -3,8 +3,9 @@
 import type { AnyMachineSnapshot } from 'xstate';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from '../../../model/system/chart.ts';
-import { dataText, eventText, otherOrders, renamed, reorderedFields } from '../../../model/system/data.ts';
+import { dataText, eventText, renamed } from '../../../model/system/data.ts';
 import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from '../../../model/system/model.ts';
+import { otherOrders, reorderedFields } from '../../../model/system/other-orders.ts';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { ConstantObjects } from './constant-objects.ts';
 import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';

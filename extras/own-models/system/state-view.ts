@@ -2,7 +2,7 @@
 
 import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
-import { surplusOf } from '../../../model/machine/surplus.ts';
+import { surplusArguments } from '../../../model/machine/surplus.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
@@ -18,7 +18,7 @@ export function anyOf<Asked>(
   return (first: Asked, ...rest: readonly Asked[]) => {
     /** A number names no state or tag. It is the index that `Array.from` adds. */
     if (rest.every((each) => typeof each === 'number')) return holds(first);
-    const all = [first, ...(surplusOf([first, ...rest], 1) as Asked[])];
+    const all = [first, ...(surplusArguments([first, ...rest], 1) as Asked[])];
     if (all.length > 1)
       remarks?.add(`${name}(${JSON.stringify(all).slice(1, -1)}) is read as "any of these": write one call for each`);
     return all.map((each) => holds(each)).includes(true);

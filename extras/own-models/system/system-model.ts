@@ -2,7 +2,7 @@
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { refusedWith } from '../../../model/json/schema-problems.ts';
-import { remarksIn } from '../../../model/machine/surplus.ts';
+import { warningsIn } from '../../../model/machine/surplus.ts';
 import { literalsIn } from '../../../model/machine/written-parts.ts';
 import { claimsOf } from '../../../model/system/claims.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
@@ -58,7 +58,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
     const claims = [...claimsOf(properties, time !== undefined), ...observers.flatMap((each) => each.claims)];
     const twice = claims.find(({ id }, place) => claims.findIndex((each) => each.id === id) < place);
     if (twice !== undefined) return refused('/observers', `two properties are called "${twice.id}"`, 'rename one');
-    const remarks = remarksIn(definition);
+    const remarks = warningsIn(definition);
     if (remarks.refusal !== undefined) return refused('', remarks.refusal, 'put all data into one object');
     const { warnings, blindSpot } = caveatsOf([...sightings, ...observers.map(({ seen }) => seen)], properties, links);
     return parsed({

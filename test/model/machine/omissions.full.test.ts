@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft, REFERENCE, withoutMutation } from '../../../model/composite/draft.ts';
 import { BUILT, MACHINES, machineOf } from '../../../model/composite/machines.ts';
-import { marked, omissionMarkedBy, omissionsOf, without } from '../../../model/machine/omissions.ts';
+import { marked, omissionMarkedBy } from '../../../model/machine/omission-marks.ts';
+import { omissionsOf, without } from '../../../model/machine/omissions.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
 const charts = MACHINES.map((kind) => ({ kind, role: BUILT[kind](REFERENCE.rules) }));

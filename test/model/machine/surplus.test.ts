@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { changedChart } from '../../../model/composite/own-charts.ts';
 import { watchingAmbient } from '../../../model/machine/ambient.ts';
-import { remarksIn } from '../../../model/machine/surplus.ts';
+import { warningsIn } from '../../../model/machine/surplus.ts';
 import * as authoring from '../../../runs/authoring.ts';
 
 type Untyped = (...given: unknown[]) => unknown;
@@ -19,17 +19,17 @@ test.each([functions, actions, messages()].flatMap(Object.entries))('%s refuses 
 test('data that nothing reads gets a warning, and is refused if a guard reads it or a step makes it', () => {
   const action = tell('ASK', { epoch: 2 });
   expect(action).toEqual(tell('ASK'));
-  expect(remarksIn([action])).toEqual({ warnings: [expect.stringMatching(/^tell\(\) in line \d+ takes 1 argument/)] });
-  expect(remarksIn([action, { guard: (event: { epoch: number }) => event.epoch > 1 }]).refusal).toContain('"epoch"');
+  expect(warningsIn([action])).toEqual({ warnings: [expect.stringMatching(/^tell\(\) in line \d+ takes 1 argument/)] });
+  expect(warningsIn([action, { guard: (event: { epoch: number }) => event.epoch > 1 }]).refusal).toContain('"epoch"');
   expect(() => watchingAmbient(() => tell('ASK', { epoch: 2 }))).toThrow('has no effect');
 });
 
 test('the index and the list that `map` adds are no surplus', () => {
-  expect(remarksIn([['a', 'b'].map(authoring.send), ['a'].map(authoring.some)])).toEqual({ warnings: [] });
+  expect(warningsIn([['a', 'b'].map(authoring.send), ['a'].map(authoring.some)])).toEqual({ warnings: [] });
 });
 
 test('the index that `Array.from` adds gets a warning, and a number that the author has written is refused', () => {
-  const { warnings } = remarksIn(Array.from(new Set(['a', 'b']), authoring.some));
+  const { warnings } = warningsIn(Array.from(new Set(['a', 'b']), authoring.some));
   expect(warnings).toEqual([expect.stringMatching(/^some\(\) in line \d+ takes 1 argument/)]);
   expect(() => (authoring.some as Untyped)('a', 2)).toThrow('takes 1 argument');
 });
@@ -39,7 +39,7 @@ test('a name in an input, a context or a property is no read of an event', () =>
   const refusalWith = (guard: (data: Data) => boolean) => {
     const context = ({ input }: Data) => ({ id: input.id });
     const machine = createMachine({ context, entry: tell('ASK', { id: 2 }), on: { ASK: { guard } } } as never);
-    return remarksIn({ machine, input: (id: string) => ({ id }), holds: (party: { id: string }) => party.id }).refusal;
+    return warningsIn({ machine, input: (id: string) => ({ id }), holds: (party: { id: string }) => party.id }).refusal;
   };
   expect(refusalWith(({ context, event }) => context.id < event.size)).toBeUndefined();
   expect(refusalWith(({ event: { id } }) => id > 1)).toContain('reads "id"');
@@ -100,11 +100,11 @@ test.each([0, 1])('one function may build the alternatives, of which number %i i
 test('a further string gets a warning, and is refused if it names a tag or an event of a chart', () => {
   const some = authoring.some as Untyped;
   const chart = { states: { done: { tags: ['booked', 'paid'], on: { UNDO: 'done' } } } };
-  expect(remarksIn([chart, some('booked', 'a supplier has booked')])).toEqual({
+  expect(warningsIn([chart, some('booked', 'a supplier has booked')])).toEqual({
     warnings: [expect.stringContaining('takes 1 argument')],
   });
-  expect(remarksIn([chart, some('booked', 'paid')]).refusal).toContain('a chart has "paid"');
-  expect(remarksIn([chart, tell('ASK', 'UNDO')]).refusal).toContain('a chart has "UNDO"');
+  expect(warningsIn([chart, some('booked', 'paid')]).refusal).toContain('a chart has "paid"');
+  expect(warningsIn([chart, tell('ASK', 'UNDO')]).refusal).toContain('a chart has "UNDO"');
 });
 
 test('two functions in one redraw both count', () => {

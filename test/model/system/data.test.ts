@@ -1,7 +1,8 @@
 /** The quick comparison of data may stand in for the comparison of texts only if it never takes different data for equal. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { dataText, isSameData, renamed, reorderedFields, sealed } from '../../../model/system/data.ts';
+import { dataText, isSameData, renamed, sealed } from '../../../model/system/data.ts';
+import { reorderedFields } from '../../../model/system/other-orders.ts';
 import { seedOr } from '../../search.ts';
 
 const RUNS = { seed: seedOr(1), numRuns: 500 };

@@ -2,7 +2,7 @@
  * A protocol of one's own: a coordinator, what it remembers of each participant, and the participants, each as a small XState chart; what
  * happens by itself; and what must never be true. A file exports one as its default, and `sim`, `verify`, `replay` and `mutate` take it.
  */
-import { checkedAction, checkedCondition, withoutSurplus } from '../../../../model/machine/surplus.ts';
+import { warningOfSurplusData, warningOfSurplusStrings, withoutSurplus } from '../../../../model/machine/surplus.ts';
 
 /** An output of a chart: a message, an order, an alarm clock. */
 export interface Action {
@@ -119,27 +119,30 @@ export const defineProtocol = withoutSurplus(
 );
 
 /** A message to the other side: from what is remembered of a participant to the participant, or back. It arrives as an event of that name. */
-export const send = checkedAction(
+export const send = warningOfSurplusData(
   'send',
   (message: string): Action => ({ type: 'send', params: { message: { type: message } } }),
 );
 /** From the coordinator to what it remembers of each participant, at once. */
-export const tell = checkedAction('tell', (order: string): Action => ({ type: 'tell', params: { order } }));
-export const startTimer = checkedAction(
+export const tell = warningOfSurplusData('tell', (order: string): Action => ({ type: 'tell', params: { order } }));
+export const startTimer = warningOfSurplusData(
   'startTimer',
   (timer: string): Action => ({ type: 'arm', params: { timer, mode: 'start' } }),
 );
-export const stopTimer = checkedAction('stopTimer', (timer: string): Action => ({ type: 'disarm', params: { timer } }));
+export const stopTimer = warningOfSurplusData(
+  'stopTimer',
+  (timer: string): Action => ({ type: 'disarm', params: { timer } }),
+);
 
-export const coordinatorIs = checkedCondition(
+export const coordinatorIs = warningOfSurplusStrings(
   'coordinatorIs',
   (tag: string): Condition => ({ of: 'coordinator', tag }),
 );
-export const every = checkedCondition('every', (tag: string) => ({ of: 'every', tag }) as const);
-export const some = checkedCondition('some', (tag: string) => ({ of: 'some', tag }) as const);
-export const no = checkedCondition('no', (tag: string) => ({ of: 'no', tag }) as const);
+export const every = warningOfSurplusStrings('every', (tag: string) => ({ of: 'every', tag }) as const);
+export const some = warningOfSurplusStrings('some', (tag: string) => ({ of: 'some', tag }) as const);
+export const no = warningOfSurplusStrings('no', (tag: string) => ({ of: 'no', tag }) as const);
 /** A quorum: so many participants or more. */
-export const atLeast = checkedCondition(
+export const atLeast = warningOfSurplusStrings(
   'atLeast',
   (least: number, tag: string) => ({ of: 'at least', least, tag }) as const,
 );
