@@ -37,7 +37,7 @@ export const GATE_FAMILY: Family<DelegationDraft, Task> = {
     organization: {
       sendsTo: 'delegator',
       hasTimers: true,
-      byTheWorld: ['act'],
+      addedByEngine: ['act'],
       observable: BY_ORGANIZATION,
       outsideEvents: ['APPROVAL', 'DELEGATES.reverse', 'RESTART'],
     },

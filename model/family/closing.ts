@@ -1,16 +1,20 @@
-/** Runs a definition of the gate or of sagas for some acts. What comes back is data, and can be sent to other threads. */
+/**
+ * Runs the code of a draft file for the delegation gate or for sagas, and *closes* the machines that it edits: computes
+ * their whole transition tables. The machines depend on the act (the task or workflow), so this is done once for each
+ * act. The result is plain data, and can be sent to other threads.
+ */
 
 import { changedChart } from '../composite/own-charts.ts';
-import { within } from '../composite/own-machines.ts';
+import { within as namingMachineInErrors } from '../composite/own-machines.ts';
 import type { InputProblem } from '../input.ts';
 import type { OutlinedTransition, Outlines } from '../machine/outline.ts';
 import { surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import { type FamilyData, familyDraftOf, readFamilyDefinition } from './definition.ts';
-import type { Family, OwnMachines } from './family.ts';
+import { type FamilyData, type FamilyDefinition, familyDraftOf, readFamilyDefinition } from './definition.ts';
+import type { Family, FamilyDraft, OwnMachines } from './family.ts';
 import { ownMachinesFor } from './own-machines.ts';
 
-/** The acts for which a file is read. */
+/** The tasks or workflows for which a file is read. Only their family knows their type. */
 export interface Acts {
   readonly kind: Family['kind'];
   readonly all: readonly unknown[];
@@ -18,67 +22,97 @@ export interface Acts {
 
 export interface ClosedForActs {
   readonly data: FamilyData;
+  /** The tables for each act. */
   readonly closed: readonly OwnMachines[];
-  /** Those of all acts, one after the other. */
+  /** The transitions of each edited machine in words, for reports. Those of all acts are listed one after the other. */
   readonly outlines: Outlines;
-  /** What is named, but has no effect for any of the acts. */
+  /** The warnings for the author that apply to every act. */
   readonly notes: readonly string[];
 }
 
 interface Context {
+  /** The path of the draft file. */
   readonly path: string;
+  /** The parts of the draft's name after that path: `['M-62']` for `--draft my-file.ts+M-62`. */
   readonly more: readonly string[];
   readonly acts?: Acts | undefined;
+  /** Reports progress. If the author's code never returns, the last line that begins with `@` tells the user where. */
   readonly say: (line: string) => void;
 }
 
-/** Throws what the definition's own code throws, and `MachineRefused`. */
+interface ClosedForAct {
+  readonly tables: OwnMachines;
+  readonly outlines: Outlines;
+  /** Warnings, which do not change a verdict. */
+  readonly notes: ReadonlySet<string>;
+  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  readonly unchecked: ReadonlySet<string>;
+}
+
+function closedForAct(
+  family: Family,
+  draft: FamilyDraft,
+  { machines: edits = {}, unreachable }: FamilyDefinition,
+  act: unknown,
+  say: Context['say'],
+): ClosedForAct {
+  const notes = new Set<string>();
+  const unchecked = new Set<string>();
+  const outlines: Record<string, readonly OutlinedTransition[]> = {};
+  const authorsMachines: unknown[] = [];
+  const chartOf = (name: string, builtIn: RoleMachine) => {
+    const edit = edits[name];
+    if (edit === undefined) return undefined;
+    say(`@making the machine "${name}"`);
+    const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules));
+    for (const text of edited.notes) notes.add(`machine "${name}": ${text}`);
+    authorsMachines.push(edited.written);
+    return edited.role.machine;
+  };
+  const tables = ownMachinesFor(family, draft, act, {
+    chartOf,
+    say,
+    note: (text) => notes.add(text),
+    noteUnchecked: (text) => unchecked.add(text),
+    noteOutline: (name, outline) => {
+      outlines[name] = outline;
+    },
+    unreachable,
+  });
+  // These warnings are about calls in the author's code that pass more arguments than the function takes.
+  for (const text of surplusNotes(authorsMachines)) notes.add(text);
+  return { tables, outlines, notes, unchecked };
+}
+
+function joinedOutlines(results: readonly ClosedForAct[]): Outlines {
+  const joined: Record<string, readonly OutlinedTransition[]> = {};
+  for (const { outlines } of results)
+    for (const [name, outline] of Object.entries(outlines)) joined[name] = [...(joined[name] ?? []), ...outline];
+  return joined;
+}
+
+/** `exported` is the file's default export. This throws what the author's code throws, and `MachineRefused`. */
 export function closedForActs(
   family: Family,
-  value: unknown,
+  exported: unknown,
   { path, more, acts, say }: Context,
 ): ClosedForActs | { readonly problems: readonly InputProblem[] } {
-  const read = readFamilyDefinition(family, value);
+  const read = readFamilyDefinition(family, exported);
   if (!read.ok) return read;
-  const { machines: changes = {}, unreachable } = read.value;
-  const data = { ...read.value, machines: Object.keys(changes) };
+  const { machines: edits = {} } = read.value;
+  const data = { ...read.value, machines: Object.keys(edits) };
   const draft = familyDraftOf(family, data, [], path, more);
   if (!draft.ok) return draft;
-  const outlines: Record<string, readonly OutlinedTransition[]> = {};
-  const noteOutline = (name: string, outline: readonly OutlinedTransition[]): void => {
-    outlines[name] = [...(outlines[name] ?? []), ...outline];
-  };
-  const all = (acts?.kind === family.kind ? acts.all : []).map((act) => {
-    const [notes, unchecked] = [new Set<string>(), new Set<string>()];
-    const written: unknown[] = [];
-    const chartOf = (name: string, given: RoleMachine) => {
-      const change = changes[name];
-      if (change === undefined) return undefined;
-      say(`@making the machine "${name}"`);
-      const made = within(name, () => changedChart(name, change, given, draft.value.rules));
-      for (const text of made.notes) notes.add(`machine "${name}": ${text}`);
-      written.push(made.written);
-      return made.role.machine;
-    };
-    const [note, noteUnchecked] = [(text: string) => notes.add(text), (text: string) => unchecked.add(text)];
-    const own = ownMachinesFor(family, draft.value, act, {
-      chartOf,
-      say,
-      note,
-      noteUnchecked,
-      noteOutline,
-      unreachable,
-    });
-    for (const text of surplusNotes(written)) note(text);
-    return { notes, unchecked, own };
-  });
+  const actsOfFamily = acts?.kind === family.kind ? acts.all : [];
+  const results = actsOfFamily.map((act) => closedForAct(family, draft.value, read.value, act, say));
+  // A handler that one act never triggers may be meant for another act. So only what holds for all acts is reported.
   const ofEveryAct = (kind: 'notes' | 'unchecked'): readonly string[] =>
-    [...(all[0]?.[kind] ?? [])].filter((text) => all.every((each) => each[kind].has(text)));
+    [...(results[0]?.[kind] ?? [])].filter((text) => results.every((each) => each[kind].has(text)));
   const unchecked = ofEveryAct('unchecked');
   return {
     data: { ...data, ...(unchecked.length > 0 && { unchecked }) },
-    closed: all.map(({ own }) => own),
-    outlines,
+    closed: results.map(({ tables }) => tables),
+    outlines: joinedOutlines(results),
     notes: ofEveryAct('notes'),
   };
 }

@@ -1,4 +1,7 @@
-/** What a draft file of the gate or of sagas exports, and the draft that it describes. */
+/**
+ * The default export of a draft file for the delegation gate or for sagas: its type, the check of its fields, and the
+ * draft that it describes.
+ */
 
 import type { AnyStateMachine } from 'xstate';
 import type { DelegationRules, DelegationSwitches } from '../delegation/rules.ts';
@@ -15,13 +18,15 @@ import type { SAGA_STATE_NAMES } from '../saga/state-names.ts';
 import type { Family, FamilyDraft, OwnMachines } from './family.ts';
 
 interface DefinitionOf<Base extends string, Switches, Rules, States extends StateNames> {
-  /** Of the format of draft files; absent means 1. */
+  /** The version of the format of draft files. The default is 1. */
   readonly version?: 1;
   readonly extends: Base;
   /** Readings of ambiguities; `finality list switches` shows all of them. */
   readonly switches?: Partial<Switches>;
   readonly rules?: Partial<Rules>;
-  /** In ms. In runs with a clock, an added timer that is not here draws a duration at each start. */
+  /**
+   * The durations of timers in ms. The simulator gives an added timer that is missing here a random one at each start.
+   */
   readonly timers?: Readonly<Record<string, number>>;
   /** The events whose handlers are never triggered on purpose, by machine. */
   readonly unreachable?: Unreachable;
@@ -44,32 +49,33 @@ export type SagaDraftDefinition = DefinitionOf<`saga-${string}`, SagaSwitches, S
 type Values = Readonly<Record<string, string>>;
 export type FamilyDefinition = DefinitionOf<string, Values, Values, Readonly<Record<string, Record<never, never>>>>;
 
-/** What is data in a definition, and the names of the machines that it changes. */
+/** A definition as plain data, which can be sent to another thread. Only the names of the edited machines are left. */
 export interface FamilyData extends Omit<FamilyDefinition, 'machines'> {
   readonly machines: readonly string[];
-  /** As in `Written`. */
+  /** The author's mistakes that keep a handler from being checked, such as waiting for a timer that never runs. */
   readonly unchecked?: readonly string[];
 }
 
-/** A seeded run ends once it has stood still for 30 s, so a much longer timer would never fire in it. */
+/** In ms. A simulated run ends once nothing has happened for 30 s, so a much longer timer would never fire in it. */
 const LONGEST_TIMER = 10_000;
 
-const MEMBERS = ['extends', 'switches', 'rules', 'timers', 'machines', 'unreachable'];
+const FIELDS_OF_DOCUMENT = ['extends', 'switches'];
+const FIELDS = [...FIELDS_OF_DOCUMENT, 'rules', 'timers', 'machines', 'unreachable'];
 
 const unknownName = (name: string, what: string, known: readonly string[]): Complaint =>
   known.includes(name)
     ? undefined
     : { reason: `"${name}" is no ${what}; ${nearestText(name, known)}`, remedy: `use one of ${known.join(', ')}` };
 
-/** `onlySwitches`: the file is a document, which cannot hold code. */
+/** Checks the fields of a definition. `onlySwitches` is for a JSON or YAML document, which cannot hold code. */
 export function readFamilyDefinition(family: Family, file: unknown, onlySwitches = false): Parsed<FamilyDefinition> {
   const content = withoutVersion(file, 'draft');
   if (!content.ok) return content;
   const { rules, parties, of } = family;
   const value = Object(content.value) as Readonly<Record<string, unknown>>;
-  const members = onlySwitches ? MEMBERS.slice(0, 2) : MEMBERS;
+  const fields = onlySwitches ? FIELDS_OF_DOCUMENT : FIELDS;
   const problems = [
-    ...problemsIn(value, [], (name) => unknownName(name, `field of this draft of ${of}`, members)),
+    ...problemsIn(value, [], (name) => unknownName(name, `field of this draft of ${of}`, fields)),
     ...problemsIn(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
     ...problemsIn(value.unreachable, ['unreachable'], markComplaint),
@@ -111,29 +117,34 @@ function ruleComplaint(rules: RuleTable, name: string, reading: unknown): Compla
   return unknownName(reading, `value of ${name}`, [...rule.values, ...(rule.wrong ?? [])]);
 }
 
-/** A definition that only sets switches gets the usual name for them. `more` is what follows the name of the file. */
+/**
+ * Makes the draft that a definition describes. If the definition only sets switches, that is a built-in draft with its
+ * usual name. Otherwise the draft is named after the file, and lists the file's changes under `written`.
+ *
+ * `tables` has the edited machines for each act. `nameSuffixes` is `['M-62']` for `--draft my-file.ts+M-62`.
+ */
 export function familyDraftOf<Draft extends FamilyDraft>(
   family: Family<Draft, never>,
   { extends: base, switches = {}, rules = {}, timers = {}, machines, unchecked }: FamilyData,
-  closed: readonly OwnMachines[],
+  tables: readonly OwnMachines[],
   file: string,
-  more: readonly string[],
+  nameSuffixes: readonly string[],
 ): Parsed<Draft> {
-  const said = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
-  const start = family.parse([base, ...said, ...more].join('+'));
-  if (!start.ok) return start;
-  const own = Object.keys(rules).filter((name) => start.value.rules[name] !== rules[name]);
-  if (own.length + machines.length + Object.keys(timers).length === 0) return start;
+  const settings = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
+  const builtIn = family.parse([base, ...settings, ...nameSuffixes].join('+'));
+  if (!builtIn.ok) return builtIn;
+  const changedRules = Object.keys(rules).filter((name) => builtIn.value.rules[name] !== rules[name]);
+  if (changedRules.length + machines.length + Object.keys(timers).length === 0) return builtIn;
   return parsed({
-    ...start.value,
-    name: [file, ...more].join('+'),
-    rules: { ...start.value.rules, ...rules },
+    ...builtIn.value,
+    name: [file, ...nameSuffixes].join('+'),
+    rules: { ...builtIn.value.rules, ...rules },
     written: {
-      from: start.value.name,
-      rules: own,
+      from: builtIn.value.name,
+      rules: changedRules,
       machines,
       durations: timers,
-      closed,
+      closed: tables,
       ...(unchecked && { unchecked }),
     },
   });

@@ -1,4 +1,7 @@
-/** A family of drafts whose machines are built for an act: those of the delegation gate, or those of sagas. */
+/**
+ * What the delegation gate and sagas have in common, so that one reader of draft files serves both. Each of the two is
+ * a `Family`. Its machines are built anew for each *act*, which is the one task or workflow that a run carries out.
+ */
 
 import type { Parsed } from '../input.ts';
 import type { Cause, Observable } from '../machine/attested.ts';
@@ -7,23 +10,29 @@ import type { RoleMachine } from '../machine/setup.ts';
 import type { Output } from '../outputs.ts';
 import type { RuleTable } from '../rule.ts';
 
-/** The machines that a file changes, as tables. They fit every act whose needs are among `fits`. */
+/** The machines that a draft file has edited, as finished tables for one act. */
 export interface OwnMachines {
+  /** The `needs` of that act. The tables also serve any other act whose needs are all in this list. */
   readonly fits: readonly string[];
+  /** The table of each edited machine, by the machine's name. */
   readonly machines: Readonly<Partial<Record<string, ClosedMachine>>>;
-  /** What the file adds: the timers of each machine, and the types of messages. */
+  /** The timers that the file adds, each with the name of its machine. */
   readonly timers: readonly { readonly name: string; readonly of: string }[];
+  /** The types of the messages that the file adds. */
   readonly messages: readonly string[];
 }
 
-/** What a file says beyond the name of the draft that it starts from. */
+/** What a draft file changes in the built-in draft that it extends. */
 export interface Written {
+  /** The name of that built-in draft, with its switches. */
   readonly from: string;
-  /** The rules and machines that it changes. */
+  /** The names of the rules that the file changes. */
   readonly rules: readonly string[];
+  /** The names of the machines that the file edits. */
   readonly machines: readonly string[];
-  /** In ms, for the timers whose duration it gives. */
+  /** The duration in ms of each timer for which the file gives one. */
   readonly durations: Readonly<Record<string, number>>;
+  /** The tables of the edited machines, once for each act for which the file was read. */
   readonly closed: readonly OwnMachines[];
   /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
@@ -31,29 +40,40 @@ export interface Written {
 
 export interface FamilyDraft {
   readonly name: string;
+  /** The first part of a built-in draft's name, such as `gate-reference`. */
   readonly base: string;
+  /** A piece of a chart that is left out on purpose, to see whether a check notices. */
   readonly omission?: { readonly name: string };
   readonly switches: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, string>>;
-  /** Set only if the draft's file says more than a name can express; `name` is then the name of the file. */
+  /** This is set only if a draft file does more than set switches. `name` is then the name of that file. */
   readonly written?: Written;
 }
 
-/** How a machine is connected to the others. */
+/** How one machine is connected to the others. */
 export interface Party {
-  /** The machines that receive its messages and its orders. */
+  /** The machine that receives this one's messages, over the network. */
   readonly sendsTo?: string;
+  /** The machine that receives this one's orders, which arrive at once. */
   readonly tells?: string;
   readonly hasTimers: boolean;
-  /** The members that the world adds to a message on its way here, such as whether a call is refused. */
-  readonly byTheWorld?: readonly string[];
+  /**
+   * The fields that the engine adds to a message for this machine, and that the sender therefore does not write. One
+   * such field tells a provider whether it is to refuse the call.
+   */
+  readonly addedByEngine?: readonly string[];
+  /** The observations that the machine may write to the trace. */
   readonly observable: Observable;
-  /** Its events that stand for a fact about the outside. Another machine may pass one on only if it gets that event itself. */
+  /**
+   * The machine's events that stand for something outside all machines, such as a person's decision. Another machine
+   * may send such an event only if it gets that event itself.
+   */
   readonly outsideEvents: readonly string[];
-  /** Adds what the engine observes of a step to the outputs of an edited machine. */
+  /** Adds an observation of a step's cause, such as its timer, where a check needs one and an edit may have none. */
   readonly withCause?: (cause: Cause, outputs: readonly Output[]) => readonly Output[];
 }
 
+/** A planted bug: `change` gives some rules wrong values, which violates these `clauses` of the source. */
 export interface FamilyMutation {
   readonly id: string;
   readonly title: string;
@@ -65,26 +85,29 @@ export interface FamilyMutation {
 
 export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> {
   readonly kind: 'delegated task' | 'saga';
-  /** As in "a draft of …". */
+  /** The family's name in messages, as in "a draft of sagas". */
   readonly of: string;
-  /** How the names of its drafts begin. */
+  /** The beginning of the names of its drafts: `gate-` or `saga-`. */
   readonly prefix: string;
   readonly rules: RuleTable;
   readonly mutations: readonly FamilyMutation[];
-  /** By the names of the machines. */
+  /** The connections of each machine, by the machine's name. */
   readonly parties: Readonly<Record<string, Party>>;
   readonly reference: Draft;
   parse(name: string): Parsed<Draft>;
   withoutMutation(draft: Draft): Draft;
-  /** The machine that the rules give, without the changes of a file. */
+  /** The built-in machine under the draft's rules, before a draft file edits it. */
   given(draft: Draft, act: Act, machine: string): RoleMachine;
-  /** All of an act that its machines depend on. */
+  /**
+   * The facts about an act on which its machines depend, as strings that serve as a cache key. A saga has one for each
+   * step, such as `["payment",true]` for a step that can be undone.
+   */
   needs(act: Act): readonly string[];
 }
 
 const UNCHANGED: OwnMachines = { fits: [], machines: {}, timers: [], messages: [] };
 
-/** Undefined if the draft's file was not read for an act with these needs. */
+/** The edited machines for an act with these needs; undefined if the draft file was not read for such an act. */
 export function findOwnMachines(
   { written }: Pick<FamilyDraft, 'written'>,
   needs: readonly string[],

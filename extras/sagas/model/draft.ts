@@ -24,7 +24,7 @@ export const SAGA_FAMILY: Family<SagaDraft, SagaPlan> = {
     provider: {
       sendsTo: 'journal',
       hasTimers: true,
-      byTheWorld: ['fate', 'lacks', 'isFinal'],
+      addedByEngine: ['fate', 'lacks', 'isFinal'],
       observable: BY_PROVIDER,
       outsideEvents: ['PROVES'],
     },
