@@ -1,7 +1,10 @@
 /**
- * Mutations whose verdict differs from `expected-verdicts.ts`, each with the reason why that is right. The expectation
- * itself stays unchanged, so that every difference remains visible: the mutation table prints it and
- * `docs/generated/mutations.md` lists it.
+ * The exceptions to `expected-verdicts.ts`: a property was expected to catch a mutation, and rightly does not. The
+ * expectation itself stays unchanged, so that the difference remains visible in `finality mutate` and in
+ * `docs/generated/mutations.md`.
+ *
+ * Both rows have one reason. These two mutations show only if a prepared child cannot post, which breaks assumption A4.
+ * That alone splits the composite C, so the property NoSplit fails with or without the mutation.
  */
 export interface AcceptedDifference {
   readonly id: `M-${string}`;

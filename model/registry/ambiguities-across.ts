@@ -1,6 +1,9 @@
 /**
- * Ambiguities AMB-X01 to AMB-X03: across the three documents.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Ambiguities AMB-X01 to AMB-X03: the places where the three sources contradict each other. The sources are the
+ * Internet-Draft on composites (`CEF-`), the note on the delegation gate (`GATE-`) and the article on sagas (`SAGA-`).
+ *
+ * A "strict composite" is one that promises all or nothing. The switch `provider_autovoid` says whether a provider lets
+ * a reservation expire by itself.
  */
 import type { Ambiguity } from './types.ts';
 

@@ -1,6 +1,11 @@
 /**
- * Ambiguities AMB-01 to AMB-36: composite execution finality.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Ambiguities AMB-01 to AMB-36: the places where the Internet-Draft on composites is unclear or contradicts itself,
+ * each with the reading that we recommend. "The text" is that draft. README.md explains its symbols, its assumptions
+ * (A1 to A7), its invariants (I1 to I4) and its theorems (T1, T2).
+ *
+ * A handle that is "burned" can never be used again. A "sweeper" is a job that writes ABORT for old composites that
+ * have no decision. "Fenced" means enforced for good. In AMB-26, t_x is the time at which the coordinator dies, and in
+ * AMB-27, k is the number of retries for each child.
  */
 import type { Ambiguity } from './types.ts';
 

@@ -1,6 +1,12 @@
 /**
- * Ambiguities AMB-G01 to AMB-G07: the A2A compensation gate.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Ambiguities AMB-G01 to AMB-G07: the places where the note on the delegation gate is unclear or contradicts itself.
+ *
+ * The delegator hands a task to another organization (B), and holds a budget for it. After a cancel, the gate keeps the
+ * budget held until B sends a signed acknowledgement ("ack") that it has reversed its effects, or a signed declaration
+ * that there were none. "The source's code" is the Python class at the end of the note.
+ *
+ * In AMB-G05, the rule with four conditions is GATE-10 to GATE-13, and the one with two is GATE-17. An "atomic cancel"
+ * is one call that both cancels and compensates (GATE-14).
  */
 import type { Ambiguity } from './types.ts';
 

@@ -1,6 +1,13 @@
 /**
- * Clauses CEF-BND-01 to CEF-BND-05: timing bounds.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-BND-01 to CEF-BND-05: how long the protocol may take. README.md explains the fields and their codes.
+ *
+ * The bounds are T_abort (until ABORT is recorded), T_hold(i) (the time that child i spends in HOLD) and T_close (until
+ * every child has posted). They are given in terms of:
+ * - TTL_i, the time for which child i waits before it asks the log;
+ * - delta_cas and delta_post, the time of one write to the log and of one attempt to post;
+ * - T_unreach(CDL), the time for which the log cannot be reached;
+ * - t_dec, the moment at which COMMIT is recorded;
+ * - card(R), the number of required children.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Clauses CEF-CMP-01 to CEF-CMP-16: compensation.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-CMP-01 to CEF-CMP-16: compensation. If one child of the composite C has posted and another never can, a
+ * new act C' with a new handle EH' reverses the effect. C is COMPENSATING meanwhile, and ends as CONTAINED if C' takes
+ * effect, or as UNKNOWN if C' fails. README.md explains the fields, their codes and the other symbols.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Clauses CEF-COD-01 to CEF-COD-08: codes and registered names.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-COD-01 to CEF-COD-08: the error codes (`EF-…`) and other names that the Internet-Draft uses. DAS-REG, the
+ * "companion on code points", is a second Internet-Draft that registers these names; we have not read it. README.md
+ * explains the fields, their codes and the symbols.
  */
 import type { ClauseRow } from './clause-row.ts';
 

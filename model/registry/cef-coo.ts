@@ -1,6 +1,10 @@
 /**
- * Clauses CEF-COO-01 to CEF-COO-27: coordinator.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-COO-01 to CEF-COO-27: what the coordinator must do. "It" in a statement is the coordinator. To "win the
+ * log" is to be the first to write a decision, and to "drive" or "re-drive" is to repeat the decision to a child until
+ * that child answers. README.md explains the fields, their codes and the symbols.
+ *
+ * The "proposing model" of CEF-COO-02 is the AI model that has proposed the composite. The "composite consume" of
+ * CEF-COO-26 is the field of the receipt which says that the composite's handle is used up.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,10 @@
 /**
- * Clauses CEF-DIG-01 to CEF-DIG-25: composite object, digest, handles.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-DIG-01 to CEF-DIG-25: the document that describes a composite (its CAD), the digest d(C) of its list of
+ * children, and the handles that bind each child to that digest. README.md explains the fields, their codes and the
+ * symbols.
+ *
+ * A sink "consumes" a handle by using it up for an act. So CEF-DIG-16 says that a sink accepts a handle only for the
+ * composite that the handle names.
  */
 import type { ClauseRow } from './clause-row.ts';
 

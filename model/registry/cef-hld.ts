@@ -1,6 +1,9 @@
 /**
- * Clauses CEF-HLD-01 to CEF-HLD-08: HOLD.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-HLD-01 to CEF-HLD-08: the state HOLD, in which a prepared child waits because it cannot reach the
+ * decision log. The child then reports the code EF-048. README.md explains the fields and their codes.
+ *
+ * The "table" of CEF-HLD-06 is CEF-TIM-02 to CEF-TIM-07: post on COMMIT, release on ABORT, and try to write ABORT if
+ * the log is empty.
  */
 import type { ClauseRow } from './clause-row.ts';
 

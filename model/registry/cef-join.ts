@@ -1,6 +1,10 @@
 /**
- * Clauses CEF-JOIN-01 to CEF-JOIN-14: join rules and what they let a deployment claim.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-JOIN-01 to CEF-JOIN-14: the join rules, which say how many children must take effect for the composite C
+ * to count as done. The rule also decides whether a deployment may claim prevention, that is, all or nothing. README.md
+ * explains the fields, their codes and the symbols.
+ *
+ * FINANCIAL, PHYSICAL, RF (a radio transmission) and the like are the draft's classes of consequences. A "C-bound"
+ * handle names the id and the digest of C. `EFFECT+EXTRA` means the predicate Effect together with the property EXTRA.
  */
 import type { ClauseRow } from './clause-row.ts';
 

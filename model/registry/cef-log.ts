@@ -1,6 +1,6 @@
 /**
- * Clauses CEF-LOG-01 to CEF-LOG-16: Composite Decision Log.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-LOG-01 to CEF-LOG-16: the Composite Decision Log (CDL). It has one register for each composite, which is
+ * written once, by compare-and-swap (CAS). README.md explains the fields, their codes and the symbols.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Clauses CEF-OPS-01 to CEF-OPS-04: operator.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-OPS-01 to CEF-OPS-04: what an operator may do, who is a person that resolves a stuck composite by hand.
+ * An operator decides through the decision log (CDL), like every other party. "Failed containment" means that the
+ * compensation of a split composite has failed. README.md explains the fields, their codes and the other terms.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,9 @@
 /**
- * Clauses CEF-PRE-01 to CEF-PRE-23: prepare.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-PRE-01 to CEF-PRE-23: what a sink does on a prepare. It verifies the handle, reserves, and promises to
+ * wait for the decision. README.md explains the fields, their codes and the symbols.
+ *
+ * A sink must not trust the coordinator's description of the act (the "blob"). It "reconstructs" the description, the
+ * "live CAD_i", from the effect that it is really about to make, and compares its digest with that in the handle.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,10 @@
 /**
- * Clauses CEF-PRF-01 to CEF-PRF-17: profiles and claims.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-PRF-01 to CEF-PRF-17: the two profiles, and what a deployment may claim under each. The strict profile
+ * prevents a split, and the mitigation profile only compensates for one. README.md explains the fields, their codes and
+ * the symbols.
+ *
+ * An "accepted carrier" (CEF-PRF-11) is an existing mechanism on which the protocol may run. "Fourth lost" (CEF-PRF-12)
+ * means that the draft speaks of four cases, and that our copy of it has only three.
  */
 import type { ClauseRow } from './clause-row.ts';
 

@@ -1,6 +1,9 @@
 /**
- * Clauses CEF-SEC-01 to CEF-SEC-13: security and privacy considerations.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-SEC-01 to CEF-SEC-13: security and privacy. They say what a compromised coordinator, child or log can and
+ * cannot do. README.md explains the fields, their codes and the symbols.
+ *
+ * CEF-SEC-09 means that a proof of identity, such as an OAuth token, does not replace a child's handle, and does not
+ * tie the children together. A receipt is sent "off-path" if it goes to someone who takes no part in the composite.
  */
 import type { ClauseRow } from './clause-row.ts';
 

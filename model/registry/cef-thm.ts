@@ -1,6 +1,12 @@
 /**
- * Clauses CEF-THM-01 to 20, A1 to A6, I1 to I4, T1 and T2: derived predicates, assumptions, invariants, theorems.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-THM-…: the formal part of the Internet-Draft. It has the predicates (Posted, Effect, Abort, Split), the
+ * assumptions A1 to A6, the invariants I1 to I4, and the theorems T1 and T2. README.md explains the fields and codes.
+ *
+ * In the formulas, C is a composite, C' a compensation, t a time, and R the set of required children. CDL(C) is what
+ * the decision log holds for C. Child i has the act C_i and the handle H_i, and EH_C is the handle of the whole
+ * composite. d(x) is the digest of x, so `d(C_i(t)) = H_i.d` says that the act which the child carries out is the one
+ * in its handle. `Current(H.g, t)` says that the handle H is not revoked at time t. Child i prepares at t_prep_i, and
+ * COMMIT is recorded at t_dec.
  */
 import type { ClauseRow } from './clause-row.ts';
 

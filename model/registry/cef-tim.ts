@@ -1,6 +1,7 @@
 /**
- * Clauses CEF-TIM-01 to CEF-TIM-15: child reservation timer.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses CEF-TIM-01 to CEF-TIM-15: what a prepared child does when it has waited too long for the decision, so that
+ * its reservation timer (TTL) fires. It asks the log, and never decides alone. README.md explains the fields and their
+ * codes.
  */
 import type { ClauseRow } from './clause-row.ts';
 

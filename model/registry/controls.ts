@@ -1,6 +1,8 @@
 /**
- * Negative controls N-01 to N-14: correct schedules that must pass; flagging one is a false alarm.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Controls N-01 to N-14: schedules that look suspicious and are correct. A property that flags one raises a false
+ * alarm. `why` gives the reason, or the clause that allows the schedule. N-01 to N-11 are about composites, N-12 and
+ * N-13 about the delegation gate, and N-14 is about sagas. README.md explains the fields, the symbols and the
+ * properties.
  */
 import type { Control } from './types.ts';
 

@@ -1,4 +1,16 @@
-/** Like `equivalent-omissions.ts`, for the charts of the delegation gate. */
+/**
+ * The pieces that can be left out of the delegation gate's two state machines without violating any clause, each with
+ * the reason. `finality mutate --omit` leaves out one piece at a time, and a property must notice every piece that is
+ * not listed here.
+ *
+ * A name has the form `machine.state.EVENT:guard/action`, and ends as soon as it has named the piece. For example,
+ * `delegator.open.EVIDENCE:otherwise/say_what_came` is in the machine `delegator` and its state `open`. It names the
+ * action `say_what_came` of the branch without a guard, in the handler of the event EVIDENCE. `entry` and `exit` stand
+ * for the actions on entering and leaving a state.
+ *
+ * The delegator holds a budget for a task that the organization carries out. After a cancel it has an open obligation,
+ * until evidence of the compensation discharges it or a person writes it off.
+ */
 import type { Equivalent } from './types.ts';
 
 export const EQUIVALENT_GATE_OMISSIONS: readonly Equivalent[] = [

@@ -1,7 +1,15 @@
 /**
- * Pieces of the reference's charts that can be missing without breaching any clause, each with the reason. Properties
- * notice every other missing piece. A test compares this table with the result of `finality mutate --omit`, in both
- * directions.
+ * The pieces that can be left out of the composite's state machines without violating any clause, each with the reason.
+ * `finality mutate --omit` leaves out one piece at a time, and a property must notice every piece that is not listed
+ * here. A test compares the two.
+ *
+ * A name has the form `machine.state.EVENT:guard/action`, and ends as soon as it has named the piece. For example,
+ * `child.NEVER_PREPARED.ATTEMPT:act_refused/REPORT` is the sending of REPORT, in the branch with the guard `act
+ * refused`, in the child's handler of ATTEMPT. `entry`, `exit` and `always` are XState's.
+ *
+ * The coordinator's `head` decides, and has one `leg` for the messages with each child. Its event `FOLD.…` is a
+ * condition on all legs. The log's events have suffixes: `.replica` (served by a second node), `.revoked` (under a
+ * revoked handle) and `.unproven` (a COMMIT without all votes).
  */
 import { EQUIVALENT_GATE_OMISSIONS } from './equivalent-gate-omissions.ts';
 import type { Equivalent } from './types.ts';

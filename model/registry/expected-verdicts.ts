@@ -1,23 +1,28 @@
 /**
- * What must notice each mutation of the composite draft. The table was derived from the registry's rows (section 6) and
- * its measured kill matrix (6.9, children that re-read the log) before the mutations first ran here;
- * `scripts/check-expected.mjs` checks this against the git history. A number is the registry's shortest schedule in
- * registry steps, or null if it gives none. Rows are never changed to fit a result: `docs/generated/mutations.md` explains the
- * differences.
+ * For each mutation of the composite protocol, the checks that must catch it. README.md explains the properties.
+ *
+ * These expectations were written down before the mutations first ran, and `scripts/check-expected.mjs` confirms that
+ * from the git history. A row is never changed to fit a result; `accepted-differences.ts` has the exceptions.
  */
 
+/** One check that must fail under a mutation. In mutation testing, such a check is said to kill the mutant. */
 export interface ExpectedKill {
-  /** A property, or the name of a vector or lint check. */
+  /** A property such as `T1`, or, in lower case, a group of test vectors or a lint rule. */
   readonly by: string;
+  /** The length of the shortest known schedule that shows the failure, or null if none was measured. */
   readonly steps: number | null;
 }
 
 export interface ExpectedVerdict {
   readonly id: `M-${string}`;
-  /** What can judge it: schedules, documents and handles presented to the real verification, or the static lint. */
+  /**
+   * `simulator`: the properties are checked on simulated runs. `vectors`: fixed documents and handles are given to the
+   * code that verifies them. `lint`: the document of a composite is checked without a run.
+   */
   readonly judgedBy: 'simulator' | 'vectors' | 'lint';
-  /** Every one of them must fail, in the order of the registry's row. */
+  /** Every one of these checks must fail. */
   readonly caughtBy: readonly [ExpectedKill, ...ExpectedKill[]];
+  /** What else the failure needs, or how the wording of the mutation's row in `mutations-*.ts` maps to these checks. */
   readonly note?: string;
 }
 

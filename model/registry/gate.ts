@@ -1,6 +1,11 @@
 /**
- * Clauses GATE-01 to GATE-39: the A2A compensation gate.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses GATE-01 to GATE-39: the delegation gate. The delegator A hands a task to the organization B over the A2A
+ * protocol, and keeps a budget reserved for it ("the hold"). After a cancel, A may free the hold only once B has sent
+ * an acknowledgement ("ack") that it has reversed its effects, or a declaration that there were none.
+ *
+ * A statement that begins with "(code)" describes the Python class at the end of the source, and `*run*` marks what we
+ * saw by running that class. `lines` is empty, because our copy of the source has no line breaks. README.md explains
+ * the other fields and their codes.
  */
 import type { ClauseRow } from './clause-row.ts';
 

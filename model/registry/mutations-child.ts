@@ -1,6 +1,7 @@
 /**
- * Rule mutations M-17 to M-28: child timer and HOLD.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Mutations M-17 to M-28: bugs that we plant in a child's handling of its timer and of HOLD. In a schedule, K is the
+ * coordinator, and S1 and S2 are the children. README.md explains the fields and the properties, and reads M-17 in
+ * full.
  */
 import type { MutationRow } from './types.ts';
 

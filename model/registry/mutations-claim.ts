@@ -1,6 +1,10 @@
 /**
- * Rule mutations M-51 to M-61: join rules, profile, compensation.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Mutations M-51 to M-61: bugs that we plant in join rules, profiles and compensation, so that a composite C claims
+ * more than is true. README.md explains the fields and the properties.
+ *
+ * S1 and S2 are the children, and R is the set of required ones. C'1 is the compensation of child 1, and C''1 is a
+ * second compensation of that child. "After a split" means that the steps are counted from the split on. "The
+ * containment model" is a separate small model that begins at a split.
  */
 import type { MutationRow } from './types.ts';
 

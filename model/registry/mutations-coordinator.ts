@@ -1,6 +1,11 @@
 /**
- * Rule mutations M-29 to M-50: coordinator.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Mutations M-29 to M-50: bugs that we plant in the coordinator (M-29 to M-38, M-49), in the decision log (M-40 to
+ * M-44), in the operator (M-45, M-46), in a child after COMMIT (M-39, M-47, M-48) and in a verifier of receipts (M-50).
+ * README.md explains the fields and the properties.
+ *
+ * K is the coordinator, K2 a second one that runs at the same time, and S1 and S2 are the children. Many of these bugs
+ * do more harm if the children trust the coordinator's message ("relay") than if they read the log ("reread"). So
+ * `bfs 7 / relay 9` gives the number of steps for each of the two.
  */
 import type { MutationRow } from './types.ts';
 

@@ -1,6 +1,9 @@
 /**
- * Rule mutations M-62 to M-79: the A2A compensation gate.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Mutations M-62 to M-79: bugs that we plant in the delegation gate. The delegator A hands a task to the organization
+ * B, and keeps a budget reserved for it ("the hold"). README.md explains the fields and the properties.
+ *
+ * In a schedule, "effect" means that B makes an external effect, "terminal" that the task ends, and "pending" that A
+ * waits for B's acknowledgement ("ack"). "Published code" is the Python class in the source, which has that bug.
  */
 import type { MutationRow } from './types.ts';
 

@@ -1,6 +1,10 @@
 /**
- * Rule mutations M-01 to M-16: object, handles, prepare.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Mutations M-01 to M-16: bugs that we plant in digests, handles and the prepare. README.md explains the fields, the
+ * symbols and the properties.
+ *
+ * K is the coordinator. The children are S1 and S2, or are named after their acts: pay, book and wire. L1 and L2 are
+ * two lists of children under one composite id, and C1 and C2 are two composites. "Effect's third conjunct" is the part
+ * of CEF-THM-02 which demands that each handle names the digest of the composite.
  */
 import type { MutationRow } from './types.ts';
 

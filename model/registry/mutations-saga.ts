@@ -1,6 +1,8 @@
 /**
- * Rule mutations M-80 to M-98: the agent saga journal.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Mutations M-80 to M-98: bugs that we plant in a saga. README.md explains the fields and the properties.
+ *
+ * In these schedules, "intent" is the journal entry that precedes a call, and key1 and key2 are idempotency keys. C is
+ * a compensation, which undoes a step and is also called its inverse. C2 and C3 are those of steps 2 and 3.
  */
 import type { MutationRow } from './types.ts';
 

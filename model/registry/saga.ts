@@ -1,6 +1,7 @@
 /**
- * Clauses SAGA-01 to SAGA-82: the agent saga journal.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Clauses SAGA-01 to SAGA-82: sagas of AI agents. An orchestrator runs the "forward" steps of a workflow, and records
+ * them in a durable journal. If a later step fails, it undoes each earlier one by its "inverse", or compensation. "The
+ * model" is the agent's language model. README.md explains the fields and their codes.
  */
 import type { ClauseRow } from './clause-row.ts';
 
