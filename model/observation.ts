@@ -41,7 +41,9 @@ export const OPERATOR_ACTS = [
 const decision = z.enum(['COMMIT', 'ABORT']);
 /** RETIRED: the log has deleted the decision of a closed composite and says so. It does not mean EMPTY (AMB-23). */
 const logValue = z.enum(['EMPTY', 'COMMIT', 'ABORT', 'RETIRED']);
-/** True if this belongs to another handle, child or composite, even if the party accepts it (CEF-DIG-13, CEF-DIG-16). */
+/**
+ * True if this belongs to another handle, child or composite, even if the party accepts it (CEF-DIG-13, CEF-DIG-16).
+ */
 const foreign = z.boolean().optional();
 /** If only a part of the effect is reversed, as in a partial refund. */
 const percent = z.int().min(1).max(100).optional();

@@ -65,7 +65,8 @@ const withSource = (name: string, source: string): string =>
 
 /**
  * Whether a guard is true in every situation. A built-in guard without parameters reads neither context nor event, so
- * the draft's rules have fixed its result. XState's helpers, which have the property `check`, cannot be called directly.
+ * the draft's rules have fixed its result. XState's helpers, which have the property `check`, cannot be called
+ * directly.
  */
 function isAlwaysTrue(guard: unknown): boolean {
   if (typeof guard !== 'function') return false;
@@ -77,7 +78,9 @@ export class ChartWords {
   private readonly edited: AnyStateMachine['implementations'];
   private readonly builtIn: AnyStateMachine['implementations'];
 
-  /** `machine` is `builtIn` after an author's edits. A guard or action that the author has replaced shows its source. */
+  /**
+   * `machine` is `builtIn` after an author's edits. A guard or action that the author has replaced shows its source.
+   */
   constructor(machine: AnyStateMachine, builtIn: AnyStateMachine) {
     this.edited = machine.implementations;
     this.builtIn = builtIn.implementations;

@@ -18,7 +18,9 @@ type AnyMessage = Message | { readonly type: string; readonly [member: string]: 
 
 /** Sends a message from a child to the coordinator, or from a leg of the coordinator to its child. */
 export const send = warningOfSurplusData('send', (message: AnyMessage) => known.send(message as Message));
-/** `to` is `head`, `child` or a role of the file, which means all its other parties; or one party, such as `child 2`. */
+/**
+ * `to` is `head`, `child` or a role of the file, which means all its other parties; or one party, such as `child 2`.
+ */
 export const sendTo = warningOfSurplusData(
   'sendTo',
   (to: string, message: AnyMessage) => ({ type: 'send', params: { message, to } }) as ReturnType<typeof known.send>,

@@ -118,7 +118,8 @@ function suspectsIn({ steps, given, wasTaken }: ComputedMachine): Suspects {
   for (const step of steps)
     for (const offered of offeredIn(step))
       (stepsByTransition.get(offered) ?? stepsByTransition.set(offered, []).get(offered))?.push(step);
-  const hasAuthorsGuard = ({ guard }: Transition): boolean => authorsCode('guards', guard, machine, given) !== undefined;
+  const hasAuthorsGuard = ({ guard }: Transition): boolean =>
+    authorsCode('guards', guard, machine, given) !== undefined;
   const withAuthorsGuard = [...stepsByTransition].filter(([transition]) => hasAuthorsGuard(transition));
   const isChosenIn = (step: ComputedStep, transition: Transition): boolean =>
     chosenIn(step)?.includes(transition) === true;

@@ -24,8 +24,9 @@ function without(outline: Outline, other: Outline): Outline {
 }
 
 /**
- * Merges equal transitions into one. The machines of delegated tasks and sagas are built anew for each task or workflow,
- * so their outlines have a transition several times. Each copy lists the table rows that take it, and those are joined.
+ * Merges equal transitions into one. The machines of delegated tasks and sagas are built anew for each task or
+ * workflow, so their outlines have a transition several times. Each copy lists the table rows that take it, and those
+ * are joined.
  */
 function distinct(outline: Outline): Outline {
   const bySignature = new Map<string, OutlinedTransition>();
@@ -99,5 +100,7 @@ export function outlineChanges(before: Outlines, now: Outlines): readonly Outlin
   );
 }
 
-/** A change as the JSON output shows it. The rows are only needed to find out whether a run has taken the transition. */
+/**
+ * A change as the JSON output shows it. The rows are only needed to find out whether a run has taken the transition.
+ */
 export const withoutRows = ({ rows: _, ...transition }: OutlineChange): Omit<OutlineChange, 'rows'> => transition;

@@ -76,7 +76,9 @@ function partsOfState(node: AnyStateNode, words: ChartWords): readonly OutlinedT
   ].filter(({ to, actions }) => to !== '' || actions !== '');
 }
 
-/** The outline of a whole chart, whether its parts are used or not. `builtIn` is the machine before an author's edits. */
+/**
+ * The outline of a whole chart, whether its parts are used or not. `builtIn` is the machine before an author's edits.
+ */
 export function wholeOutline(
   machine: AnyStateMachine,
   builtIn: AnyStateMachine = machine,

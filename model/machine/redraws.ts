@@ -1,6 +1,7 @@
 /**
- * Provides the `redraw` that an author's function gets, and warns if an edit is lost. `redraw` returns an edited copy of
- * the machine, and only the machine that the function returns is checked. There are two ways to call it several times:
+ * Provides the `redraw` that an author's function gets, and warns if an edit is lost. `redraw` returns an edited copy
+ * of the machine, and only the machine that the function returns is checked. There are two ways to call it several
+ * times:
  *
  *     ({ redraw }) => { redraw(first); return redraw(second); }       // Chained: the result has both edits.
  *     ({ redraw }) => (isFast ? redraw(first) : redraw(second))       // Alternatives: each edits the built-in machine.
@@ -111,7 +112,9 @@ export class Redraws {
   }
 }
 
-/** `NameRefused` takes a name to look for in the author's file. These reasons already have their line, and need none. */
+/**
+ * `NameRefused` takes a name to look for in the author's file. These reasons already have their line, and need none.
+ */
 const refusal = (reason: string, remedy: string): NameRefused => new NameRefused(reason, reason, remedy);
 
 /**

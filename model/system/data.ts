@@ -69,7 +69,9 @@ function itemTexts(collection: Set<unknown> | Map<unknown, unknown>, keepsOrder:
 
 const itself = (text: string): string => text;
 
-/** Up to this length an insertion sort is faster than the built-in one, above all for items that are nearly in order. */
+/**
+ * Up to this length an insertion sort is faster than the built-in one, above all for items that are nearly in order.
+ */
 const MAX_INSERTED = 16;
 
 /** Sorts `items` in place, by their texts. */
@@ -89,8 +91,8 @@ function sorted<Item>(items: Item[], textOf: (item: Item) => string): Item[] {
 const MAX_COMPARED_DEPTH = 32;
 
 /**
- * True only if the two are the same object, or equal data apart from the order of Sets, Maps and keys. It builds no text, and so is
- * much faster than comparing those. It may be false for equal data, such as Sets of objects.
+ * True only if the two are the same object, or equal data apart from the order of Sets, Maps and keys. It builds no
+ * text, and so is much faster than comparing those. It may be false for equal data, such as Sets of objects.
  */
 export function isSameData(first: unknown, second: unknown, depth = 0): boolean {
   if (first === second) return true;
@@ -186,8 +188,8 @@ function arrangedEntries(value: object, arrange: Arrange | undefined): object {
 }
 
 /**
- * A copy that cannot be changed, since many states share it. Unless their order counts, Sets, Maps and keys are sorted, so
- * that equal data is also walked through in the same order.
+ * A copy that cannot be changed, since many states share it. Unless their order counts, Sets, Maps and keys are sorted,
+ * so that equal data is also walked through in the same order.
  */
 export const sealed = <Value>(value: Value, keepsOrder = false): Value =>
   arranged(value, keepsOrder ? undefined : sortedBy);

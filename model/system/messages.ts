@@ -1,6 +1,6 @@
 /**
- * The actions by which a machine sends messages. They are XState's `emit`, so the machine also runs under `createActor`,
- * where it emits `{ type: 'send', to, event }`.
+ * The actions by which a machine sends messages. They are XState's `emit`, so the machine also runs under
+ * `createActor`, where it emits `{ type: 'send', to, event }`.
  */
 
 import { type ActionFunction, type EventObject, emit, type MachineContext, type ParameterizedObject } from 'xstate';

@@ -34,8 +34,8 @@ export type PartyOutput =
       readonly event: PartyEvent;
       readonly resumes?: true;
       /**
-       * It is a timer of XState: if it runs already, both starts fire. Such timers fire in the order of their lengths if one
-       * step starts them.
+       * It is a timer of XState: if it runs already, both starts fire. Such timers fire in the order of their lengths
+       * if one step starts them.
        */
       readonly stacks?: true;
       /** `timer` is only what reports call it, so no `disarm` reaches it. */
@@ -82,8 +82,8 @@ export interface StateView {
    */
   readonly reordered?: () => readonly StateView['context'][];
   /**
-   * `context` is a frozen copy. This gives the context with the objects that the machine itself has made, to test that a
-   * property does not depend on their identity.
+   * `context` is a frozen copy. This gives the context with the objects that the machine itself has made, to test that
+   * a property does not depend on their identity.
    */
   readonly originals?: () => StateView['context'];
   /**
@@ -119,8 +119,8 @@ export interface Behaviour<State = unknown> {
 }
 
 /**
- * What it means if a party stays in a state for ever. `idle`: it is a server between two requests. `unknown`: its machine has no
- * states that tell.
+ * What it means if a party stays in a state for ever. `idle`: it is a server between two requests. `unknown`: its
+ * machine has no states that tell.
  */
 export type Rest = 'finished' | 'idle' | 'waiting' | 'unknown';
 
@@ -281,7 +281,9 @@ export interface Model {
   readonly withEventsOf?: (handlers: readonly IdleHandler[]) => Model | undefined;
   /** The strings and numbers in the author's definition. They serve as trial values when a condition is tested. */
   readonly literals?: () => readonly unknown[];
-  /** Explains why a condition could never see what it asks for, if that is so. `isPartial`: the search is incomplete. */
+  /**
+   * Explains why a condition could never see what it asks for, if that is so. `isPartial`: the search is incomplete.
+   */
   readonly blindSpot?: (isPartial?: boolean) => string | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Makes copies of a context or message whose Sets, Maps and objects (its *collections*) are in another order. The engine
- * treats data that differs only in order as equal. That is wrong for a machine that takes, say, the first member of a
- * Set. So the engine repeats steps with these copies, and looks for a different result.
+ * Makes copies of a context or message whose Sets, Maps and objects (its *collections*) are in another order. The
+ * engine treats data that differs only in order as equal. That is wrong for a machine that takes, say, the first member
+ * of a Set. So the engine repeats steps with these copies, and looks for a different result.
  *
  * There are too many orders to try all. These *variants* are tried, and they are numbered from 1:
  * - Variant 1 reverses every collection.
