@@ -1,8 +1,12 @@
 /**
- * A message that a draft adds has no observation of its own, so a run would not show why its receiver acts. The engines observe it
- * on both sides. The tables of the draft stay as they are, since policies hold their digests.
+ * Shows in the trace the messages that a draft file adds, such as an ACK from a child to its leg. A built-in message
+ * comes with observations of its own, but an added one does not, so a trace would not show why its receiver acts. The
+ * functions here add `message.sent` and `message.received`.
+ *
+ * They do so on a copy, just before a run. The draft's own tables stay as they are, since users have stored the digests
+ * of those tables in the policies of their CI gates.
  */
-import { type ClosedMachine, isClosed, type RoleSource } from '../machine/closed-machine.ts';
+import { type ClosedMachine, eventOfRow, isClosed, type RoleSource } from '../machine/closed-machine.ts';
 import { type EventObject, eventKey } from '../machine/setup.ts';
 import type { Output } from '../outputs.ts';
 import { CHILD_ALPHABET } from './child-events.ts';
@@ -20,24 +24,27 @@ const observed = (type: 'message.sent' | 'message.received', event: EventObject)
   observation: { type, message: eventKey(event).slice(0, LONGEST_NAME) },
 });
 
-/** The event at the receiver. Undefined unless the output sends an added message between a child and its leg. */
+/** If the output sends an added message between a child and its leg, this is the event that the receiver gets. */
 function addedEventOf(sender: MachineKind, output: Output): EventObject | undefined {
   if (output.type !== 'send' || output.to !== undefined) return undefined;
   const event = sender === 'child' ? legEvent(output.message) : output.message;
   return (sender === 'child' ? BUILT_IN_TO_LEG : BUILT_IN_TO_CHILD).has(event.type) ? undefined : event;
 }
 
-/** The outputs of one step, with the observations of its added messages. `isSilent`: the event needs none, as an order of the head. */
+/**
+ * The outputs of one step, with observations of the added messages that it receives and sends. `isOrder` says that the
+ * event comes from the coordinator's own head, and so is no message.
+ */
 export function withAddedMessages(
   kind: MachineKind,
   event: EventObject,
   outputs: readonly Output[],
-  isSilent: boolean,
+  isOrder: boolean,
 ): readonly Output[] {
-  /** A lie says already what it sends. */
+  // A step in which the coordinator lies already has an observation of what it sends.
   if (event.type.startsWith('ROGUE.')) return outputs;
   const builtIn = kind === 'child' ? BUILT_IN_TO_CHILD : kind === 'leg' ? BUILT_IN_TO_LEG : undefined;
-  const isMessage = !isSilent && !event.type.startsWith('TIMER.');
+  const isMessage = !isOrder && !event.type.startsWith('TIMER.');
   const hasReceived = isMessage && builtIn?.has(event.type) === false;
   const withSent = outputs.flatMap((output) => {
     const sent = addedEventOf(kind, output);
@@ -46,21 +53,23 @@ export function withAddedMessages(
   return hasReceived ? [observed('message.received', event), ...withSent] : withSent;
 }
 
-const narrated = new WeakMap<ClosedMachine, ClosedMachine>();
+const copies = new WeakMap<ClosedMachine, ClosedMachine>();
 
-/** A machine as the specialised engines run it. */
+/** A machine of the draft for the engines that run tables. One that the draft file has edited gets the observations. */
 export function narratedMachineOf(draft: Draft, kind: MachineKind): RoleSource {
   const table = machineOf(draft, kind);
   if (!isClosed(table)) return table;
-  const known = narrated.get(table);
+  const known = copies.get(table);
   if (known !== undefined) return known;
   const outputsOfChild = draft.written?.machines.child?.rows.flatMap(([, , outputs]) => outputs) ?? [];
-  const fromChild = new Set(outputsOfChild.map((output) => addedEventOf('child', output)?.type));
+  const addedByChild = new Set(outputsOfChild.map((output) => addedEventOf('child', output)?.type));
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
-    const event = table.alphabet[row % table.alphabet.length] as EventObject;
-    return [row, next, withAddedMessages(kind, event, outputs, kind === 'leg' && !fromChild.has(event.type))];
+    const event = table.alphabet[eventOfRow(table, row)] as EventObject;
+    // A new event of a leg comes either from its child or from the head.
+    const isOrder = kind === 'leg' && !addedByChild.has(event.type);
+    return [row, next, withAddedMessages(kind, event, outputs, isOrder)];
   });
   const made = { ...table, rows };
-  narrated.set(table, made);
+  copies.set(table, made);
   return made;
 }

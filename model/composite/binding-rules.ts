@@ -1,11 +1,12 @@
 /**
- * The rules of binding and receipts that need no schedule: what d(C) covers, what a sink verifies, and what a receipt
- * carries and proves. `digest.ts`, `handle.ts` and `composite-receipt.ts` read them. Every wrong value is a mutation in
+ * The rules by which digests and signatures bind a handle to its act, and a receipt to its composite. No machine reads
+ * them: `digest.ts`, `handle.ts` and `composite-receipt.ts` do. Every wrong value is a mutation in
  * `binding-mutations.ts`.
  */
 import { type RuleTable, type ValuesOf, valuesUnder } from '../rule.ts';
 
 const BINDING_RULES = {
+  /** d(C) is the composite's digest: the hash of its join rule and its list of children. */
   digestCovers: {
     values: ['required_flag'],
     wrong: ['no_required_flag'],
@@ -20,6 +21,7 @@ const BINDING_RULES = {
     readBy: 'documents',
     about: 'whether the children are sorted before hashing, so that their order in the document does not matter',
   },
+  /** Canon is the source's name for the function that turns the list of children into the text that is hashed. */
   canon: {
     values: ['json'],
     wrong: ['concatenation'],
@@ -41,6 +43,7 @@ const BINDING_RULES = {
     readBy: 'documents',
     about: 'which handles a sink accepts as authority to post',
   },
+  /** The live act is what the sink would really carry out. `coordinator_blob` is the coordinator's claim about it. */
   liveAct: {
     values: ['pending_effect'],
     wrong: ['coordinator_blob'],
@@ -55,6 +58,7 @@ const BINDING_RULES = {
     readBy: 'documents',
     about: 'what proves that the children settled',
   },
+  /** A receipt "leaves the path" when it goes to someone who takes no part in the composite, such as an auditor. */
   receiptCarries: {
     values: ['digests'],
     wrong: ['raw_arguments'],

@@ -1,60 +1,73 @@
-/** The events of the child sink's machine; there are finitely many. */
+/**
+ * The events of a child's machine: messages, faults that an engine injects, timers, and the replies of the log. The
+ * machine computes nothing itself, so the engine adds the results of the sink's own checks to a message.
+ */
 import { type Decision, PRESENTATIONS, type Presentation, VERIFICATIONS, type Verification } from '../names.ts';
 import { LOG_REPLIES, type LogReply } from '../outputs.ts';
 
 export type ChildEvent =
-  /**
-   * The real digest and signature code computes `verification` outside the machine. `act` is the sink's own business
-   * answer, or says that the provider behind it would make the effect at once (CEF-PRE-04).
-   */
   | {
       readonly type: 'PREPARE';
+      /** The result of verifying the handle (`handle.ts`): `ok`, or the code with which it must be rejected. */
       readonly verification: Verification;
-      readonly act: 'accepted' | 'refused' | 'at_once';
-      readonly presented: Presentation;
       /**
-       * The coordinator has sent the prepare again: its volatile fields differ from the first one, its act does not.
+       * Whether the sink's business accepts the act. `at_once`: it does, but its provider would make the effect
+       * immediately in place of a reservation (CEF-PRE-04).
        */
+      readonly act: 'accepted' | 'refused' | 'at_once';
+      /** What was presented: the right handle for this act (`bound`), or a wrong one such as a `revoked handle`. */
+      readonly presented: Presentation;
+      /** The coordinator has sent the message again. Fields such as its timestamp differ, but the act is the same. */
       readonly retry?: true;
     }
+  /** The coordinator announces the decision. `evidence` says whether the log's signed answer is attached. */
   | { readonly type: 'DECISION'; readonly value: Decision; readonly evidence: boolean; readonly retry?: true }
-  /** An optional child is tried under a handle of its own (AMB-10). */
+  /** The child is asked to post without a prepare, as an optional child is (AMB-10). */
   | { readonly type: 'ATTEMPT'; readonly act: 'accepted' | 'refused'; readonly retry?: true }
-  /** C', a fresh act under a fresh handle per attempt (CEF-CMP-01..04). */
+  /** The child is asked to reverse its effect. Each `attempt` is a new act with a new handle (CEF-CMP-01..04). */
   | {
       readonly type: 'COMPENSATE';
       readonly attempt: 1 | 2;
       readonly act: 'accepted' | 'refused';
       readonly retry?: true;
     }
+  /** A human operator posts or releases by hand, without the log. */
   | { readonly type: 'OPERATOR'; readonly act: 'post' | 'release' }
   | {
       readonly type: /** A legal stop: from now on the child is unable to post. */
         | 'STOP'
         /** The child's handle was revoked. */
         | 'REVOKED'
-        /** A compromised child writes ABORT early (CEF-SEC-07). */
+        /** A compromised child wants to write ABORT before its TTL is over (CEF-SEC-07). */
         | 'IMPATIENT'
-        /** An undo through the consumed handle (CEF-CMP-03). */
+        /** Someone tries to reverse the effect with the handle that has posted it, which is forbidden (CEF-CMP-03). */
         | 'UNDO'
         /** A compensation whose handle fails verification: it is forged, expired or for another act (CEF-CMP-04). */
         | 'COMPENSATE.unverified'
         /** The pending effect is altered after it was prepared (AMB-24). */
         | 'EFFECT.changed'
+        /** The TTL of the promise is over. */
         | 'TIMER.reservation'
+        /** A child in HOLD asks the log again. */
         | 'TIMER.retry'
+        /** A child that reads the log before it reserves, which is one reading of the source, now reserves. */
         | 'TIMER.reserve'
+        /** HOLD has lasted so long that an operator must be alerted. */
         | 'TIMER.hold_limit'
+        /** A child that posts in two steps makes the effect, and then records it. */
         | 'TIMER.post'
         | 'TIMER.record'
+        /** The provider voids the reservation by itself, as a bank does with an old authorization. */
         | 'TIMER.provider'
         | 'CRASH'
         | 'RESTART';
     }
   | { readonly type: LogReply };
 
-const ACTS = ['accepted', 'refused'] as const;
+/** What the sink's business can say to an act. */
+const ANSWERS = ['accepted', 'refused'] as const;
 
+/** Every event that an engine may send to a child. A table knows an event by its position here. */
 export const CHILD_ALPHABET: readonly ChildEvent[] = [
   ...VERIFICATIONS.map(
     (verification): ChildEvent => ({ type: 'PREPARE', verification, act: 'accepted', presented: 'bound' }),
@@ -80,8 +93,8 @@ export const CHILD_ALPHABET: readonly ChildEvent[] = [
   ),
   { type: 'ATTEMPT', act: 'accepted', retry: true },
   ...([1, 2] as const).map((attempt): ChildEvent => ({ type: 'COMPENSATE', attempt, act: 'accepted', retry: true })),
-  ...ACTS.map((act): ChildEvent => ({ type: 'ATTEMPT', act })),
-  ...([1, 2] as const).flatMap((attempt) => ACTS.map((act): ChildEvent => ({ type: 'COMPENSATE', attempt, act }))),
+  ...ANSWERS.map((act): ChildEvent => ({ type: 'ATTEMPT', act })),
+  ...([1, 2] as const).flatMap((attempt) => ANSWERS.map((act): ChildEvent => ({ type: 'COMPENSATE', attempt, act }))),
   { type: 'OPERATOR', act: 'post' },
   { type: 'OPERATOR', act: 'release' },
   { type: 'STOP' },

@@ -1,11 +1,11 @@
-/** The guards of the child sink: they read its context and the event. */
+/** The context of a child's machine, and the guards that its chart (`child.ts`) refers to by name. */
 
 import type { Verification } from '../names.ts';
 import type { ChildEvent } from './child-events.ts';
 
-/** Only `variants/` sets `lost`, `changed`, `effect` and `again`. */
+/** What a child remembers besides its state. Only `variants/` sets `lost`, `changed`, `effect` and `again`. */
 export interface ChildContext {
-  /** The TTL is over. Volatile. */
+  /** The TTL is over. A crash makes the child forget this. */
   readonly expired: boolean;
   /** The child cannot post any more, because of a legal stop or because nothing is left to post. */
   readonly unable: boolean;
@@ -17,12 +17,13 @@ export interface ChildContext {
   readonly effect: boolean;
   /** A retry has reserved a second time, under another key. */
   readonly again: boolean;
-  /** The outcome of C' per attempt. */
+  /** How the child has answered the first and the second attempt to compensate its effect. */
   readonly first: Outcome;
   readonly second: Outcome;
 }
 type Outcome = 'none' | 'reversed' | 'refused';
 
+/** The context of a child that has not promised, or whose promise has ended. */
 export const NOTHING: ChildContext = {
   expired: false,
   unable: false,
@@ -34,6 +35,7 @@ export const NOTHING: ChildContext = {
   second: 'none',
 };
 
+/** What a guard is given. */
 export interface Situation {
   readonly event: ChildEvent;
   readonly context: ChildContext;
@@ -45,17 +47,23 @@ const isRefused = ({ event }: Situation): boolean => 'act' in event && event.act
 const isAttempt = (attempt: 1 | 2) => (now: Situation) =>
   now.event.type === 'COMPENSATE' && now.event.attempt === attempt;
 const isRefusedAttempt = (attempt: 1 | 2) => (now: Situation) => isAttempt(attempt)(now) && isRefused(now);
+/** Whether the event repeats this attempt to compensate, which the child has already answered with `outcome`. */
 export const wasAttempt = (attempt: 1 | 2, outcome: Outcome) => (now: Situation) =>
   isAttempt(attempt)(now) && now.context[attempt === 1 ? 'first' : 'second'] === outcome;
 
 export const CHILD_GUARDS = {
+  /** The consume store is down. */
   'failed EF-081': failed('EF-081'),
+  /** The handle is invalid, or is for another sink, composite or child. */
   'failed EF-040': failed('EF-040'),
+  /** The staged act is not the one that the handle permits. */
   'failed EF-023': failed('EF-023'),
+  /** The handle is expired or revoked. */
   'failed EF-041': failed('EF-041'),
   'act refused': isRefused,
   'the TTL has expired': ({ context }: Situation): boolean => context.expired,
   'it cannot post': ({ context }: Situation): boolean => context.unable,
+  /** The remaining guards are about a request to compensate, which is the first or the second attempt. */
   'attempt 1': isAttempt(1),
   'attempt 2': isAttempt(2),
   'attempt 1 is refused': isRefusedAttempt(1),

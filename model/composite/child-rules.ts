@@ -1,4 +1,8 @@
-/** Rules that a child follows. `rules.ts` puts them together. */
+/**
+ * The rules that a child follows, one row for each decision that a draft may make differently. The first of `values` is
+ * the reference's, `wrong` values are for mutations, and `published` is the literal reading of the source. `rules.ts`
+ * joins this table with those of the other parties.
+ */
 import type { RuleTable } from '../rule.ts';
 
 export const CHILD_RULES = {
@@ -8,12 +12,14 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'what a child needs besides a decision message: its own read, signed log evidence, or nothing',
   },
+  /** A prepare may arrive after the decision. `accept` promises without reading the log. */
   latePrepare: {
     values: ['reserve_then_read', 'accept', 'read_then_reserve'],
     switch: { name: 'late_prepare', ambiguity: 'AMB-04', published: 'accept' },
     readBy: 'child',
     about: 'whether and when a first prepare asks the log',
   },
+  /** A burned handle can never prepare, so a prepare that the abort has overtaken reserves nothing. */
   abortTombstone: {
     values: ['on', 'off'],
     switch: { name: 'abort_tombstone', ambiguity: 'AMB-06', published: 'off' },
@@ -33,6 +39,10 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'what a prepare does: it reserves, and has no effect',
   },
+  /**
+   * `bound` is the right handle for the staged act. A wrong value lets one more thing pass: a handle for another list
+   * of children, the coordinator's handle, a staged act that differs from the handle's, or a revoked handle.
+   */
   accepts: {
     values: ['bound'],
     wrong: ['other list', 'composite handle', 'other effect', 'revoked handle'],
@@ -75,6 +85,7 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'what a child does if the log has no decision when the timer fires',
   },
+  /** `act_on_value` follows the decision that the log has returned, which may be ABORT as well as COMMIT. */
   onLostCas: {
     values: ['act_on_value'],
     wrong: ['post'],
@@ -123,6 +134,7 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'ABORT written before the timer',
   },
+  /** CannotPost is a child's report that it will never post. An `unfenced` child may post after it all the same. */
   cannotPost: {
     values: ['fenced', 'unfenced'],
     switch: { name: 'cannotpost', ambiguity: 'AMB-17', published: 'fenced' },
@@ -148,6 +160,7 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'whether the pending effect may change after prepare',
   },
+  /** `at_time`: the provider cancels a reservation after some time, whatever the child has promised. */
   providerAutovoid: {
     values: ['none', 'at_time'],
     switch: { name: 'provider_autovoid', ambiguity: 'AMB-25', published: 'at_time' },
@@ -161,6 +174,7 @@ export const CHILD_RULES = {
     about:
       'who may write ABORT: also a child that rejects, or a sweeper, which is an operator that tries to abort every composite',
   },
+  /** The consumed handle is the one with which the child has posted. A compensation needs a new handle. */
   onUndo: {
     values: ['refuse'],
     wrong: ['reverse'],

@@ -1,9 +1,10 @@
 /**
- * The child sink of the composite draft: prepare, the reservation timer that asks the log, HOLD, and the end of a
- * promise. It follows the draft's own figure: timer -> log -> release / post / HOLD (CEF-TIM-01..07, CEF-HLD-01..06).
+ * The reference chart of a child: a participant of two-phase commit that never acts on silence. After it has promised,
+ * its timer and the coordinator's messages only make it read the decision log, and the log's answer makes it post,
+ * release or wait in HOLD (CEF-TIM-01..07, CEF-HLD-01..06). The README has the figure.
  *
- * All states are durable except PREPARING and log accesses. CRASH drops what is volatile (a provisional
- * reservation, a log access under way, armed timers). RESTART resumes the timers with their old deadlines.
+ * All states are durable except PREPARING and those that wait for the log. CRASH drops what is volatile: a provisional
+ * reservation, a log access under way, and running timers. RESTART resumes the timers with their old deadlines.
  */
 import { type AnyStateMachine, assign, enqueueActions, setup } from 'xstate';
 import { call, disarm, OUTPUT_ACTIONS, observe, resume, send, start } from '../machine/setup.ts';
@@ -13,7 +14,9 @@ import {
   cannotPost,
   post,
   promise,
-  reject,
+  rejectForGood,
+  rejectForNow,
+  rejectUsedHandle,
   release,
   repeatPromise,
   report,
@@ -22,14 +25,21 @@ import {
 import type { ChildEvent } from './child-events.ts';
 import { CHILD_GUARDS, type ChildContext, NOTHING } from './child-guards.ts';
 
+/** Why a handle can fail verification: store down, invalid handle, another act, expired or revoked handle. */
 export const FAILURES = ['EF-081', 'EF-040', 'EF-023', 'EF-041'] as const satisfies readonly Verification[];
+/** The model allows two attempts to compensate an effect. */
 export const ATTEMPTS = [1, 2] as const;
 export const POST = { target: '#child.POST_DUE' } as const;
 export const RELEASE = { target: '#child.RELEASE_DUE' } as const;
+/** Uses up a handle that has never prepared, because the composite is already decided. */
 export const burn = (value: Decision) =>
   ({ target: 'REJECTED', actions: [observe({ type: 'tombstone', value }), ...report('REJECTED')] }) as const;
 
-/** CEF-TIM-02..07: only the log ends a promise. If it is empty after the TTL, the child tries to write ABORT. */
+/**
+ * The two states in which a prepared child waits for the log (CEF-TIM-02..07). It reads, and if the log is empty after
+ * the TTL, it tries to write ABORT by CAS. It goes to the state `tooEarly` if the log is empty before the TTL is over,
+ * and to `noAnswer` if it has not learned the decision.
+ */
 const askingTheLog = <const State extends string>({ tooEarly, noAnswer }: Record<'tooEarly' | 'noAnswer', State>) =>
   ({
     reading: {
@@ -81,7 +91,7 @@ export function referenceChild(): AnyStateMachine {
     id: 'child',
     context: NOTHING,
     initial: 'NEVER_PREPARED',
-    /** CEF-CMP-04: this child has no effect that C' could undo. */
+    /** A child that has not posted has nothing to reverse, so it rejects a compensation (CEF-CMP-04). */
     on: {
       COMPENSATE: ATTEMPTS.map((attempt) => ({
         guard: `attempt ${attempt}` as const,
@@ -92,11 +102,12 @@ export function referenceChild(): AnyStateMachine {
       NEVER_PREPARED: {
         on: {
           PREPARE: [
-            ...FAILURES.map((code) => ({ guard: `failed ${code}` as const, actions: reject(code, true) })),
-            { guard: 'act refused', target: 'REJECTED.refusing', actions: reject('ACT_REFUSED', false) },
+            ...FAILURES.map((code) => ({ guard: `failed ${code}` as const, actions: rejectForNow(code) })),
+            { guard: 'act refused', target: 'REJECTED.refusing', actions: rejectForGood('ACT_REFUSED') },
             { target: 'PREPARING', actions: [observe({ type: 'reserved' })] },
           ],
           DECISION: 'ASKING_FOR_TOMBSTONE',
+          /** An optional child, or one that cannot prepare, is asked to post at once. */
           ATTEMPT: [
             {
               guard: 'act refused',
@@ -112,8 +123,8 @@ export function referenceChild(): AnyStateMachine {
         entry: [call({ operation: 'read' })],
         on: {
           'READ.EMPTY': { target: 'PREPARED', actions: [...promise] },
-          'READ.COMMIT': { target: 'REJECTED', actions: reject('LATE_PREPARE', false) },
-          'READ.ABORT': { target: 'REJECTED', actions: reject('LATE_PREPARE', false) },
+          'READ.COMMIT': { target: 'REJECTED', actions: rejectForGood('LATE_PREPARE') },
+          'READ.ABORT': { target: 'REJECTED', actions: rejectForGood('LATE_PREPARE') },
           'READ.unknown': {
             target: 'NEVER_PREPARED',
             actions: [
@@ -140,6 +151,7 @@ export function referenceChild(): AnyStateMachine {
         tags: ['promised'],
         on: {
           PREPARE: { actions: [...repeatPromise] },
+          /** A legal stop forbids the child to post. */
           STOP: { actions: ['become unable'] },
           'TIMER.reservation': { actions: ['note expiry'] },
           CRASH: { target: '.waiting', actions: ['forget expiry'] },
@@ -151,7 +163,10 @@ export function referenceChild(): AnyStateMachine {
               'TIMER.reservation': { target: 'reading', actions: ['note expiry'] },
               /** CEF-THM-I1, I2: a message is only a hint to read the log. */
               DECISION: 'reading',
-              /** AMB-16: the log decides whether a revocation is in time. */
+              /**
+               * If its handle is revoked, the child tries to abort, and the log decides whether that is in time
+               * (AMB-16).
+               */
               REVOKED: 'casing',
               RESTART: { actions: [resume('reservation')] },
             },
@@ -163,6 +178,7 @@ export function referenceChild(): AnyStateMachine {
             tags: ['in_hold'],
             entry: [
               observe({ type: 'held' }),
+              /** EF-048 says that the log cannot be reached. */
               observe({ type: 'alert', code: 'EF-048' }),
               ...reportHold,
               start('hold_limit'),
@@ -179,6 +195,7 @@ export function referenceChild(): AnyStateMachine {
           },
         },
       },
+      /** The child has learned COMMIT. It leaves this state, and likewise RELEASE_DUE, in the same step. */
       POST_DUE: {
         always: [
           { guard: 'it cannot post', target: 'CANNOT_POST', actions: [...cannotPost] },
@@ -192,7 +209,8 @@ export function referenceChild(): AnyStateMachine {
         on: {
           DECISION: { actions: report('EFFECTUATED') },
           ATTEMPT: { actions: report('EFFECTUATED') },
-          PREPARE: { actions: reject('EF-040', false) },
+          PREPARE: { actions: rejectUsedHandle() },
+          /** The handle that has posted cannot also reverse the effect (CEF-CMP-03). */
           UNDO: { actions: [observe({ type: 'undo.refused' })] },
           /** One effect per handle: a repeated attempt gets the same answer again (CEF-DIG-23). */
           COMPENSATE: ATTEMPTS.flatMap((attempt) => [
@@ -215,7 +233,7 @@ export function referenceChild(): AnyStateMachine {
       },
       RELEASED: {
         entry: ['forget the promise'],
-        on: { DECISION: { actions: report('RELEASED') }, PREPARE: { actions: reject('EF-040', false) } },
+        on: { DECISION: { actions: report('RELEASED') }, PREPARE: { actions: rejectUsedHandle() } },
       },
       REJECTED: {
         entry: ['forget the promise'],
@@ -223,18 +241,19 @@ export function referenceChild(): AnyStateMachine {
         on: {
           DECISION: { actions: report('REJECTED') },
           ATTEMPT: { actions: report('REJECTED') },
-          PREPARE: { actions: reject('EF-040', false) },
+          PREPARE: { actions: rejectUsedHandle() },
         },
         states: {
+          /** The reference only passes through. Under one reading, a child that refuses writes ABORT from here. */
           refusing: { always: 'settled' },
           settled: {},
         },
       },
-      /** AMB-17: a stable state, by the sink's own receipt, and fenced: H_i never posts again. */
+      /** The child has reported that it cannot post, and it never will (AMB-17). Only a variant leaves `stopped`. */
       CANNOT_POST: {
         entry: ['forget the promise'],
         initial: 'stopped',
-        on: { PREPARE: { actions: reject('EF-040', false) }, CRASH: '.stopped' },
+        on: { PREPARE: { actions: rejectUsedHandle() }, CRASH: '.stopped' },
         states: {
           stopped: { on: { DECISION: { actions: report('CANNOT_POST') } } },
         },

@@ -1,6 +1,7 @@
 /**
- * What an author can claim for a draft. A draft that states its claims is judged by these alone; a draft that states
- * none is judged by what its profile promises. `properties/claims.ts` lists the properties that judge each claim.
+ * The guarantees that the author of a draft file can claim for it, each with its meaning. A draft that lists its claims
+ * is checked against these alone. Any other is checked against all that its profile, strict or mitigation, promises.
+ * `properties/claims.ts` lists the properties that check each claim.
  */
 export const CLAIMS = {
   atomicity: 'either every required effect happens or none does',

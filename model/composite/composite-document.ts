@@ -1,7 +1,8 @@
 /**
- * The composite CAD as a person writes it: one JSON file with the children, their acts, sinks and handles. The reader
- * checks the format only (CEF-DIG-03, CEF-DIG-04, CEF-DIG-05). Errors in a well-formed document, such as a wrong digest
- * or a claim that cannot be kept, are found by lint, which names the clause.
+ * The schema and the reader of a composite document, which the source calls the composite CAD: one file that lists the
+ * children with their acts, sinks and handles. The reader checks the format only (CEF-DIG-03, CEF-DIG-04, CEF-DIG-05).
+ * Errors in a well-formed document, such as a wrong digest or a claim that cannot be kept, are found by lint, which
+ * names the clause.
  */
 import * as z from 'zod';
 import { bySchema, readDocument } from '../files/document.ts';
@@ -36,6 +37,7 @@ const sinkSchema = z
   .strictObject({
     sink_id: idSchema,
     sink_type: registeredName,
+    /** What kind of consequence the act has, such as FINANCIAL or PHYSICAL. */
     consequence_class: registeredName,
     /** True when the sink cannot reserve without posting (CEF-PRE-12). */
     no_prepare: z.boolean(),
@@ -53,6 +55,7 @@ const childSchema = z
   .strictObject({
     child_id: idSchema,
     required: z.boolean(),
+    /** The child's act, with all its arguments. */
     cad: actSchema,
     sink: sinkSchema,
     /** The child's reservation timer, ms. */
@@ -68,10 +71,14 @@ const keySchema = z
     crv: z.literal('Ed25519'),
     alg: z.literal('Ed25519'),
     kid: idSchema,
+    /** The key belongs to the PED, the authority that signs handles. */
     use: z.literal('ped'),
     x: z.string(),
   })
   .readonly();
+
+/** How many parties besides the children may have access to the log, such as coordinators. */
+const MOST_OTHER_PARTIES = 8;
 
 /** Properties of the Composite Decision Log, as the deployment states them (CEF-LOG-01, 04, 05, 07, 12, 13, 15). */
 const logSchema = z
@@ -89,13 +96,14 @@ const logSchema = z
     /** Ids of the coordinator and the children that can read the log and try to write. */
     access: z
       .array(idSchema)
-      .max(LIMITS.children + 8)
+      .max(LIMITS.children + MOST_OTHER_PARTIES)
       .readonly(),
   })
   .readonly();
 
 const claimSchema = z
   .strictObject({
+    /** Strict claims that no split can happen. Mitigation claims only that a split is compensated. */
     profile: z.enum(['ef-composite-strict', 'ef-composite-mitigation']),
     text: z.string().optional(),
     /** Safety: all or nothing. Closure: every composite ends. CEF-PRF-14. */
@@ -118,8 +126,11 @@ const documentSchema = z
   .strictObject({
     format: z.literal('composite-finality/composite'),
     version: z.literal(1),
+    /** The id of the composite. */
     candidate_act_id: idSchema,
-    /** d(C) as the document claims it. It is compared with the computed digest and never trusted (AMB-30). */
+    /**
+     * The composite's digest as the document states it. It is compared with the computed one, never trusted (AMB-30).
+     */
     composite_act_digest: idSchema,
     consequence_class: z.literal('COMPOSITE'),
     coordinator: z.strictObject({ coordinator_id: idSchema, sink_type: z.literal('COMPOSITE') }).readonly(),
@@ -128,7 +139,7 @@ const documentSchema = z
     /** ms since the epoch. Lint has no clock, so it also judges handles at this moment. */
     issued_at: instantSchema,
     expires_at: instantSchema,
-    /** The current generation of each child's handle; a child without an entry is at generation 0. */
+    /** For each child, the generation that its handle must have to count as current. Without an entry it is 0. */
     generations: z.record(idSchema, generationSchema).readonly(),
     /** How long the coordinator waits for all PREPARED answers, ms. */
     deadline_ms: durationSchema,
@@ -145,7 +156,7 @@ const documentSchema = z
 export type CompositeDocument = z.infer<typeof documentSchema>;
 export type CompositeChild = CompositeDocument['children'][number];
 
-/** Its times, also in handles. They are signed as numbers. An act (`cad`) is never changed. */
+/** The fields that may be written as ISO times. They become numbers, which is the form that handles sign. */
 const TIME_PATHS = ['issued_at', 'expires_at', 'composite_handle/expiresAt', 'children/*/handle/expiresAt'];
 
 function compositeOf(value: JsonValue): Parsed<CompositeDocument> {

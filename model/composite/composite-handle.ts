@@ -1,23 +1,26 @@
 /**
- * The composite handle EH_C over d(C): it authorizes the coordinator to drive prepare, commit and abort, and nothing
- * else. CEF-DIG-19, CEF-DIG-20, CEF-DIG-21; CEF-COO-06, CEF-COO-07; CEF-COD-03; AMB-14, AMB-15.
+ * Signs and verifies the composite handle (EH_C in the source). That handle is bound to the composite's digest, and
+ * permits the coordinator to drive prepare, commit and abort, and nothing else (CEF-DIG-19..21, CEF-COO-06, 07,
+ * CEF-COD-03, AMB-14, AMB-15). Its signer is the PED, the authority that approves acts and issues handles.
  */
 
 import { type SigningKey, signatureOf, signatureProblem, type VerificationKey } from '../json/signature.ts';
 import { type CompositeHandle, compositeHandleSchema } from './handle-format.ts';
 
-/** The fields of EH_C that a PED decides. {@link signCompositeHandle} adds the type tag and the signature. */
+/** The fields that the issuer decides. {@link signCompositeHandle} adds the type tag and the signature. */
 export interface CompositeHandleClaims {
   readonly handleId: string;
   readonly issuer: string;
   readonly coordinatorId: string;
   readonly compositeId: string;
   readonly compositeDigest: string;
+  /** The handle counts only while this is the current generation, so a newer generation withdraws it. */
   readonly generation: number;
   /** ms since the epoch. */
   readonly expiresAt: number;
 }
 
+/** What the verifier itself knows, and compares the handle with. */
 export interface ExpectedComposite {
   readonly coordinatorId: string;
   readonly compositeId: string;
@@ -29,7 +32,8 @@ export interface ExpectedComposite {
 }
 
 /**
- * The coordinator's machine knows two answers: it holds a current EH_C, or it does not. Every defect means the second.
+ * The coordinator's machine only asks whether its handle is current. So every defect gets the code EF-041, which stands
+ * for an expired or revoked handle.
  */
 export interface CompositeHandleVerdict {
   readonly verification: 'current' | 'EF-041';
@@ -42,7 +46,7 @@ export function signCompositeHandle(claims: CompositeHandleClaims, key: SigningK
   return { ...body, signature: signatureOf(body, key) };
 }
 
-/** A child handle presented as EH_C fails here because of its shape, just as EH_C fails at a sink. */
+/** A child's handle fails here because of its shape, just as a composite handle fails at a sink. */
 export function verifyCompositeHandle(
   presented: unknown,
   expected: ExpectedComposite,

@@ -1,7 +1,9 @@
 /**
- * Receipts: what a sink reports about its child, what the coordinator reports about C, and what a verifier may
- * conclude. Only receipts of the sinks prove that a child settled; the coordinator's own report does not (CEF-COO-27,
- * CEF-SEC-08). CEF-COO-12, CEF-COO-21, CEF-COO-25, CEF-COO-26, CEF-CMP-08, CEF-JOIN-09, CEF-SEC-11, CEF-SEC-12.
+ * Signed receipts. A sink states how its child has ended, and the coordinator states how the composite has ended and
+ * encloses the sinks' receipts. A composite has *settled* if every required child has posted. Only the receipts of the
+ * sinks prove that; the coordinator's own word does not (CEF-COO-27, CEF-SEC-08). The messages call the composite C.
+ *
+ * Further clauses: CEF-COO-12, CEF-COO-21, CEF-COO-25, CEF-COO-26, CEF-CMP-08, CEF-JOIN-09, CEF-SEC-11, CEF-SEC-12.
  */
 
 import { pointerOf } from '../input.ts';
@@ -33,10 +35,10 @@ export interface CompositeReceiptClaims {
   readonly compositeId: string;
   readonly compositeDigest: string;
   readonly outcome: 'EFFECTUATED' | 'ABORTED' | 'COMPENSATING';
-  /** CEF-COO-26: the outcome of the composite consume. */
+  /** Whether the composite's single-use authorization was spent, as it is when the composite succeeds (CEF-COO-26). */
   readonly consume: 'CONSUMED' | 'NOT_CONSUMED';
   readonly children: readonly ChildReceipt[];
-  /** Only with M-61: the acts themselves, by child. */
+  /** The acts themselves, by child. Only the planted bug that leaks them (M-61) sets this. */
   readonly arguments?: JsonObject;
 }
 
@@ -71,7 +73,7 @@ export function signChildReceipt(claims: ChildReceiptClaims, key: SigningKey): C
   return { ...claims, signature: signatureOf(claims, key) };
 }
 
-/** A composite receipt over the children's receipts. It includes `acts` (by child) only if the rules say so (M-61). */
+/** Signs a composite receipt. It includes `acts`, by child, only under the wrong rule that leaks them (M-61). */
 export function compositeReceipt(
   claims: Omit<CompositeReceiptClaims, 'arguments'>,
   acts: JsonObject,
@@ -82,7 +84,7 @@ export function compositeReceipt(
   return { ...body, signature: signatureOf(body, key) };
 }
 
-/** Whether a composite receipt proves that every required child of C settled. */
+/** Whether a composite receipt proves that every required child has posted. */
 export function verifySettlement(
   receipt: CompositeReceipt,
   expected: ExpectedSettlement,
@@ -130,18 +132,18 @@ function unsettled(reason: string): SettlementVerdict {
 }
 
 /**
- * Pointers to places in a receipt that reveal a value of one of the acts (CEF-SEC-12, a SHOULD). Pass names and sinks
- * that C lists as `known`, because a receipt must contain them. Booleans, null and the empty string reveal nothing.
+ * JSON pointers to the places in a receipt that reveal a value of one of the acts (CEF-SEC-12, a SHOULD). `known` holds
+ * the names of children and sinks, which a receipt must contain. Booleans, null and the empty string reveal nothing.
  */
 export function privacyProblems(receipt: JsonValue, acts: JsonValue, known: readonly string[]): readonly string[] {
   const secret = new Set<JsonValue>();
-  for (const { value } of leaves(acts, [])) if (isTelling(value) && !known.includes(String(value))) secret.add(value);
+  for (const { value } of leaves(acts, [])) if (isRevealing(value) && !known.includes(String(value))) secret.add(value);
   return leaves(receipt, [])
     .filter(({ value }) => secret.has(value))
     .map(({ path }) => pointerOf(path));
 }
 
-const isTelling = (value: JsonValue): boolean =>
+const isRevealing = (value: JsonValue): boolean =>
   typeof value === 'number' || (typeof value === 'string' && value !== '');
 
 interface Leaf {

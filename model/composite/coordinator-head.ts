@@ -1,7 +1,7 @@
 /**
- * The head of the coordinator: it collects votes, writes the decision to the log, then tells the children
- * (CEF-COO-03..20). It sees its legs only through the folds of `coordinator.ts`, so its state space does not grow with
- * the children.
+ * The reference chart of the coordinator's head: it collects votes, writes the decision to the log, and then has its
+ * legs tell the children (CEF-COO-03..20). It reads only conditions on all legs, such as "every child has voted yes",
+ * which arrive as the events `FOLD.*` (`coordinator.ts`). So its state space does not grow with the children.
  *
  * Only the fact that the composite is closed is durable (CEF-COO-22). After a restart the coordinator asks the log for
  * everything else, because the log alone holds the decision.
@@ -12,14 +12,21 @@ import { REJECTION_CODES } from '../names.ts';
 import type { AbortReason, HeadEvent } from './coordinator-head-events.ts';
 
 export interface HeadContext {
+  /** Why the coordinator aborts, if it does and knows why. */
   readonly reason: AbortReason | null;
+  /** Whether the composite handle, EH_C in the names of the guards, still permits a commit. */
   readonly handle: 'current' | 'EF-041';
 }
 
+/** The code for a composite handle that is invalid, expired or revoked. */
+const NOT_CURRENT = 'EF-041';
+
+/** Every value of the context's `reason`. */
 export const REASONS = [null, ...REJECTION_CODES, 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'] as const;
 
-/** CEF-COD-04: some children have posted and the rest cannot, or no child can post. */
-export const partial = (state: 'COMPENSATING' | 'STALLED') => observe({ type: 'receipt', state, code: 'EF-047' });
+/** The receipt of a commit that cannot be completed, because some or all children cannot post (EF-047, CEF-COD-04). */
+export const partialReceipt = (state: 'COMPENSATING' | 'STALLED') =>
+  observe({ type: 'receipt', state, code: 'EF-047' });
 
 /** CEF-COO-16: the receipt gives the reason. */
 export const abortReceipt = (code: string | null) =>
@@ -38,11 +45,12 @@ export function referenceHead(): AnyStateMachine {
         handle: ({ event }) => (event.type === 'START' ? event.compositeHandle : 'current'),
       }),
       'note refusal': assign({ reason: ({ event }) => (event.type === 'FOLD.refused' ? event.code : null) }),
-      'note revocation': assign({ handle: 'EF-041' }),
+      'note revocation': assign({ handle: NOT_CURRENT }),
       'note reason': assign({ reason: (_, { reason }: { readonly reason: AbortReason | null }) => reason }),
     },
     guards: {
       'EH_C may be used': ({ context }) => context.handle === 'current',
+      /** A revocation changes something only if the handle was current until now. */
       'EH_C is news': ({ context }) => context.handle === 'current',
       'the reason is': ({ context }, { reason }: { readonly reason: AbortReason | null }) => context.reason === reason,
     },
@@ -66,21 +74,23 @@ export function referenceHead(): AnyStateMachine {
           CRASH: 'DOWN',
         },
       },
-      /** CEF-COO-06, 07: the coordinator checks EH_C as far as it can; the log may still refuse it (AMB-14). */
+      /** The coordinator checks its handle as far as it can; the log may still refuse it (CEF-COO-06, 07, AMB-14). */
       CHECKING: {
         always: [
           { guard: 'EH_C may be used', target: 'COMMITTING' },
-          { target: 'ABORTING', actions: [because('EF-041')] },
+          { target: 'ABORTING', actions: [because(NOT_CURRENT)] },
         ],
       },
       COMMITTING: {
+        /** `guarded` makes the log refuse the write if the composite handle has been revoked in the meantime. */
         entry: [call({ operation: 'cas', value: 'COMMIT', guarded: true })],
         on: {
           'CAS.won': 'COMMITTED',
           'CAS.refused.COMMIT': 'COMMITTED',
           /** CEF-COO-08: a child's timer or an earlier abort wrote first. */
           'CAS.refused.ABORT': { target: 'ABORTED', actions: [because('CHILD_TIMER_ABORT')] },
-          'CAS.refused_handle': { target: 'ABORTING', actions: [because('EF-041')] },
+          'CAS.refused_handle': { target: 'ABORTING', actions: [because(NOT_CURRENT)] },
+          /** The write was refused without the log's value, or got no reply, so the decision is unknown. */
           'CAS.refused_no_value': 'IN_DOUBT.about_COMMIT',
           'CAS.unknown': 'IN_DOUBT.about_COMMIT',
           CRASH: 'DOWN',
@@ -127,7 +137,7 @@ export function referenceHead(): AnyStateMachine {
           },
         },
       },
-      /** COMMIT_DECIDED, the point of no return (CEF-COO-09..11). */
+      /** The log holds COMMIT, which is the point of no return (CEF-COO-09..11). */
       COMMITTED: {
         entry: [because(null), tell('DRIVE.COMMIT'), start('redrive')],
         exit: [disarm('redrive')],
@@ -138,22 +148,26 @@ export function referenceHead(): AnyStateMachine {
             target: 'EFFECTUATED',
             actions: [observe({ type: 'receipt', state: 'EFFECTUATED' })],
           },
-          /** CEF-COO-13: the coordinator drives every child to an answer and only then judges C (AMB-09). */
+          /** The coordinator drives every child to an answer before it names the outcome (CEF-COO-13, AMB-09). */
           'FOLD.all_cannot': 'STALLED',
           'FOLD.all_settled': 'SPLIT',
           CRASH: 'DOWN',
         },
         states: {
+          /** The reference only passes through. A mutation issues the receipt here, before any child has posted. */
           receipt: { always: 'driving' },
           driving: {},
         },
       },
+      /** Every required child has posted, so the optional ones are attempted now. */
       EFFECTUATED: { entry: [tell('DRIVE.OPTIONAL')] },
       /** AMB-08: COMMIT is recorded and no child can post. */
-      STALLED: { entry: [partial('STALLED')] },
-      /** CEF-THM-05, CEF-CMP-05, 06: some children have posted and the rest cannot. Each effect gets its own C'. */
+      STALLED: { entry: [partialReceipt('STALLED')] },
+      /**
+       * Some children have posted and the rest cannot, so each effect gets a compensation (CEF-THM-05, CEF-CMP-05, 06).
+       */
       SPLIT: {
-        entry: [partial('COMPENSATING'), tell('DRIVE.COMPENSATE'), start('redrive')],
+        entry: [partialReceipt('COMPENSATING'), tell('DRIVE.COMPENSATE'), start('redrive')],
         exit: [disarm('redrive')],
         on: {
           'TIMER.redrive': { actions: [tell('RESEND'), start('redrive')] },
@@ -162,9 +176,9 @@ export function referenceHead(): AnyStateMachine {
           CRASH: 'DOWN',
         },
       },
-      /** CEF-CMP-07: C stays unsuccessful although C' has succeeded. */
+      /** Every effect is compensated. That does not make the composite a success (CEF-CMP-07). */
       CONTAINED: { entry: [observe({ type: 'receipt', state: 'CONTAINED' })] },
-      /** CEF-CMP-09, 10: the failure is reported, and the state is not final (AMB-33). */
+      /** A compensation has failed. That is reported, and the state is not final (CEF-CMP-09, 10, AMB-33). */
       UNKNOWN: {
         entry: [
           observe({ type: 'receipt', state: 'UNKNOWN', code: 'EF-047' }),

@@ -1,6 +1,9 @@
 /**
- * One leg of the coordinator: what it knows about one child, and what it last asked of it. Nothing in a leg is durable:
- * a restarted coordinator asks the log and the child again. The head's folds read the tags (`coordinator.ts`).
+ * The reference chart of one leg of the coordinator: what it knows about one child, and what it last asked of it. A leg
+ * turns the head's orders into messages, and shows the child's answers as tags, which the head's folds count
+ * (`coordinator.ts`). Nothing in a leg is durable: a restarted coordinator asks the log and the child again.
+ *
+ * Only `variants/leg.ts` handles the lies `ROGUE.*` and the orders `DRIVE.UNPREPARED` and `STOP.DRIVING`.
  */
 import { type AnyStateMachine, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, send } from '../machine/setup.ts';
@@ -15,20 +18,21 @@ export type LegEvent =
   | { readonly type: 'COMPENSATION'; readonly attempt: 1 | 2; readonly outcome: 'EFFECTUATED' | 'REJECTED' };
 
 export const LEG_TAGS = [
-  'untried',
-  'asked',
-  'voted',
-  'effectuated',
-  'ended',
-  'ended effectuated',
-  'cannot',
-  'compensated',
-  'compensation_failed',
-  'optional_effectuated',
-  ...REJECTION_CODES.map((code) => `refused ${code}` as const),
+  'untried', // The child has not been asked for anything.
+  'asked', // The prepare is sent, and no vote has come.
+  'voted', // The child has voted yes.
+  'effectuated', // The child has posted.
+  'ended', // The child has answered the abort, and holds no reservation.
+  'ended effectuated', // The child has answered the abort by saying that it has posted. Only a variant has this tag.
+  'cannot', // The child will never post.
+  'compensated', // The child has reversed its effect.
+  'compensation_failed', // The child has refused to reverse its effect.
+  'optional_effectuated', // The child is optional, and has posted.
+  ...REJECTION_CODES.map((code) => `refused ${code}` as const), // The child has voted no with this code.
 ] as const;
 export type LegTag = (typeof LEG_TAGS)[number];
 
+/** Every event that an engine may send to a leg. A table knows an event by its position here. */
 export const LEG_ALPHABET: readonly LegEvent[] = [
   ...(['ASK', 'RESEND', 'DRIVE.COMMIT', 'DRIVE.ABORT', 'DRIVE.OPTIONAL'] as const).map((type) => ({ type })),
   ...(['DRIVE.UNPREPARED', 'DRIVE.COMPENSATE', 'STOP.DRIVING', 'CRASH'] as const).map((type) => ({ type })),
@@ -46,20 +50,25 @@ export const LEG_ALPHABET: readonly LegEvent[] = [
 
 export const ask = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE' })] as const;
 const askAgain = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE', retry: true })] as const;
-export const tellChild = (value: Decision, evidence: boolean) =>
+/** Sends the decision. `evidence` says whether the log's signed answer is attached, which a liar cannot do. */
+export const tellChild = (value: Decision, { evidence }: { readonly evidence: boolean }) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence })] as const;
 const tellAgain = (value: Decision) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence: true, retry: true })] as const;
+/** Asks the child to post without a prepare. */
 export const attempt = [send({ type: 'ATTEMPT' })] as const;
 export const attemptAgain = [send({ type: 'ATTEMPT', retry: true })] as const;
-/** A repeat uses the handle of its attempt; it is not a new issue. */
+/** Repeats a request to compensate, with the handle that this attempt already has. */
 export const compensateAgain = (attempt: 1 | 2) => [send({ type: 'COMPENSATE', attempt, retry: true })] as const;
-export const issue = (attempt: 1 | 2) =>
+/** Asks the child to compensate. `through: 'fresh'` records that the request has a newly issued handle. */
+export const issueCompensation = (attempt: 1 | 2) =>
   [observe({ type: 'compensation.issued', attempt, through: 'fresh' }), send({ type: 'COMPENSATE', attempt })] as const;
 
+/** A branch to `target` for a child that reports this state. */
 export const childIs = <const Target extends string>(state: ChildState, target: Target) =>
   ({ guard: { type: 'child is', params: { state } }, target }) as const;
 
+/** The branches for a vote of no, one for each code. */
 const REFUSED = REJECTION_CODES.map((code) => ({
   guard: { type: 'refused with', params: { code } } as const,
   target: `#leg.REFUSED.${code}` as const,
@@ -102,12 +111,13 @@ export function referenceLeg(): AnyStateMachine {
       },
       VOTED: { tags: ['voted'], on: { 'VOTE.REJECTED': REFUSED } },
       REFUSED: {
+        /** XState demands an initial state. It is never used, since every transition names the state of its code. */
         initial: 'EF-040',
         states: Object.fromEntries(REJECTION_CODES.map((code) => [code, { tags: [`refused ${code}` as const] }])),
       },
       /** CEF-COO-10: the coordinator sends COMMIT again until the child reports the effect. */
       COMMITTING: {
-        entry: [...tellChild('COMMIT', true)],
+        entry: [...tellChild('COMMIT', { evidence: true })],
         on: {
           RESEND: { actions: tellAgain('COMMIT') },
           REPORT: [
@@ -122,7 +132,7 @@ export function referenceLeg(): AnyStateMachine {
         on: { 'DRIVE.COMMIT': {}, 'DRIVE.COMPENSATE': 'COMPENSATING' },
       },
       CANNOT: { tags: ['cannot'], on: { 'DRIVE.COMMIT': {} } },
-      /** CEF-CMP-01, 02: C' for this child, a new act under a new handle. */
+      /** The child's effect is to be reversed, by a new act with a new handle (CEF-CMP-01, 02). */
       COMPENSATING: {
         tags: ['effectuated'],
         initial: 'first',
@@ -134,20 +144,21 @@ export function referenceLeg(): AnyStateMachine {
           ],
         },
         states: {
-          first: { entry: [...issue(1)], on: { RESEND: { actions: compensateAgain(1) } } },
+          /** The reference makes only this first attempt. A variant adds a second one. */
+          first: { entry: [...issueCompensation(1)], on: { RESEND: { actions: compensateAgain(1) } } },
         },
       },
       COMPENSATED: { tags: ['effectuated', 'compensated'], on: { 'DRIVE.COMMIT': {} } },
       COMPENSATION_FAILED: { tags: ['effectuated', 'compensation_failed'], on: { 'DRIVE.COMMIT': {} } },
       ABORTING: {
-        entry: [...tellChild('ABORT', true)],
+        entry: [...tellChild('ABORT', { evidence: true })],
         on: {
           RESEND: { actions: tellAgain('ABORT') },
           REPORT: { guard: 'child has ended', target: 'ENDED' },
         },
       },
       ENDED: { tags: ['ended'] },
-      /** AMB-10: an optional child is attempted. Its outcome does not change the outcome of C. */
+      /** An optional child is attempted. Its outcome does not change that of the composite (AMB-10). */
       ATTEMPTING: {
         entry: [...attempt],
         on: {

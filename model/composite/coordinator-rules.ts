@@ -1,4 +1,8 @@
-/** Rules that the coordinator follows. `rules.ts` puts them together. */
+/**
+ * The rules that the coordinator follows, one row for each decision that a draft may make differently. The first of
+ * `values` is the reference's, `wrong` values are for mutations, and `published` is the literal reading of the source.
+ * In `about`, C is the composite. `rules.ts` joins this table with those of the other parties.
+ */
 import type { RuleTable } from '../rule.ts';
 
 export const COORDINATOR_RULES = {
@@ -22,6 +26,10 @@ export const COORDINATOR_RULES = {
     readBy: 'coordinator',
     about: 'what a REJECTED vote does',
   },
+  /**
+   * EH_C is the composite handle. `in_cas`: the log checks it as part of the write of COMMIT. `before_cas`: the
+   * coordinator checks it just before, and misses a revocation in between.
+   */
   compositeHandleCheck: {
     values: ['in_cas', 'before_cas'],
     wrong: ['never'],
@@ -104,12 +112,14 @@ export const COORDINATOR_RULES = {
     readBy: 'coordinator',
     about: 'what a restarted coordinator does with an empty log',
   },
+  /** The source's pseudocode gives such an abort the code EF-048, which elsewhere means an unreachable log. */
   abortByChildCode: {
     values: ['none', 'EF-048'],
     switch: { name: 'abort_by_child_code', ambiguity: 'AMB-12', published: 'EF-048' },
     readBy: 'coordinator',
     about: 'code on the ABORTED receipt when a child timer won the log',
   },
+  /** Optional children start once the required ones have posted, once COMMIT is recorded, or at the very beginning. */
   optionalWhen: {
     values: ['after_effect', 'after_commit', 'any'],
     switch: { name: 'optional_when', ambiguity: 'AMB-10', published: 'after_effect' },
@@ -137,18 +147,21 @@ export const COORDINATOR_RULES = {
     readBy: 'coordinator',
     about: 'the state of C once a compensation has failed',
   },
+  /** A split is CONTAINED once every effect is compensated (`covering`), or once any one is (`existential`). */
   contained: {
     values: ['covering', 'existential'],
     switch: { name: 'contained', ambiguity: 'AMB-32', published: 'existential' },
     readBy: 'coordinator',
     about: 'what CONTAINED must cover',
   },
+  /** C'' is a second compensation of the same effect. `anytime` issues it while the first is still unanswered. */
   reissue: {
     values: ['after_resolution', 'anytime'],
     switch: { name: 'reissue', ambiguity: 'AMB-33', published: 'after_resolution' },
     readBy: 'coordinator',
     about: "when C'' may be issued",
   },
+  /** Mitigation allows sinks that cannot prepare. It runs with a decision log (`_cdl`) or without one (`_nocdl`). */
   profile: {
     values: ['strict', 'mitigation_cdl', 'mitigation_nocdl'],
     switch: { name: 'profile', ambiguity: 'AMB-34', published: 'strict' },
@@ -161,6 +174,7 @@ export const COORDINATOR_RULES = {
     readBy: 'judgement',
     about: 'name for COMMIT when no child can post',
   },
+  /** `separate` calls these outcomes QUORUM_MET and ATTEMPTED, since not every child need have posted. */
   quorumOutcome: {
     values: ['separate', 'effectuated'],
     switch: { name: 'quorum_outcome', ambiguity: 'AMB-11', published: 'effectuated' },

@@ -1,7 +1,13 @@
 /**
- * How a coordinator is built: one head, and one leg per child, joined by folds. A fold is a condition on the tags of
- * the legs. After every event of a coordinator, the engine sends the head each fold that holds and that the head
- * handles, in this order, until none is left. Folds count tags, so it does not matter which child carries which.
+ * The folds that join the coordinator's head to its legs, of which it has one for each child. A fold is a condition on
+ * the tags of the legs. After every event of a coordinator, the engine sends the head each fold that holds and that the
+ * head handles, in the order of the lists here, until none is left. Folds count tags, so it does not matter which child
+ * carries which.
+ *
+ * A leg is tagged `untried` before it has asked its child anything, `asked` or `voted` during the prepare, and `refused
+ * …` after a vote of no. After COMMIT it is `effectuated` if the child has posted, and `cannot` if the child never
+ * will. After ABORT it is `ended` once the child has answered, and also `ended effectuated` if the child has posted all
+ * the same.
  */
 import type { EventObject } from 'xstate';
 import { REJECTION_CODES } from '../names.ts';
@@ -16,6 +22,7 @@ type Quantifier =
   | { readonly kind: 'some' }
   | { readonly kind: 'at_least' | 'fewer_than'; readonly count: number };
 
+/** A fold holds if all of its conditions do. The head then gets `event`. */
 export interface Fold {
   readonly event: EventObject;
   /**
@@ -24,6 +31,7 @@ export interface Fold {
   readonly over?: 'preparing';
   /** Tags to look for on the counted legs. */
   readonly tags: readonly string[];
+  /** How many of the counted legs must carry one of `tags`. */
   readonly quantifier: Quantifier;
   /**
    * For each of these tags, at least one counted leg must carry it. This keeps a fold from holding over an empty set.
@@ -39,7 +47,9 @@ const EVERY = { kind: 'all', except: 0 } as const;
 const SOME = { kind: 'some' } as const;
 const refusedTags: readonly LegTag[] = REJECTION_CODES.map((code): LegTag => `refused ${code}`);
 
-/** CEF-COO-05: COMMIT needs every vote. M-30 accepts one vote less, M-49 counts a refusal as a vote. */
+/**
+ * COMMIT needs every vote (CEF-COO-05). One mutation counts a refusal as a vote, and another lets one vote be missing.
+ */
 function readyToCommit(rules: Rules): Fold {
   const event = { type: 'FOLD.ready_to_commit' };
   if (rules.onRejectedVote === 'ignore') {
@@ -49,7 +59,7 @@ function readyToCommit(rules: Rules): Fold {
   return { event, tags: ['voted'], quantifier: { kind: 'all', except }, needs: ['voted'] };
 }
 
-/** CEF-JOIN-08: optional children are ignored; M-52 waits for them. */
+/** The composite does not wait for optional children (CEF-JOIN-08), except under the mutation that makes it wait. */
 function allEffectuated(rules: Rules): Fold {
   const fold: Fold = { event: { type: 'FOLD.all_effectuated' }, tags: ['effectuated'], quantifier: EVERY };
   return rules.optionalBlocks === 'yes' ? { ...fold, optionalTags: ['optional_effectuated'] } : fold;
@@ -57,11 +67,12 @@ function allEffectuated(rules: Rules): Fold {
 
 const ALL_REQUIRED: JoinRule = { kind: 'ALL_REQUIRED' };
 
+/** The built-in folds under these rules. */
 export function foldsOf(rules: Rules, joinRule: JoinRule = ALL_REQUIRED): readonly Fold[] {
   return rules.profile === 'strict' ? foldsOfStrict(rules) : foldsOfMitigation(rules, joinRule);
 }
 
-/** The folds of a draft: those of its file come first. */
+/** The folds of a draft. If it comes from a file (`written`), the folds that the file adds come first. */
 export function foldsIn(
   { rules, written }: { readonly rules: Rules; readonly written?: { readonly folds?: readonly Fold[] } },
   joinRule: JoinRule,
@@ -70,11 +81,15 @@ export function foldsIn(
   return written === undefined ? folds : folds.map(withReadOnly);
 }
 
-/** The tags of a child that has voted read-only, and of its leg. They differ, because a search counts the tags of both. */
+/**
+ * A draft file may let a child vote read-only, which means that it has nothing to post. The child is then tagged
+ * `NOTHING_TO_POST`, and its leg `READ_ONLY`. The names differ because the engines count the tags of children and legs
+ * together.
+ */
 export const NOTHING_TO_POST = 'nothing_to_post';
 export const READ_ONLY = 'read_only';
 
-/** No fold waits for a child that takes no further part. */
+/** Counts a read-only child as having done its part, so that no fold waits for it. */
 function withReadOnly({ tags, least, ...fold }: Fold): Fold {
   return {
     ...fold,
@@ -99,14 +114,15 @@ function foldsOfStrict(rules: Rules): readonly Fold[] {
     { event: { type: 'FOLD.all_cannot' }, tags: ['cannot'], quantifier: EVERY },
     { event: { type: 'FOLD.some_cannot' }, tags: ['cannot'], quantifier: SOME },
     { event: { type: 'FOLD.all_settled' }, tags: settled, quantifier: EVERY, needs: settled },
-    ...compensation(['compensated', 'cannot']),
+    ...compensationFolds(['compensated', 'cannot']),
     { event: { type: 'FOLD.all_ended' }, tags: ['ended'], quantifier: EVERY },
   ];
 }
 
-const compensation = (over: readonly LegTag[]): readonly Fold[] => [
+/** The folds after a split. `nothingToReverse`: the tags of a leg that needs no compensation, or no further one. */
+const compensationFolds = (nothingToReverse: readonly LegTag[]): readonly Fold[] => [
   { event: { type: 'FOLD.compensation_failed' }, tags: ['compensation_failed'], quantifier: SOME },
-  { event: { type: 'FOLD.all_compensated' }, tags: over, quantifier: EVERY, needs: ['compensated'] },
+  { event: { type: 'FOLD.all_compensated' }, tags: nothingToReverse, quantifier: EVERY, needs: ['compensated'] },
   { event: { type: 'FOLD.some_compensated' }, tags: ['compensated'], quantifier: SOME },
 ];
 
@@ -120,7 +136,7 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
   const settled: readonly LegTag[] = ['effectuated', 'cannot'];
   const answered: readonly LegTag[] = ['voted', ...refusedTags];
   const least = { tags: ['effectuated'], count } as const;
-  const wrong = rules.commitRequires !== 'every_vote' || rules.onRejectedVote !== 'abort';
+  const miscountsVotes = rules.commitRequires !== 'every_vote' || rules.onRejectedVote !== 'abort';
   const ready: Fold = { event: { type: 'FOLD.ready_to_commit' }, tags: answered, quantifier: EVERY, needs: ['voted'] };
   return [
     ...REJECTION_CODES.map(
@@ -132,7 +148,7 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
         needs: [`refused ${code}`],
       }),
     ),
-    { ...(wrong ? readyToCommit(rules) : ready), over },
+    { ...(miscountsVotes ? readyToCommit(rules) : ready), over },
     { event: { type: 'FOLD.enough_votes' }, over, tags: ['voted'], quantifier: { kind: 'at_least', count } },
     { event: { type: 'FOLD.too_few_votes' }, over, tags: ['voted'], quantifier: { kind: 'fewer_than', count } },
     { event: { type: 'FOLD.required_effectuated' }, tags: ['effectuated'], quantifier: EVERY },
@@ -141,7 +157,8 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
     { event: { type: 'FOLD.all_cannot' }, tags: ['cannot', 'untried'], quantifier: EVERY, needs: ['cannot'] },
     { event: { type: 'FOLD.some_cannot' }, tags: ['cannot'], quantifier: SOME },
     { event: { type: 'FOLD.all_settled' }, tags: [...settled, 'untried'], quantifier: EVERY, needs: settled },
-    ...compensation(['compensated', 'cannot', 'untried', 'ended']),
+    ...compensationFolds(['compensated', 'cannot', 'untried', 'ended']),
+    // Every child has answered the abort, and one has posted all the same, which is a split.
     { event: { type: 'FOLD.ended_apart' }, over, tags: ['ended'], quantifier: EVERY, needs: ['ended effectuated'] },
     { event: { type: 'FOLD.all_ended' }, over, tags: ['ended'], quantifier: EVERY },
   ];
@@ -160,7 +177,7 @@ function outcomeReached(rules: Rules, joinRule: JoinRule, fold: Fold): Fold {
   }
 }
 
-/** The tags of a coordinator's legs, by group of children. */
+/** The tags of each leg, for the required children that can prepare, those that cannot, and the optional ones. */
 export interface TaggedLegs {
   readonly preparing: readonly ReadonlySet<string>[];
   readonly unprepared?: readonly ReadonlySet<string>[];

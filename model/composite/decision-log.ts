@@ -8,7 +8,9 @@ import { answer, OUTPUT_ACTIONS, observe } from '../machine/setup.ts';
 import type { Decision } from '../names.ts';
 import type { LogReply } from '../outputs.ts';
 
+/** A transition that only answers the caller. */
 export const replies = (reply: LogReply) => ({ actions: [answer(reply)] }) as const;
+/** A transition that records the decision, and tells the writer that its CAS has won. */
 export const decides = (value: Decision) =>
   ({ target: value, actions: [observe({ type: 'log.effective', value }), answer('CAS.won')] }) as const;
 
@@ -32,7 +34,7 @@ export function referenceLog(): AnyStateMachine {
           READ: replies('READ.EMPTY'),
           'CAS.COMMIT': decides('COMMIT'),
           'CAS.ABORT': decides('ABORT'),
-          /** AMB-14: the write carries the generation of an EH_C that is revoked. */
+          /** The writer's composite handle has been revoked, so it may not commit any more (AMB-14). */
           'CAS.COMMIT.revoked': replies('CAS.refused_handle'),
           /** AMB-05: not every required child has promised. To check that is the coordinator's duty. */
           'CAS.COMMIT.unproven': decides('COMMIT'),
@@ -46,10 +48,10 @@ export function referenceLog(): AnyStateMachine {
   });
 }
 
-/** With those that only `variants/log.ts` handles. */
+/** Every event that an engine may send to the log, including those that only `variants/log.ts` handles. */
 export const LOG_EVENTS = [
   'READ',
-  /** Served by the other node. */
+  /** The variants model a log of two nodes, so that they can disagree. The second node serves the `.replica` events. */
   'READ.replica',
   'CAS.COMMIT',
   'CAS.COMMIT.replica',
@@ -58,12 +60,12 @@ export const LOG_EVENTS = [
   'CAS.COMMIT.revoked',
   'CAS.COMMIT.unproven',
   'CAS.COMMIT.participant',
-  /** The second half of a CAS that is none (M-44). */
+  /** The delayed write of a faulty log that reads and then writes in place of an atomic CAS (M-44). */
   'WRITE.COMMIT',
   'WRITE.ABORT',
   /** The log restarts. */
   'CRASH',
-  /** Retention: an old decision is collected (AMB-23). */
+  /** The log's garbage collection reaches this decision (AMB-23). */
   'COLLECT',
 ] as const;
 

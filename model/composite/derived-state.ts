@@ -1,6 +1,8 @@
 /**
- * The state of a composite, computed from the numbers of its children. AMB-08: the most alarming state wins.
- * CEF-THM-04, CEF-THM-06, CEF-THM-11, CEF-THM-12, CEF-THM-13; AMB-18, AMB-29, AMB-32, AMB-33.
+ * Computes the state of a composite from the log and from how many children have prepared, have posted, or cannot post.
+ * The source's definitions of the states overlap, and then the most alarming state wins (AMB-08).
+ *
+ * Clauses: CEF-THM-04, CEF-THM-06, CEF-THM-11, CEF-THM-12, CEF-THM-13; AMB-18, AMB-29, AMB-32, AMB-33.
  */
 
 import type { CompositeState, LogValue } from '../names.ts';
@@ -8,13 +10,13 @@ import type { JoinOutcome } from './join-rule.ts';
 import type { SwitchValue } from './switches.ts';
 
 /**
- * The compensation of C as a whole. `covering`: every posted child has an effective C' and every other required child
- * is terminal and fenced (AMB-32). `failed`: some C' failed, or is unresolved past its limit (AMB-33).
+ * How far the compensation of a split has come. `covering`: every effect is reversed, and no other required child can
+ * still post (AMB-32). `failed`: a compensation was refused, or is unanswered past its limit (AMB-33).
  */
 type Compensation = 'none' | 'open' | 'failed' | 'covering';
 
 export interface StateFacts {
-  /** Size of R, the required children. The next three count children of R, so none of them exceeds it. */
+  /** The number of required children. The next three fields count among these. */
   readonly required: number;
   readonly posted: number;
   /** Includes HOLD, which is PREPARED without a reachable log (AMB-18). */
@@ -22,20 +24,23 @@ export interface StateFacts {
   /** These can never post again (AMB-17). */
   readonly cannotPost: number;
   readonly log: LogValue;
-  /** How many children must post: all of R, or fewer under another join rule (CEF-JOIN-01..05). */
+  /** How many children must post: all required ones, or fewer under another join rule (CEF-JOIN-01..05). */
   readonly least: number;
-  /** The outcome name once enough have posted. It is EFFECTUATED only if all of R must post (AMB-11). */
+  /** The name of the outcome once enough have posted. It is EFFECTUATED only if all must post (AMB-11). */
   readonly outcome: JoinOutcome;
   readonly compensation: Compensation;
-  /** The name for COMMIT when no child has posted and none can; the draft gives it none. */
+  /** The state if the log holds COMMIT, no child has posted and none can. The source has no name for it. */
   readonly stalledState: SwitchValue<'stalled_state'>;
-  /** `strengthened`: Effect needs a recorded COMMIT and a child (AMB-29). `printed`: Posted = R is enough. */
+  /**
+   * When the composite has succeeded. Under `printed`, the source's definition, enough posts suffice. `strengthened`
+   * also demands a recorded COMMIT and at least one required child (AMB-29).
+   */
   readonly effectDef: SwitchValue<'effect_def'>;
 }
 
 /** Returns exactly one state for every combination of facts. */
 export function derivedState(facts: StateFacts): CompositeState {
-  if (isEffect(facts)) return facts.outcome;
+  if (hasSucceeded(facts)) return facts.outcome;
   if (facts.posted > 0) return isClosing(facts) ? 'COMMIT_DECIDED' : afterSplit(facts.compensation);
   switch (facts.log) {
     case 'ABORT':
@@ -47,19 +52,19 @@ export function derivedState(facts: StateFacts): CompositeState {
   }
 }
 
-function isEffect(facts: StateFacts): boolean {
+function hasSucceeded(facts: StateFacts): boolean {
   const enough = facts.posted >= facts.least;
   return facts.effectDef === 'printed' ? enough : enough && facts.required > 0 && facts.log === 'COMMIT';
 }
 
-/** The composite is still closing; this is not a split (CEF-THM-06). */
+/** Whether enough children can still post after COMMIT. Then a partial result is no split (CEF-THM-06). */
 function isClosing(facts: StateFacts): boolean {
   return facts.log === 'COMMIT' && facts.required - facts.cannotPost >= facts.least;
 }
 
 /**
- * False for an empty R: otherwise a composite without required children would prepare, stall and effectuate at once
- * (AMB-29).
+ * Whether `count` is all the required children. It is false if there are none, since an empty composite would otherwise
+ * be prepared, stalled and effectuated at once (AMB-29).
  */
 function isAll(count: number, facts: StateFacts): boolean {
   return facts.required > 0 && count === facts.required;

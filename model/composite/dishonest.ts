@@ -1,8 +1,13 @@
 /**
- * A draft with a coordinator that lies, as Theorem 1 allows. The lies are added to the finished machines, so the draft's file is
- * not read again, and cannot opt out of them.
+ * Makes the coordinator of a draft a liar, in order to check the source's claim that atomicity does not depend on an
+ * honest coordinator (Theorem 1). A lie is a handler for an event `ROGUE.*`, on which the coordinator writes to the log
+ * or sends a message, whatever its state is.
+ *
+ * The built-in head and leg get their lies from the rule `coordinator: 'rogue'`. A head or leg that a draft file has
+ * edited gets them here, after the edit, so the file cannot opt out of them. Such a machine exists as a table
+ * (`written.machines`), as a chart (`open.charts`), or as both.
  */
-import type { ClosedMachine } from '../machine/closed-machine.ts';
+import { type ClosedMachine, eventOfRow, stateOfRow } from '../machine/closed-machine.ts';
 import { redraw } from '../machine/redraw.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
@@ -27,8 +32,9 @@ export function withDishonestCoordinator(honest: Draft): Draft {
     const [table, chart] = [machines[at], charts[at]];
     const outputs = table?.rows.flatMap(([, , ofRow]) => ofRow) ?? (chart && outputsIn(chart.machine));
     if (outputs === undefined) continue;
-    const added = addedLies(at, outputs, outputsIn(BUILT[at](rules).machine));
-    const handlers = [...builtInLies(BUILT[at](rules)), ...added];
+    const builtInLiar = BUILT[at](rules);
+    const added = addedLies(at, outputs, outputsIn(builtInLiar.machine));
+    const handlers = [...builtInLies(builtInLiar), ...added];
     if (table !== undefined) machines[at] = tableWith(table, handlers);
     if (chart !== undefined) charts[at] = chartWith(chart, handlers);
     lies.push(...added.map(({ name, event }) => ({ name, at, event })));
@@ -43,7 +49,7 @@ export function withDishonestCoordinator(honest: Draft): Draft {
   };
 }
 
-/** A false receipt is left out, since it reaches no child. */
+/** The lies of a built-in machine, read from its initial state. A false receipt is left out: it reaches no child. */
 function builtInLies(rogue: RoleMachine): readonly Handler[] {
   const table = new MachineTable(rogue);
   return rogue.alphabet
@@ -51,7 +57,10 @@ function builtInLies(rogue: RoleMachine): readonly Handler[] {
     .map((event) => ({ event, outputs: table.outputs[table.row(table.initial, table.event(event))] ?? [] }));
 }
 
-/** The coordinator may send each message that the draft adds at any time. It cannot forge evidence of the log. */
+/**
+ * A lie for each message that the draft file adds to this machine, which a liar may send at any time. It cannot forge
+ * the log's signed answer (`evidence`), and it cannot reply without a message to reply to.
+ */
 function addedLies(at: Lie['at'], outputs: readonly Output[], builtIn: readonly Output[]): readonly (Handler & Lie)[] {
   const known = new Set(builtIn.flatMap((output) => (output.type === 'send' ? eventKey(output.message) : [])));
   const lies = new Map<string, Output>();
@@ -78,22 +87,23 @@ function alphabetWith(alphabet: readonly EventObject[], handlers: readonly Handl
   return [...alphabet, ...handlers.map(({ event }) => event).filter(isNew)];
 }
 
+/** The table with these handlers in every state. New events widen the alphabet, so all rows get new numbers. */
 function tableWith(table: ClosedMachine, handlers: readonly Handler[]): ClosedMachine {
   const alphabet = alphabetWith(table.alphabet, handlers);
   const rows = new Map<number, ClosedMachine['rows'][number]>();
-  const set = (state: number, event: number, next: number, outputs: readonly Output[]): void => {
+  const setRow = (state: number, event: number, next: number, outputs: readonly Output[]): void => {
     const row = state * alphabet.length + event;
     rows.set(row, [row, next, outputs]);
   };
-  const { length } = table.alphabet;
-  for (const [row, next, outputs] of table.rows) set(Math.floor(row / length), row % length, next, outputs);
+  for (const [row, next, outputs] of table.rows) setRow(stateOfRow(table, row), eventOfRow(table, row), next, outputs);
   for (const { event, outputs } of handlers) {
-    const number = alphabet.findIndex(({ type }) => type === event.type);
-    for (const state of table.states.keys()) set(state, number, state, outputs);
+    const eventNumber = alphabet.findIndex(({ type }) => type === event.type);
+    for (const state of table.states.keys()) setRow(state, eventNumber, state, outputs);
   }
   return { ...table, alphabet, rows: [...rows.values()] };
 }
 
+/** The chart with these handlers at its root, where they apply in every state. */
 function chartWith(role: RoleMachine, handlers: readonly Handler[]): RoleMachine {
   const machine = redraw(role.machine, (_, chart) => {
     for (const { event, outputs } of handlers)

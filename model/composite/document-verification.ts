@@ -1,6 +1,7 @@
 /**
- * Verifies the bindings of a composite document: recomputes the digest, and gives the verdict on each handle that
- * enters a machine. CEF-DIG-06, CEF-DIG-10 to CEF-DIG-16, CEF-DIG-19; AMB-15, AMB-30.
+ * Verifies a composite document: it recomputes the composite's digest, and checks each handle as its sink or the
+ * coordinator would (CEF-DIG-06, CEF-DIG-10 to CEF-DIG-16, CEF-DIG-19, AMB-15, AMB-30). A child's field `cad` is its
+ * act.
  */
 import { type CompositeChild, type CompositeDocument, signatureKeys } from './composite-document.ts';
 import { type CompositeHandleVerdict, verifyCompositeHandle } from './composite-handle.ts';
@@ -11,7 +12,7 @@ export interface ChildVerdict extends HandleVerdict {
   readonly childId: string;
 }
 
-/** d(C) over the children in the document, optional ones included. The digest that the document claims is ignored. */
+/** The composite's digest over all children, optional ones included. The digest that the document states is ignored. */
 export function computedDigest(document: CompositeDocument): string {
   const tuples = document.children.map((child) => ({
     childId: child.child_id,
@@ -23,9 +24,9 @@ export function computedDigest(document: CompositeDocument): string {
 }
 
 /**
- * One verdict per child, in the order of the document, at the time `at` (ms since the epoch), if nothing is revoked and
- * every consume store is up. A child without a handle gets EF-040, because it has nothing that is bound to the
- * composite.
+ * One verdict for each child, in the order of the document, at the time `at` (ms since the epoch). A document cannot
+ * say that a handle is revoked or that a sink's store of used handles is down, so neither is assumed. A missing handle
+ * gets EF-040, the code for an invalid one.
  */
 export function verificationOfChildren(document: CompositeDocument, at: number): readonly ChildVerdict[] {
   const digest = computedDigest(document);
@@ -49,8 +50,8 @@ export function verificationOfChildren(document: CompositeDocument, at: number):
 }
 
 /**
- * The verdict on EH_C at the time `at` (ms since the epoch), or undefined if the document has none. A document states
- * no current generation of EH_C, so the handle's own generation is taken as current.
+ * The verdict on the coordinator's composite handle at the time `at` (ms since the epoch), or undefined if the document
+ * has none. A document states no current generation for that handle, so the handle's own is taken as current.
  */
 export function verificationOfCoordinator(document: CompositeDocument, at: number): CompositeHandleVerdict | undefined {
   const handle = document.composite_handle;
@@ -66,6 +67,7 @@ export function verificationOfCoordinator(document: CompositeDocument, at: numbe
   return verifyCompositeHandle(handle, expected, signatureKeys(document));
 }
 
+/** The generation that the child's handle must have. */
 function generationOf(document: CompositeDocument, child: CompositeChild): number {
   // hasOwn, because a child may be called "toString".
   return Object.hasOwn(document.generations, child.child_id) ? (document.generations[child.child_id] ?? 0) : 0;

@@ -101,17 +101,10 @@ export function defineDraft(...given: [definition: object]): object {
   return withoutSurplus('defineDraft', (definition: object) => definition)(...given);
 }
 
-const MEMBERS = [
-  'extends',
-  'switches',
-  'claims',
-  'rules',
-  'machines',
-  'timers',
-  'folds',
-  'unreachable',
-  ...OPEN_MEMBERS,
-] as const;
+/** The fields of a draft in JSON, and those of a draft in TypeScript. */
+const JSON_MEMBERS = ['extends', 'switches', 'claims'] as const;
+const MEMBERS = [...JSON_MEMBERS, 'rules', 'machines', 'timers', 'folds', 'unreachable', ...OPEN_MEMBERS] as const;
+
 /**
  * Checks every member of what a file exports. `onlySwitches`: the file is JSON, which cannot hold rules or machines.
  */
@@ -140,6 +133,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
           : { reason: `${JSON.stringify(given)} is not possible here`, remedy };
       return problemsIn(value[member], [member], complaintOf, remedy);
     }),
+    // The fields for the generic engine, such as `roles` and `properties`, have a schema of their own.
     ...openProblems(value),
   ];
   return problems.length > 0 ? { ok: false, problems } : parsed(value as unknown as DraftDefinition);
@@ -152,7 +146,7 @@ const NO_BASE: InputProblem = {
 };
 
 function memberComplaint(name: string, onlySwitches: boolean): Complaint {
-  const members: readonly string[] = onlySwitches ? MEMBERS.slice(0, 3) : MEMBERS;
+  const members: readonly string[] = onlySwitches ? JSON_MEMBERS : MEMBERS;
   if (members.includes(name)) return undefined;
   return onlySwitches
     ? {
@@ -170,6 +164,9 @@ const unknownName = (name: string, of: string, known: readonly string[], more = 
     ? undefined
     : { reason: `"${name}" is none of the ${of}`, remedy: `${nearestText(name, known)}${more}` };
 
+/**
+ * A value that a switch can select must be written as that switch, since the properties read switches and not rules.
+ */
 function ruleComplaint(name: string, reading: string): Complaint {
   if (!isRuleName(name)) return unknownName(name, 'rules', RULE_NAMES);
   const values = valuesOfRule(name);
@@ -210,6 +207,7 @@ function claimProblems(claims: unknown): readonly InputProblem[] {
 }
 
 const MOST_FOLDS = 8;
+/** The fields that map names to values: the schema of `each` value, and how many entries there may be at `most`. */
 const SHAPES = [
   {
     member: 'timers',
@@ -228,6 +226,7 @@ const SHAPES = [
   },
 ] as const;
 
+/** The folds that a file adds. They count only the legs of the required children that can prepare. */
 export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>): readonly Fold[] {
   return Object.entries(folds).map(([name, { legs, tags }]) => ({
     event: { type: `FOLD.${name}` },
@@ -242,7 +241,10 @@ export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>
   }));
 }
 
-/** What the machines of a file add to a draft. */
+/**
+ * What is known only after the file's machines have been built and checked, such as the timers that they start.
+ * `Written` in `draft.ts` describes each field, and `draftOf` only passes them on.
+ */
 export type Added = Pick<Written, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'>;
 
 /**

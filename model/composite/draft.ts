@@ -1,7 +1,8 @@
 /**
- * A draft is data: switches, at most one mutation, and the rules that follow from both. Its name is `reference` or
- * `published`, followed by any number of `+switch=value` and `+M-nn`. Instead of a mutation, it may leave out one piece
- * of a statechart: `+omit=head.COLLECTING.TIMER.deadline` (a transition), `+omit=child.HOLD.entry/alert` (an output).
+ * The type of a draft, which is one version of the protocol's rules, and the parser of its name. The name is
+ * `reference` or `published`, followed by any number of `+switch=value` and at most one mutation, `+M-nn`. Instead of a
+ * mutation, it may leave out one piece of a chart: `+omit=head.COLLECTING.TIMER.deadline` (a transition),
+ * `+omit=child.HOLD.entry/alert` (an output).
  */
 
 import { type NameParts, readParts, withOmission } from '../draft-name.ts';
@@ -42,9 +43,12 @@ export interface Draft {
   readonly rules: Rules;
   /** Set only if the draft's file says more than a name can express; `name` is then the name of the file. */
   readonly written?: Written;
-  /** Set only if the draft's file has roles or properties, or messages that name their receivers. */
+  /**
+   * The functions of the draft's file, which only the generic engine can run. It is set if the file has roles or
+   * properties, or messages that name their receivers.
+   */
   readonly open?: OpenPart;
-  /** What a rogue coordinator can do beyond its built-in acts. */
+  /** What a lying coordinator can send besides the built-in messages (`dishonest.ts`). */
   readonly lies?: readonly Lie[];
 }
 
@@ -58,6 +62,7 @@ export interface Lie {
 /** In milliseconds, or in TTLs of the child that has the timer; for a coordinator, of the shortest. */
 export type Duration = number | { readonly ttls: number };
 
+/** What a draft file says beyond the draft that it extends, as plain data that can be sent to another thread. */
 export interface Written {
   /** Name of the draft that the file starts from, with its readings. Properties need it to judge traces. */
   readonly from: string;
@@ -68,11 +73,18 @@ export interface Written {
   readonly claims?: readonly ClaimName[];
   /** The timers that the file adds. */
   readonly timers?: Readonly<Record<string, Duration>>;
+  /** The conditions on all legs that the file adds for the head. */
   readonly folds?: readonly Fold[];
+  /**
+   * If the first or the last child has a machine of its own: its initial state in the table that all children share.
+   */
   readonly starts?: ChildStarts;
-  /** Of the file, if it has functions that no table shows. */
+  /** A hash of the file. It is set if the file has functions, such as properties, whose changes no table would show. */
   readonly digest?: string;
-  /** The tuned engines cannot hold its machines. */
+  /**
+   * The machines cannot be made into tables, so the whole draft runs on the generic engine. A file that only adds
+   * properties has an `open` part, but not this flag.
+   */
   readonly isOpen?: true;
   /** The handlers that the file marks as never triggered on purpose. */
   readonly unreachable?: Unreachable;
@@ -88,18 +100,22 @@ export const timersOf = ({ written }: Pick<Draft, 'written'>): readonly Timer[] 
 
 const BASES = { reference: REFERENCE_SWITCHES, published: PUBLISHED_SWITCHES } as const;
 
-/** CEF-LOG-08, AMB-34: without a decision log, a child cannot ask one. */
+/**
+ * The switches that the profile without a decision log (`mitigation_nocdl`) forces. A child has no log to read, so it
+ * obeys the coordinator's message, and accepts a prepare without asking whether it is late (CEF-LOG-08, AMB-34).
+ */
 const WITHOUT_LOG = { decision_trust: 'relay', late_prepare: 'accept' } as const;
 
 /** The switches of a draft before those in its name are applied. */
-function unsaid(base: Draft['base'], profile: Switches['profile']): Switches {
+function defaultSwitches(base: Draft['base'], profile: Switches['profile']): Switches {
   return profile === 'mitigation_nocdl' ? { ...BASES[base], ...WITHOUT_LOG } : BASES[base];
 }
 
-function build(base: Draft['base'], written: Switches, mutated?: Mutation): Draft {
-  const { profile } = written;
-  const switches: Switches = profile === 'mitigation_nocdl' ? { ...written, ...WITHOUT_LOG } : written;
-  const implied: Switches = { ...unsaid(base, profile), profile: BASES[base].profile };
+/** Makes a draft. Its name lists only the switches that differ from what its base and its profile imply. */
+function build(base: Draft['base'], chosen: Switches, mutated?: Mutation): Draft {
+  const { profile } = chosen;
+  const switches: Switches = profile === 'mitigation_nocdl' ? { ...chosen, ...WITHOUT_LOG } : chosen;
+  const implied: Switches = { ...defaultSwitches(base, profile), profile: BASES[base].profile };
   const changed = SWITCH_NAMES.filter((name) => switches[name] !== implied[name]);
   const name = [base, ...changed.map((each) => `${each}=${switches[each]}`), ...(mutated ? [mutated.id] : [])].join(
     '+',
@@ -115,7 +131,10 @@ export function withoutMutation(draft: Draft): Draft {
   return build(draft.base, draft.switches);
 }
 
-/** The same draft for an act that claims less than the strict profile. A profile in the draft's own name is kept. */
+/**
+ * The same draft under the profile that a composite's document claims. A draft that has already chosen a mitigation
+ * profile keeps it.
+ */
 export function underProfile(draft: Draft, profile: Switches['profile']): Parsed<Draft> {
   if (draft.switches.profile === profile) return parsed(draft);
   return draft.switches.profile === 'strict' ? parseDraft(`${draft.name}+profile=${profile}`) : parsed(draft);
@@ -124,8 +143,8 @@ export function underProfile(draft: Draft, profile: Switches['profile']): Parsed
 export const REFERENCE: Draft = build('reference', REFERENCE_SWITCHES);
 
 /**
- * What this draft changes, the most similar one first: itself without its mutation or omission, or the one that its file
- * extends; then the reference for the same profile.
+ * The drafts that this one can be compared with, the most similar first: itself without its mutation or omission, or
+ * the one that its file extends; then the reference under the same profile.
  */
 export function originalsOf(draft: Draft): readonly Draft[] {
   const { written, switches, name } = draft;

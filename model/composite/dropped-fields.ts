@@ -1,32 +1,46 @@
-/** The fields of messages that the engines leave out on the way. A guard that reads one would be checked on other data than it gets in reality. */
+/**
+ * Lists the fields that a sender puts into a message, but that the engines do not deliver. For example, a child sends
+ * `{ type: 'VOTE', vote: 'PREPARED' }`, and its leg gets `{ type: 'VOTE.PREPARED' }`. A guard of a draft file that
+ * reads `event.vote` would be checked on other data than it gets in production, so its author has to be told.
+ *
+ * Each entry has the `field`, the event as it would be with that field (`sent`), and the events that may be `delivered`
+ * in its place.
+ */
 import type { DroppedField } from '../machine/handler-remarks.ts';
 import { type EventObject, eventKey } from '../machine/setup.ts';
 import type { MachineKind } from './machines.ts';
 import { isRetry } from './retries.ts';
 
-const VOTE = 'VOTE.';
-/** The child decides at delivery whether it accepts these, and it sees `retry` only if it does. */
-const DECIDED_AT_DELIVERY: readonly string[] = ['PREPARE', 'ATTEMPT', 'COMPENSATE'];
+const VOTE_PREFIX = 'VOTE.';
 
-function ofLeg(event: EventObject): readonly DroppedField[] {
+/**
+ * When an engine delivers one of these messages, it chooses whether the child accepts the act. It passes `retry` on
+ * only together with an acceptance.
+ */
+const MAY_BE_REFUSED: readonly string[] = ['PREPARE', 'ATTEMPT', 'COMPENSATE'];
+
+/** A leg gets a vote as part of the event's name, and a failed prepare without its only built-in reason. */
+function droppedForLeg(event: EventObject): readonly DroppedField[] {
   const lacking = (field: string, value: string): DroppedField => ({
     field,
     sent: { ...event, [field]: value },
     delivered: [event],
   });
-  if (event.type.startsWith(VOTE)) return [lacking('vote', event.type.slice(VOTE.length))];
+  if (event.type.startsWith(VOTE_PREFIX)) return [lacking('vote', event.type.slice(VOTE_PREFIX.length))];
   return event.type === 'PREPARE_FAILED' && !('reason' in event) ? [lacking('reason', 'LOG_UNREACHABLE')] : [];
 }
 
-function ofChild(event: EventObject, alphabet: readonly EventObject[]): readonly DroppedField[] {
+/** An event loses `retry` if the child's alphabet has no form of it with that field. */
+function droppedForChild(event: EventObject, alphabet: readonly EventObject[]): readonly DroppedField[] {
+  if (!MAY_BE_REFUSED.includes(event.type)) return [];
   const sent = { ...event, retry: true };
-  if (!DECIDED_AT_DELIVERY.includes(event.type) || alphabet.some((each) => eventKey(each) === eventKey(sent)))
-    return [];
+  const isDeliveredAsSent = alphabet.some((each) => eventKey(each) === eventKey(sent));
+  if (isDeliveredAsSent) return [];
   const retries = alphabet.filter((each) => each.type === event.type && isRetry(each));
   return [{ field: 'retry', sent, delivered: [event, ...retries] }];
 }
 
 export function droppedFieldsOf(kind: MachineKind, alphabet: readonly EventObject[]): readonly DroppedField[] {
-  if (kind === 'leg') return alphabet.flatMap(ofLeg);
-  return kind === 'child' ? alphabet.flatMap((event) => ofChild(event, alphabet)) : [];
+  if (kind === 'leg') return alphabet.flatMap(droppedForLeg);
+  return kind === 'child' ? alphabet.flatMap((event) => droppedForChild(event, alphabet)) : [];
 }

@@ -1,16 +1,20 @@
-/** The fault of `--allow` without which an event never comes to a machine. */
+/**
+ * Some events reach a machine only if the engine may inject a certain fault. This file names that fault as the option
+ * `--allow` does, so that a report can say which option would reach a handler that no run has reached.
+ */
 import type { EventObject } from '../machine/setup.ts';
 import type { MachineKind } from './machines.ts';
 
-const OF_ACCESSES = {
+/** A call of the log gets no reply, or a refused write does not return the log's value. */
+const FAULTS_OF_LOG_REPLIES = {
   'READ.unknown': 'unreachable',
   'CAS.unknown': 'unreachable',
   'CAS.refused_no_value': 'reply-loss',
 };
 
-const BY_TYPE: Readonly<Record<MachineKind, Readonly<Record<string, string>>>> = {
+const FAULT_BY_EVENT: Readonly<Record<MachineKind, Readonly<Record<string, string>>>> = {
   head: {
-    ...OF_ACCESSES,
+    ...FAULTS_OF_LOG_REPLIES,
     CRASH: 'coordinator-crash',
     RESTART: 'coordinator-crash',
     'HANDLE.revoked': 'revocation',
@@ -18,36 +22,45 @@ const BY_TYPE: Readonly<Record<MachineKind, Readonly<Record<string, string>>>> =
   },
   leg: { CRASH: 'coordinator-crash', PREPARE_FAILED: 'unreachable' },
   child: {
-    ...OF_ACCESSES,
+    ...FAULTS_OF_LOG_REPLIES,
     CRASH: 'child-crash',
     RESTART: 'child-crash',
-    STOP: 'stop',
+    STOP: 'stop', // A legal stop forbids the child to post.
     REVOKED: 'revocation',
-    IMPATIENT: 'impatience',
-    OPERATOR: 'operator',
-    UNDO: 'attack',
-    'EFFECT.changed': 'attack',
-    'COMPENSATE.unverified': 'attack',
+    IMPATIENT: 'impatience', // A compromised child writes ABORT before its TTL is over.
+    OPERATOR: 'operator', // A human posts or releases by hand.
+    UNDO: 'attack', // Someone tries to reverse the effect with the handle that has posted it.
+    'EFFECT.changed': 'attack', // The pending effect is altered after the prepare.
+    'COMPENSATE.unverified': 'attack', // A compensation comes with an invalid handle.
   },
   log: {
     CRASH: 'log-restart',
-    COLLECT: 'collect',
+    COLLECT: 'collect', // The log's garbage collection reaches an old decision.
     'CAS.COMMIT.revoked': 'revocation',
-    'READ.replica': 'replica',
+    'READ.replica': 'replica', // The log's second node serves the call.
     'CAS.COMMIT.replica': 'replica',
     'CAS.ABORT.replica': 'replica',
   },
-  operator: { ...OF_ACCESSES, INTERVENE: 'operator' },
+  operator: { ...FAULTS_OF_LOG_REPLIES, INTERVENE: 'operator' },
 };
 
-export function faultOfEvent(machine: MachineKind, event: EventObject): string | undefined {
-  const { act, verification, presented = 'bound' } = event as Readonly<Record<string, unknown>>;
-  if (Object.hasOwn(BY_TYPE[machine], event.type)) return BY_TYPE[machine][event.type];
-  if (event.type.startsWith('ROGUE.')) return 'rogue';
-  if (machine !== 'child') return undefined;
-  if (act === 'refused') return 'refusal';
-  if (act === 'at_once') return 'at-once';
-  if (verification === 'EF-081') return 'store-down';
+const CONSUME_STORE_IS_DOWN = 'EF-081';
+/** The value of `presented` if the coordinator has presented the right handle for the staged act. */
+const RIGHT_HANDLE = 'bound';
+
+/** An engine adds to a child's message how the sink's own checks turn out. Each bad outcome needs a fault. */
+function faultOfChildMessage(event: EventObject): string | undefined {
+  const { act, verification, presented = RIGHT_HANDLE } = event as Readonly<Record<string, unknown>>;
+  if (act === 'refused') return 'refusal'; // The sink refuses the act for a business reason.
+  if (act === 'at_once') return 'at-once'; // The provider makes the effect in place of a reservation.
+  if (verification === CONSUME_STORE_IS_DOWN) return 'store-down';
   if (presented === 'revoked handle') return 'revocation';
-  return presented === 'bound' ? undefined : 'attack';
+  return presented === RIGHT_HANDLE ? undefined : 'attack';
+}
+
+/** The fault that the event needs, or undefined if it also comes in a run without faults. */
+export function faultOfEvent(machine: MachineKind, event: EventObject): string | undefined {
+  if (Object.hasOwn(FAULT_BY_EVENT[machine], event.type)) return FAULT_BY_EVENT[machine][event.type];
+  if (event.type.startsWith('ROGUE.')) return 'rogue';
+  return machine === 'child' ? faultOfChildMessage(event) : undefined;
 }

@@ -1,6 +1,8 @@
 /**
- * The shapes of the child handle EH_i and the composite handle EH_C on the wire and in documents. Handles may have more
- * members than these; the signature covers them too. CEF-DIG-10, CEF-DIG-19.
+ * The schemas of the two kinds of handle, on the wire and in documents. A child's *execution handle* is a signed
+ * permission for one sink to carry out one act of one composite. The *composite handle* permits the coordinator to
+ * drive that composite. A handle may have more fields than these, and the signature covers them too (CEF-DIG-10,
+ * CEF-DIG-19).
  */
 import * as z from 'zod';
 import { LIMITS } from '../input.ts';
@@ -22,6 +24,7 @@ export const nameSchema = z.string().min(1).max(LIMITS.idLength);
 /** Milliseconds since the Unix epoch. */
 export const instantSchema = z.int().min(0);
 
+/** A handle counts only while its generation is the current one, so a newer generation withdraws older handles. */
 export const generationSchema = z.int().min(0);
 
 /** Strict, because the signature would not cover a fourth member. */
@@ -37,6 +40,7 @@ const commonMembers = {
   handleId: idSchema,
   issuer: idSchema,
   compositeId: nameSchema,
+  /** The hash of the composite's join rule and list of children. */
   compositeDigest: digestSchema,
   generation: generationSchema,
   expiresAt: instantSchema,
@@ -49,12 +53,13 @@ export const executionHandleSchema = z
     childId: nameSchema,
     actDigest: digestSchema,
     sinkId: idSchema,
+    /** How often the handle may be used, such as `SINGLE_USE`. */
     reusePolicy: idSchema,
     signature: signatureSchema,
   })
   .readonly();
 
-/** EH_C has its own type and no act, child or sink, so it cannot be mistaken for a child handle (CEF-DIG-21). */
+/** A composite handle has a type and no act, child or sink, so it cannot be mistaken for a child's (CEF-DIG-21). */
 export const compositeHandleSchema = z
   .looseObject({
     ...commonMembers,
@@ -64,7 +69,7 @@ export const compositeHandleSchema = z
   })
   .readonly();
 
-/** EH_i. `expiresAt` in ms since the epoch; the handle is expired from that moment on. */
+/** A child's handle. `expiresAt` is in ms since the epoch, and the handle is expired from that moment on. */
 export type ExecutionHandle = z.infer<typeof executionHandleSchema>;
-/** EH_C. `compositeDigest` is d(C). */
+/** The coordinator's handle. */
 export type CompositeHandle = z.infer<typeof compositeHandleSchema>;

@@ -1,7 +1,8 @@
 /**
- * Execution Handles: signing, and the verification that a sink must do before it reserves anything. CEF-DIG-11,
- * CEF-DIG-12, CEF-DIG-13, CEF-DIG-14, CEF-DIG-16, CEF-DIG-17, CEF-DIG-18, CEF-DIG-21; CEF-PRE-03, CEF-PRE-05,
- * CEF-PRE-06; CEF-COD-01, CEF-COD-02, CEF-COD-06.
+ * Signs a child's handle, which the source calls an Execution Handle, and verifies it as a sink must before it reserves
+ * anything. The signer is the PED, the authority that approves acts and issues handles.
+ *
+ * Clauses: CEF-DIG-11..14, CEF-DIG-16..18, CEF-DIG-21; CEF-PRE-03, 05, 06; CEF-COD-01, 02, 06.
  */
 
 import type { JsonValue } from '../json/canonical-json.ts';
@@ -11,7 +12,9 @@ import { type BindingRules, REFERENCE_BINDING } from './binding-rules.ts';
 import { actDigest } from './digest.ts';
 import { compositeHandleSchema, type ExecutionHandle, executionHandleSchema } from './handle-format.ts';
 
-/** The fields that a PED decides. {@link signHandle} adds `signature`. Other members are allowed and are signed too. */
+/**
+ * The fields that the issuer decides. {@link signHandle} adds `signature`. Other fields are allowed, and are signed.
+ */
 export interface HandleClaims {
   readonly handleId: string;
   readonly issuer: string;
@@ -20,6 +23,7 @@ export interface HandleClaims {
   readonly compositeId: string;
   readonly compositeDigest: string;
   readonly childId: string;
+  /** How often the handle may be used, such as `SINGLE_USE`. */
   readonly reusePolicy: string;
   readonly generation: number;
   /** ms since the epoch. */
@@ -28,7 +32,7 @@ export interface HandleClaims {
 
 /** What the sink itself knows and compares a handle with. Nothing here comes from the handle or the coordinator. */
 export interface ExpectedBinding {
-  /** The live act, rebuilt from the pending effect (CEF-PRE-01). Undefined if nothing is staged. */
+  /** The act that the sink would really carry out, from its own records (CEF-PRE-01). Undefined if it has none. */
   readonly act: JsonValue | undefined;
   /** The act as the coordinator describes it. It does not influence the verdict (CEF-PRE-02). */
   readonly hint?: JsonValue;
@@ -41,6 +45,7 @@ export interface ExpectedBinding {
   /** The child's current generation; handles of other generations are refused. */
   readonly generation: number;
   readonly revoked: boolean;
+  /** Whether the sink can reach the store in which it records used handles. */
   readonly consumeStore: 'up' | 'down';
 }
 
@@ -55,9 +60,16 @@ export function signHandle(claims: HandleClaims, key: SigningKey): ExecutionHand
 }
 
 /**
- * The checks of the adapter contract, in its order: consume store (EF-081), signature and shape (EF-040), digest of the
- * live act (EF-023), sink, composite and child (EF-040), expiry, revocation, generation (EF-041). `presented` may be
- * anything. EH_C has the wrong shape here, even if its signature is valid (CEF-DIG-21, M-05).
+ * Checks a handle in the order that `docs/adapter.md` prescribes for every sink, and returns the first failure:
+ *
+ * - EF-081 if the consume store is down;
+ * - EF-040 if the shape or the signature is wrong;
+ * - EF-023 if the sink's act has another digest than the handle names;
+ * - EF-040 if the handle is for another sink, composite or child;
+ * - EF-041 if it is expired, revoked, or of another generation.
+ *
+ * `presented` may be anything. The coordinator's composite handle has the wrong shape here, even if its signature is
+ * valid (CEF-DIG-21). Only mutations pass `rules`, in order to plant a bug.
  */
 export function verifyHandle(
   presented: unknown,
@@ -81,7 +93,7 @@ export function verifyHandle(
   );
 }
 
-/** Only for M-05: in the reference, a sink never verifies EH_C. */
+/** Only the planted bug that accepts a composite handle at a sink (M-05) asks this. */
 function isCompositeHandle(presented: unknown, keys: readonly VerificationKey[]): boolean {
   const shape = compositeHandleSchema.safeParse(presented);
   return shape.success && signatureProblem(Object(presented), shape.data.signature, keys, 'ped') === undefined;
@@ -99,7 +111,7 @@ function bindingVerdict(
   const bound = [
     ['sink', handle.sinkId, expected.sinkId],
     ['composite id', handle.compositeId, expected.compositeId],
-    ['composite digest', handle.compositeDigest, namedDigest(handle, expected, rules)],
+    ['composite digest', handle.compositeDigest, requiredDigest(handle, expected, rules)],
     ['child', handle.childId, expected.childId],
   ] as const;
   for (const [what, has, needed] of bound) {
@@ -108,7 +120,8 @@ function bindingVerdict(
   return undefined;
 }
 
-function namedDigest(handle: ExecutionHandle, expected: ExpectedBinding, rules: BindingRules): string {
+/** The composite digest that the handle must have. Under the wrong rule `id_only`, any digest will do. */
+function requiredDigest(handle: ExecutionHandle, expected: ExpectedBinding, rules: BindingRules): string {
   return rules.handleNames === 'id_only' ? handle.compositeDigest : expected.compositeDigest;
 }
 

@@ -1,18 +1,22 @@
-/** The events as which messages reach their receivers. */
+/** Converts a message, as its sender has made it, into the event that the receiver's machine gets. */
 import { MachineRefused } from '../machine/machine-refused.ts';
 import type { EventObject } from '../machine/setup.ts';
 import type { Message } from '../outputs.ts';
 import { dataText, NotData } from '../system/data.ts';
 import { firstAttemptOf } from './retries.ts';
 
-/** The child's event for a message. Whether the child accepts the act is decided at delivery. */
+/**
+ * The child's event for a message. ATTEMPT and COMPENSATE ask for an effect that the sink may refuse, so their events
+ * say in `act` whether it does. This is the accepted form, and an engine that injects a refusal uses `refusalOf`.
+ * PREPARE has such a field too, but the engines build its event themselves, with the result of verifying the handle.
+ */
 export function heardByChild(message: Message): EventObject {
   return message.type === 'ATTEMPT' || message.type === 'COMPENSATE'
     ? ({ ...message, act: 'accepted' } as unknown as EventObject)
     : message;
 }
 
-/** Equal messages, and only those, have equal text. `eventKey` is for people, and shows 1 like "1". */
+/** A text that is equal for equal messages, and only for those. `eventKey` is not, since it shows 1 like "1". */
 export function messageText(message: EventObject): string {
   try {
     return dataText(message);
@@ -22,7 +26,7 @@ export function messageText(message: EventObject): string {
   }
 }
 
-/** The event for an attempt or a compensation that the child refuses. */
+/** The refused form of an accepted ATTEMPT or COMPENSATE. `firstAttemptOf` removes its field `retry`. */
 export const refusalOf = (accepted: EventObject): EventObject =>
   ({ ...firstAttemptOf(accepted), act: 'refused' }) as EventObject;
 
@@ -33,6 +37,7 @@ export function legEvent(message: Message): EventObject {
     return { ...rest, type: `VOTE.${vote}` };
   }
   if (message.type !== 'PREPARE_FAILED' || message.reason !== 'LOG_UNREACHABLE') return message;
+  // This is the only built-in reason, so the leg's event does without it. A reason that a draft file adds is kept.
   const { reason: _, ...rest } = message;
   return rest;
 }

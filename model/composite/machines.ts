@@ -1,4 +1,8 @@
-/** The machines of a draft: built from its rules, with one piece left out, or as its file defines them. */
+/**
+ * Gives the machines of a draft. A machine is built from the draft's rules, perhaps with one piece of its chart left
+ * out (`omission`). If the draft comes from a file that edits the machine, it is the table that the file has made
+ * (`written.machines`).
+ */
 
 import type { Parsed } from '../input.ts';
 import type { ClosedMachine, RoleSource } from '../machine/closed-machine.ts';
@@ -17,31 +21,39 @@ import { decisionLogMachine } from './variants/log.ts';
 export const MACHINES = ['head', 'leg', 'child', 'log', 'operator'] as const;
 export type MachineKind = (typeof MACHINES)[number];
 
-/** What a draft file can change: a machine for all that have it, or that of the first or last child that must prepare. */
+/** What a draft file can edit: the machine of all parties of a kind, or that of the first or last preparing child. */
 export const CHARTS = [...MACHINES, 'firstChild', 'lastChild'] as const;
 export type ChartName = (typeof CHARTS)[number];
 
 export const kindOfChart = (name: ChartName): MachineKind =>
   name === 'firstChild' || name === 'lastChild' ? 'child' : name;
 
-/** The states of the children's table at which those begin that have a machine of their own. */
+/**
+ * All children run on one table. If the first or the last child has a chart of its own, the states of that chart are
+ * appended to the table, and these are the numbers of their initial states.
+ */
 export interface ChildStarts {
   readonly firstChild?: number;
   readonly lastChild?: number;
 }
 
-/** The state at which a child begins. `preparing`: how many of the first children are required and can prepare. */
+/**
+ * The number of a child's initial state. `place` is the child's index. The children that are required and can prepare
+ * come first, and `preparing` is their number.
+ */
 export function startOfChild({ written }: Pick<WithMachines, 'written'>, place: number, preparing: number): number {
   const { firstChild, lastChild } = written?.starts ?? {};
   if (preparing === 1 && firstChild !== undefined && lastChild !== undefined)
     throw new MachineRefused('the draft has a firstChild and a lastChild, but only one child prepares');
-  return (place === 0 ? firstChild : undefined) ?? (place === preparing - 1 ? lastChild : undefined) ?? 0;
+  if (place === 0 && firstChild !== undefined) return firstChild;
+  if (place === preparing - 1 && lastChild !== undefined) return lastChild;
+  return 0;
 }
 
-/** Machines that are kept for each kind. */
+/** How many machines of each kind are cached. */
 const MAX_KEPT = 16;
 
-/** Drafts that agree on what a machine reads get the same machine, and so share the reactions that were computed. */
+/** Caches `build` by the rules that it reads, so that drafts which agree on those share the computed transitions. */
 function shared<Name extends RuleName>(
   names: readonly Name[],
   build: (rules: Pick<Rules, NoInfer<Name>>) => RoleMachine,
@@ -56,6 +68,7 @@ function shared<Name extends RuleName>(
   };
 }
 
+/** For each kind, the function that builds its machine from the rules. */
 export const BUILT: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>> = {
   head: shared(READ_BY.coordinator, headMachine),
   leg: shared(READ_BY.coordinator, legMachine),
@@ -64,14 +77,17 @@ export const BUILT: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>>
   operator: shared(READ_BY.log, operatorMachine),
 };
 
+/** The tables of the machines that a draft file has edited. */
 export type OwnMachines = { readonly [Kind in MachineKind]?: ClosedMachine };
 
+/** The part of a `Draft` that decides its machines. `isOpen` says that they cannot be made into tables. */
 interface WithMachines {
   readonly rules: Rules;
   readonly omission?: LeftOut<MachineKind>;
   readonly written?: { readonly machines?: OwnMachines; readonly starts?: ChildStarts; readonly isOpen?: true };
 }
 
+/** The machine for the engines that run tables: the file's finished table, or the built-in chart to make one from. */
 export function machineOf(draft: WithMachines, kind: MachineKind): RoleSource {
   if (draft.written?.isOpen === true)
     throw new MachineRefused(
@@ -87,13 +103,13 @@ export const editedTables = (draft: WithMachines): readonly EditedMachine[] =>
     return edited === undefined ? [] : [{ name, edited, given: builtInMachine(draft, name) }];
   });
 
-/** Without the edits of the draft's file. */
+/** The machine that the rules and the omission give, without the edits of the draft's file. */
 export function builtInMachine({ rules, omission }: WithMachines, kind: MachineKind): RoleMachine {
   const built = BUILT[kind](rules);
   return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
 }
 
-/** The machines that are not the built-in ones of the draft's rules. */
+/** The machines that the draft changes by an omission or by its file, as tables or as charts (`open.charts`). */
 export function editedMachines({
   omission,
   written,

@@ -1,23 +1,21 @@
-/** The shape of a mutation: one changed rule of the draft, and the property that must notice it. */
+/** The type of a mutation: a bug that is planted in a draft to show that the properties catch it. */
 import type { Rules } from './rules.ts';
 import type { Switches } from './switches.ts';
 
 export interface Mutation {
   readonly id: string;
   readonly title: string;
-  /** The rule's clauses, as in the registry row. */
+  /** The clauses of the source that the bug violates. */
   readonly clauses: readonly string[];
+  /** The rules that get another value. */
   readonly change: Partial<Rules>;
-  /**
-   * Switches that the mutation needs besides its rule, if the reference never reaches the situation with its own
-   * switches.
-   */
+  /** Switches to set as well, if the bug cannot show under those of the reference. */
   readonly setting?: Partial<Switches>;
-  /** Property that the registry names first for children that re-read the log. */
+  /** The property that must fail when the bug is planted in the reference. */
   readonly caughtBy: string;
   /**
-   * Upper limit for the registry steps of the shrunken schedule in the main job. Mutations without it are not in the
-   * main job.
+   * If this is set, the command `finality main`, which CI runs, hunts this mutation. Its counterexample must then
+   * shrink to at most so many steps, where a step is one party handling one event.
    */
   readonly atMost?: number;
 }

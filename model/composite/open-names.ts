@@ -1,6 +1,10 @@
 /**
- * The names in a draft whose messages carry any data, so that its charts cannot be closed to tables beforehand. They are
- * read from the charts as they are written; what an action computes is checked when it runs.
+ * Finds misspelt and unconnected names in a draft file that runs on the generic engine: a message that no state of its
+ * receiver handles, a handler for an event that nobody sends, a timer that is stopped but never started.
+ *
+ * The messages of such a file may carry any data, so its charts cannot be made into tables, as `own-machines.ts` does
+ * for other files. The names are therefore read from the charts as they are written. What an action computes is checked
+ * only when it runs.
  */
 
 import { NameRefused } from '../machine/chart-names.ts';
@@ -26,6 +30,10 @@ interface Sent {
 /** The built-in roles that a message can name. */
 const ADDRESSED: readonly string[] = ['head', 'child'];
 
+/**
+ * The event that an output of a built-in role causes, and who gets it. A child sends to its leg unless it says
+ * otherwise.
+ */
 function sentBy(kind: MachineKind, output: Output): readonly Sent[] {
   if (output.type === 'tell') return [{ type: output.order, to: 'leg' }];
   if (output.type === 'arm') return [{ type: `TIMER.${output.timer}`, to: kind }];
@@ -35,15 +43,22 @@ function sentBy(kind: MachineKind, output: Output): readonly Sent[] {
   return [kind === 'child' ? { type: legEvent(message).type, to: 'leg' } : { type: message.type, to: 'child' }];
 }
 
+/** The role in an address: `child` for `child 2`. */
 const roleOf = (address: string): string => address.replace(/ \d+$/, '');
 
+/** The check of one draft file. It throws `NameRefused` at the first mistake, and collects warnings in `notes`. */
 class Names {
   readonly notes = new Set<string>();
   private readonly open: OpenPart;
+  /** The draft's rules and folds, and the handlers that the file marks as unreachable on purpose. */
   private readonly surroundings: Surroundings;
+  /** The built-in charts that the file has edited. */
   private readonly own: readonly (readonly [ChartName, RoleMachine])[];
+  /** The roles that the file adds. */
   private readonly roles: ReadonlyMap<string, Chart>;
+  /** What each of those charts and roles sends. */
   private readonly sent: ReadonlyMap<string, readonly Sent[]>;
+  /** The source text of every function that computes an output at run time. */
   private readonly computed: readonly string[];
 
   constructor(open: OpenPart, surroundings: Surroundings) {
@@ -60,7 +75,7 @@ class Names {
       ),
     ]);
     this.computed = [
-      ...this.own.flatMap(([name, role]) => computedIn(role, this.given(name))),
+      ...this.own.flatMap(([name, role]) => computedIn(role, this.builtIn(name))),
       ...[...this.roles.values()].flatMap(({ computed }) => computed),
     ];
   }
@@ -73,7 +88,8 @@ class Names {
     return [...new Set(started)].filter((timer) => !TIMERS.includes(timer));
   }
 
-  mentions(name: string): boolean {
+  /** Whether the name occurs in such a function, which may then send that message or start that timer. */
+  mayBeComputed(name: string): boolean {
     return this.computed.some((text) => text.includes(name));
   }
 
@@ -84,16 +100,17 @@ class Names {
     for (const [role, chart] of this.roles) within(role, () => this.checkRole(role, chart));
     for (const { event, tags } of this.surroundings.folds) {
       this.checkSent({ type: event.type, to: 'head' });
-      const carried = tagsOf(this.open.charts.leg ?? this.given('leg'));
+      const carried = tagsOf(this.open.charts.leg ?? this.builtIn('leg'));
       const tag = tags.find((each) => !carried.includes(each));
       if (tag !== undefined) throw new NameRefused(tag, `no leg carries the tag "${tag}"`, nearestText(tag, carried));
     }
   }
 
-  private given(name: ChartName): RoleMachine {
+  private builtIn(name: ChartName): RoleMachine {
     return BUILT[kindOfChart(name)](this.surroundings.rules);
   }
 
+  /** Checks the names of the added roles, and the demands on a role that replaces the log. */
   private checkRoles(): void {
     const { roles, network, charts } = this.open;
     const taken = Object.keys(roles).find((role) => [...CHARTS, CALLER].includes(role as ChartName));
@@ -136,13 +153,15 @@ class Names {
     const chart = this.roles.get(role);
     if (chart !== undefined) return [...chart.handlers.keys()];
     const own = this.own.flatMap(([name, each]) => (kindOfChart(name) === role ? [each] : []));
-    return [...own, ...(role in this.open.charts ? [] : [this.given(role as MachineKind)])].flatMap(({ machine }) =>
+    return [...own, ...(role in this.open.charts ? [] : [this.builtIn(role as MachineKind)])].flatMap(({ machine }) =>
       handledBy(machine),
     );
   }
 
+  /** Checks that the receiver exists, and that it can handle the event. */
   private checkSent({ type, to }: Sent): void {
     const role = to === undefined ? undefined : roleOf(to);
+    // A log client addresses the party that it serves as `caller`, and may only answer that party's call.
     if (role === CALLER && type === 'ANSWER') return;
     if (role === CALLER)
       throw new NameRefused(type, `a ${CALLER} does not take "${type}"`, nearestText(type, ['ANSWER']));
@@ -151,7 +170,7 @@ class Names {
     const isBuiltIn = (MACHINES as readonly (string | undefined)[]).includes(role);
     if (role !== undefined && !isBuiltIn && !all.includes(role))
       throw new NameRefused(role, `it sends "${type}" to "${to}", which is no role`, nearestText(role, all));
-    if (isBuiltIn && this.given(role as MachineKind).alphabet.some((event) => event.type === type)) return;
+    if (isBuiltIn && this.builtIn(role as MachineKind).alphabet.some((event) => event.type === type)) return;
     const known = (role === undefined ? all : [role]).flatMap((each) => this.handlersOf(each));
     if (known.some((handler) => isHandledBy(handler, type))) return;
     const reason = `"${type}" goes to ${role === undefined ? 'some role' : `the ${role}`}, but no state handles it`;
@@ -166,11 +185,12 @@ class Names {
       .flatMap(({ type, to }) => ((to === undefined ? mayBeReplied : roleOf(to) === role) ? [type] : []));
   }
 
-  private refuseDeaf(name: string, handlers: readonly string[], coming: readonly string[]): void {
+  /** Refuses a handler for an event that is not among those `coming`, unless the file marks it as unreachable. */
+  private refuseUnsentEvents(name: string, handlers: readonly string[], coming: readonly string[]): void {
     const unmarked = handlers.filter((handler) => !isMarked(this.surroundings.unreachable, name, handler));
     const event = unmarked.find(
       (handler) =>
-        !coming.some((type) => isHandledBy(handler, type)) && !this.mentions(handler.replace(/^TIMER\./, '')),
+        !coming.some((type) => isHandledBy(handler, type)) && !this.mayBeComputed(handler.replace(/^TIMER\./, '')),
     );
     if (event !== undefined)
       throw new NameRefused(event, `it handles "${event}", which never comes to it`, nearestText(event, coming));
@@ -180,19 +200,20 @@ class Names {
     const kind = kindOfChart(name);
     const { folds, readsTag } = this.surroundings;
     const outputs = outputsIn(role.machine);
-    /** Whether an answer fits its access shows when the log runs. */
-    const notes = outputs.flatMap((each) => checkOutput(kind, each.type === 'answer' ? each.reply : '', each));
+    // Only a run shows which call the log answers. So an answer is checked against itself, which tests just its name.
+    const eventFor = (output: Output): string => (output.type === 'answer' ? output.reply : '');
+    const notes = outputs.flatMap((output) => checkOutput(kind, eventFor(output), output));
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
     for (const note of [...notes, ...checkTags(kind, role, isRead)]) this.notes.add(`machine "${name}": ${note}`);
     const coming = [
-      ...this.given(name).alphabet.map(({ type }) => type),
+      ...this.builtIn(name).alphabet.map(({ type }) => type),
       ...(kind === 'head' ? folds.map(({ event }) => event.type) : []),
       ...new Chart(role.machine).raises,
       ...this.comingTo(kind),
     ];
-    this.refuseDeaf(name, handledBy(role.machine), coming);
+    this.refuseUnsentEvents(name, handledBy(role.machine), coming);
     for (const output of outputs) {
-      if (output.type === 'disarm' && !coming.includes(`TIMER.${output.timer}`) && !this.mentions(output.timer))
+      if (output.type === 'disarm' && !coming.includes(`TIMER.${output.timer}`) && !this.mayBeComputed(output.timer))
         throw new NameRefused(
           output.timer,
           `it disarms the timer "${output.timer}", which it never starts`,
@@ -213,26 +234,30 @@ class Names {
 
   private checkRole(role: string, chart: Chart): void {
     const { spontaneous = [], faults = [] } = this.open.roles[role] ?? {};
-    const happening = [...spontaneous, ...faults].map(
+    const internalEvents = [...spontaneous, ...faults].map(
       (each) => ('type' in each ? each.type : each.event.type) as string,
     );
     const accesses = role === LOG_CLIENT ? ['READ', 'CAS'] : [];
-    this.refuseDeaf(
+    this.refuseUnsentEvents(
       role,
       [...chart.handlers.keys()],
-      ['RESTART', ...accesses, ...happening, ...chart.raises, ...this.comingTo(role)],
+      ['RESTART', ...accesses, ...internalEvents, ...chart.raises, ...this.comingTo(role)],
     );
   }
 }
 
-/** Throws `NameRefused`. `lengths`: the timers whose length the file gives; an action that is computed may start them. */
+/**
+ * Checks the names, and returns the warnings and the timers that the file adds. `timersWithLength` are those for which
+ * the file states a length. Such a timer also counts as added if only a computed action can start it.
+ */
 export function checkedNames(
   open: OpenPart,
   surroundings: Surroundings,
-  lengths: readonly string[],
+  timersWithLength: readonly string[],
 ): { readonly timers: readonly string[]; readonly notes: readonly string[] } {
   const names = new Names(open, surroundings);
   names.check();
-  const computed = lengths.filter((timer) => names.mentions(timer) && !(TIMERS as readonly string[]).includes(timer));
+  const isBuiltIn = (timer: string): boolean => (TIMERS as readonly string[]).includes(timer);
+  const computed = timersWithLength.filter((timer) => names.mayBeComputed(timer) && !isBuiltIn(timer));
   return { timers: [...new Set([...names.timers, ...computed])], notes: [...names.notes] };
 }

@@ -1,6 +1,7 @@
 /**
- * The part of a draft that is made of functions: roles and properties of its own, and the charts that speak to them. It
- * cannot be sent to another thread, and only the open engine runs it.
+ * The *open* part of a draft: the roles and properties that its file adds, and its edited charts. They are functions,
+ * so they cannot be made into tables or sent to another thread, and only the generic engine runs them. This file has
+ * their type, and finds out what a chart may send without running it.
  */
 import type { AnyStateMachine } from 'xstate';
 import { handles } from '../machine/dead-handlers.ts';
@@ -11,8 +12,9 @@ import type { RoleDefinition, SystemDefinition, SystemProperty } from '../system
 import { BUILT, CHARTS, type ChartName, kindOfChart, machineOf } from './machines.ts';
 import type { OwnCharts } from './own-machines.ts';
 
-/** The role through which every party reaches the log, if a draft has it; and the address of the party that it serves. */
+/** A role of this name replaces the built-in log: every party calls its own instance of that role. */
 export const LOG_CLIENT = 'logClient';
+/** The address by which a log client answers the party that it serves. */
 export const CALLER = 'caller';
 
 export interface DraftNetwork extends Omit<NonNullable<SystemDefinition['network']>, 'timely'> {
@@ -32,7 +34,7 @@ export interface OpenPart {
 
 type WithCharts = Parameters<typeof machineOf>[0] & { readonly open?: OpenPart };
 
-/** The chart of a built-in role. A draft whose file has only been closed to tables has none. */
+/** The chart of a built-in role, with the file's edits. It throws if only the table of an edited chart was kept. */
 export function chartOf(draft: WithCharts, name: ChartName): RoleMachine {
   const kind = kindOfChart(name);
   const { charts = {} } = draft.open ?? {};
@@ -63,10 +65,14 @@ export function outputsIn(machine: AnyStateMachine): readonly Output[] {
   );
 }
 
-/** The texts of the actions with which a draft's chart decides at run time what it puts out. */
+/**
+ * The source text of the functions with which an edited chart computes outputs at run time. `given` is the built-in
+ * machine, whose actions do not count.
+ */
 export function computedIn({ machine }: RoleMachine, given: RoleMachine): readonly string[] {
   const known = Object.values(given.machine.implementations.actions);
   const own = Object.values(machine.implementations.actions).filter((action) => !known.includes(action));
+  // XState keeps the function of an `enqueueActions` under the name `collect`.
   const enqueuing = own.flatMap((action) => (action !== undefined && 'collect' in action ? [action.collect] : []));
   const parameters = actionsIn(machine).flatMap(({ type = '', params }) =>
     (OUTPUT_TYPES as readonly string[]).includes(type) && typeof params === 'function' ? [params] : [],
@@ -74,28 +80,34 @@ export function computedIn({ machine }: RoleMachine, given: RoleMachine): readon
   return [...enqueuing, ...parameters].map(String);
 }
 
-/** Whether a chart names the receiver of a message, which the tuned engines cannot deliver. */
+/**
+ * Whether a chart sends a message to a named receiver, which only the generic engine can deliver. For an output that is
+ * computed, the function's source text has to tell.
+ */
 export const addresses = (role: RoleMachine, given: RoleMachine): boolean =>
   outputsIn(role.machine).some((output) => output.type === 'send' && output.to !== undefined) ||
   computedIn(role, given).some((text) => /\b(sendTo|reply)\b/.test(text));
 
-/** Whether a chart may get events that no chart of a built-in role names for it. */
+/**
+ * Whether this chart may receive events beyond those that the built-in routes between head, leg and child bring. Where
+ * a message is computed at run time, the answer is yes, to be safe.
+ */
 export function isAddressed({ open, rules }: WithCharts, name: ChartName): boolean {
-  const kind = kindOfChart(name);
   if (open === undefined) return false;
-  const own = CHARTS.flatMap((each) => {
+  const edited = CHARTS.flatMap((each) => {
     const role = open.charts[each];
-    return role === undefined ? [] : [[role, BUILT[kindOfChart(each)](rules)] as const];
+    return role === undefined ? [] : [{ role, builtIn: BUILT[kindOfChart(each)](rules) }];
   });
-  const roles = Object.values(open.roles).map(({ machine }) => new Chart(machine));
-  if (own.some(([role, given]) => computedIn(role, given).length > 0)) return true;
-  if (kind !== 'child') return false;
-  const sent = [
-    ...own
-      .flatMap(([{ machine }]) => outputsIn(machine))
-      .flatMap((each) => (each.type === 'send' && each.to !== undefined ? [each.message.type] : [])),
-    ...roles.flatMap(({ sends }) => sends.map(({ message }) => message)),
-  ];
-  const { machine } = open.charts[name] ?? open.charts.child ?? BUILT.child(rules);
-  return roles.some(({ computed }) => computed.length > 0) || sent.some((type) => handles(machine, type));
+  const addedRoles = Object.values(open.roles).map(({ machine }) => new Chart(machine));
+  const someChartComputes = edited.some(({ role, builtIn }) => computedIn(role, builtIn).length > 0);
+  if (someChartComputes) return true;
+  if (kindOfChart(name) !== 'child') return false;
+
+  const sentByName = edited
+    .flatMap(({ role }) => outputsIn(role.machine))
+    .flatMap((output) => (output.type === 'send' && output.to !== undefined ? [output.message.type] : []));
+  const sentByAddedRoles = addedRoles.flatMap(({ sends }) => sends.map(({ message }) => message));
+  const { machine: child } = open.charts[name] ?? open.charts.child ?? BUILT.child(rules);
+  const someRoleComputes = addedRoles.some(({ computed }) => computed.length > 0);
+  return someRoleComputes || [...sentByName, ...sentByAddedRoles].some((type) => handles(child, type));
 }

@@ -1,8 +1,8 @@
 /**
- * An operator (CEF-OPS-01..03) resolves a composite by writing to the log and in no other way. It sends no messages:
- * the children and the coordinator find the decision in the log. AMB-20 says what it may write. A wrong operator acts
- * on a sink directly (M-45, M-46). Without a decision log, an operator may resolve a HOLD by hand, and reports its act
- * as unproven (CEF-OPS-03, AMB-34).
+ * The machine of a human operator who is asked to resolve a composite that is stuck (CEF-OPS-01..03). A correct
+ * operator only writes a decision to the log, where the children and the coordinator find it; a switch says whether
+ * that may be COMMIT (AMB-20). Two mutations instead tell a sink directly to release or to post (M-45, M-46). Under the
+ * profile without a log the operator has to do that, and reports the act as unproven (CEF-OPS-03, AMB-34).
  */
 import { setup } from 'xstate';
 import { call, OUTPUT_ACTIONS, observe, type RoleMachine, send } from '../machine/setup.ts';
@@ -10,7 +10,7 @@ import { LOG_REPLIES, type LogReply } from '../outputs.ts';
 import type { LogRules } from './rules.ts';
 
 export type OperatorEvent =
-  /** An operator is asked to resolve the composite; `commit` only if every required child has promised. */
+  /** An operator is asked to resolve the composite. An engine asks for `commit` only after all votes were yes. */
   { readonly type: 'INTERVENE'; readonly act: 'abort' | 'commit' } | { readonly type: LogReply };
 
 const ALPHABET: readonly OperatorEvent[] = [
@@ -69,6 +69,7 @@ export function operatorMachine(rules: LogRules): RoleMachine {
               target: 'WRITING',
               actions: [
                 observe({ type: 'operator.act', value: 'CAS COMMIT' }),
+                /** `guarded` makes the log refuse the write if the composite handle has been revoked. */
                 call({ operation: 'cas', value: 'COMMIT', guarded: true }),
               ],
             },

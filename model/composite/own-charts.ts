@@ -1,4 +1,7 @@
-/** Runs the functions with which a draft file changes machines, and checks the names in the charts that come back. */
+/**
+ * Runs the functions with which a draft file edits machines, such as `child: ({ redraw }) => redraw(…)`, and checks the
+ * charts that they return.
+ */
 import type { AnyStateMachine } from 'xstate';
 import { checkedChart, NameRefused } from '../machine/chart-names.ts';
 import type { GivenMachine } from '../machine/redraw.ts';
@@ -11,12 +14,13 @@ import { BUILT, CHARTS, type ChartName, kindOfChart } from './machines.ts';
 import { MOST_EVENTS, type OwnCharts, within } from './own-machines.ts';
 import type { Rules } from './rules.ts';
 
+/** The fields of the object that such a function is given. */
 const MEMBERS = ['role', 'machine', 'alphabet', 'redraw'];
 
 const isMachine = (value: unknown): value is AnyStateMachine =>
   typeof value === 'object' && value !== null && 'implementations' in value && 'config' in value;
 
-/** A function returns a machine, or the role that it was given with another machine. */
+/** The machine in a function's result, which is a machine, or the object that it was given with another machine. */
 function machineIn(made: unknown, name: string): AnyStateMachine {
   if (isMachine(made)) return made;
   const { machine, alphabet = [] } = (made ?? {}) as Partial<RoleMachine>;
@@ -34,27 +38,40 @@ function machineIn(made: unknown, name: string): AnyStateMachine {
   return machine;
 }
 
+/**
+ * Runs `change`, the author's function, on the built-in machine `given`. It returns the edited `role`, the warnings
+ * (`notes`), and every machine that the function has made on the way (`written`).
+ */
 export function changedChart<Values>(
   name: string,
   change: (given: GivenMachine<Record<never, never>>, rules: Values) => unknown,
   given: RoleMachine,
   rules: Values,
 ) {
-  const changedBy = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
-  const edit: Edit = (copy) => changedBy(new Redraws(given.machine, String(change), copy));
+  const runWith = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
+  // `Redraws` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
+  const source = String(change);
+  // JavaScript does not say which state an edit has misspelt. To find out, the function is run once more, on a copy of
+  // the chart that records the names that are asked for.
+  const rerunOnCopy: Edit = (copy) => runWith(new Redraws(given.machine, source, copy));
   try {
-    const redraws = new Redraws(given.machine, String(change));
-    const returned = redraws.unwrapped(machineIn(changedBy(redraws), name));
+    const redraws = new Redraws(given.machine, source);
+    const returned = redraws.unwrapped(machineIn(runWith(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
-    const notes = [...redraws.notesFor(returned), ...missedDeletions(edit, given.machine, events)];
+    const notes = [...redraws.notesFor(returned), ...missedDeletions(rerunOnCopy, given.machine, events)];
     return { role: { ...given, machine }, notes, written: [...redraws.machines, returned] };
   } catch (error) {
-    throw explained(error, edit, given.machine);
+    // If the error comes from a misspelt state, it is replaced by one that names the state.
+    throw explained(error, rerunOnCopy, given.machine);
   }
 }
 
-/** Throws what the file's code throws, and `MachineRefused`. */
+/**
+ * Runs all the edits of a file. `firstChild` and `lastChild` start from the edited `child`, if there is one. `say`
+ * reports progress to the parent process, which quotes the last line that begins with `@` if the file's code hangs.
+ * This throws what that code throws, and `MachineRefused`.
+ */
 export function ownCharts(
   changes: NonNullable<DraftDefinition['machines']>,
   rules: Rules,
@@ -73,5 +90,6 @@ export function ownCharts(
     written.push(...made.written);
     notes.push(...made.notes.map((note) => `machine "${name}": ${note}`));
   }
+  // `surplusNotes` warns of arguments that the author has passed to an output, and that it ignores.
   return { charts, notes: [...notes, ...surplusNotes(written)] };
 }

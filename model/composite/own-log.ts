@@ -1,33 +1,46 @@
-/** What the engines add to the table of a log that a draft has changed. */
-import type { ClosedMachine } from '../machine/closed-machine.ts';
+/**
+ * Completes the table of a decision log that a draft file has edited, so that no caller waits for ever and no step is
+ * missing from the trace.
+ */
+import { type ClosedMachine, eventOfRow, stateOfRow } from '../machine/closed-machine.ts';
 import type { EventObject } from '../machine/setup.ts';
 import { placeOfKey } from '../machine/statechart.ts';
+import type { Output } from '../outputs.ts';
 
-/** An access that the log leaves without an answer ends as one whose answer is lost. */
-export function answering(log: ClosedMachine): ClosedMachine {
-  const { states, alphabet } = log;
-  const rows = new Map(log.rows.map((row) => [row[0], row]));
-  for (let row = 0; row < states.length * alphabet.length; row++) {
-    const { type } = alphabet[row % alphabet.length] as EventObject;
-    const [, next = Math.floor(row / alphabet.length), outputs = []] = rows.get(row) ?? [];
-    if (!/^(READ|CAS|WRITE)/.test(type) || outputs.some((each) => each.type === 'answer' || each.type === 'later'))
-      continue;
+type Row = ClosedMachine['rows'][number];
+
+/** The events for which a caller waits. WRITE is the second half of a CAS that the log has put off with `later`. */
+const CALLS = /^(READ|CAS|WRITE)/;
+
+const eventTypeOf = (log: ClosedMachine, row: number): string =>
+  (log.alphabet[eventOfRow(log, row)] as EventObject).type;
+
+const answersNowOrLater = ({ type }: Output): boolean => type === 'answer' || type === 'later';
+
+/** Where the log leaves a call without an answer, the caller gets `unknown`, as if the answer had been lost. */
+export function withMissingAnswers(log: ClosedMachine): ClosedMachine {
+  const rows = new Map<number, Row>(log.rows.map(([row, next, outputs]) => [row, [row, next, outputs]]));
+  for (let row = 0; row < log.states.length * log.alphabet.length; row++) {
+    const type = eventTypeOf(log, row);
+    // An event that the state ignores has no row. The log then stays where it is, and has no outputs.
+    const ignored: Row = [row, stateOfRow(log, row), []];
+    const [, next, outputs] = rows.get(row) ?? ignored;
+    if (!CALLS.test(type) || outputs.some(answersNowOrLater)) continue;
     const reply = type.startsWith('READ') ? 'READ.unknown' : 'CAS.unknown';
     rows.set(row, [row, next, [...outputs, { type: 'answer', reply }]]);
   }
   return { ...log, rows: [...rows.values()].sort(([a], [b]) => a - b) };
 }
 
-/** A change of state that neither observes nor answers anything says so, or no schedule would show it. */
-export function narrated(log: ClosedMachine): ClosedMachine {
-  const { states, alphabet } = log;
-  const stateName = (state: number): string => placeOfKey(states[state]?.key as string);
-  const rows = log.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
-    const state = Math.floor(row / alphabet.length);
+/** Where the log changes its state without any output, it gets an observation that says so. */
+export function withSilentStepsObserved(log: ClosedMachine): ClosedMachine {
+  /** The path of a state, such as `COMMIT`, without its context. */
+  const stateName = (state: number): string => placeOfKey(log.states[state]?.key as string);
+  const rows = log.rows.map(([row, next, outputs]): Row => {
+    const state = stateOfRow(log, row);
     if (next === state || outputs.length > 0) return [row, next, outputs];
-    const { type } = alphabet[row % alphabet.length] as EventObject;
     const change = stateName(next) === stateName(state) ? 'which changes its context' : `and is now ${stateName(next)}`;
-    const observation = { type: 'stepped', step: 'event', text: `takes ${type}, ${change}` } as const;
+    const observation = { type: 'stepped', step: 'event', text: `takes ${eventTypeOf(log, row)}, ${change}` } as const;
     return [row, next, [{ type: 'observe', observation }]];
   });
   return { ...log, rows };

@@ -1,12 +1,17 @@
 /**
- * The machines of a draft file, closed to tables. What one of them sends, tells or starts becomes an event of the machine
- * that receives it, so a draft needs no list of its new messages and timers.
+ * Makes transition tables of the charts that a draft file has edited. The file lists none of its new messages, orders
+ * and timers: whatever one machine puts out becomes an event of the machine that receives it. There are three phases:
+ *
+ * - Compute the tables, and add the events that their outputs cause to the receivers' alphabets. Repeat that until no
+ *   event is new.
+ * - Check what can be checked only with all events known, such as a handler that never fires.
+ * - Finish the tables for the engines, for example by removing observations that a machine may not make.
  */
 
 import { attested, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import { refuseHiddenState } from '../machine/chart-states.ts';
-import type { ClosedMachine } from '../machine/closed-machine.ts';
+import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
 import { handlerRemarks } from '../machine/handler-remarks.ts';
 import { type Outlines, outlineOf } from '../machine/outline.ts';
@@ -32,41 +37,50 @@ import {
   type OwnMachines,
 } from './machines.ts';
 import { OBSERVABLE } from './observable.ts';
-import { answering, narrated } from './own-log.ts';
+import { withOneChildTable } from './own-children.ts';
+import { withMissingAnswers, withSilentStepsObserved } from './own-log.ts';
 import { checkOutput, checkTags, tagsOf } from './own-outputs.ts';
 import { withObservedPromises } from './promise-status.ts';
 import { firstAttemptOf } from './retries.ts';
 import type { Rules } from './rules.ts';
 
 export const MOST_EVENTS = 256;
-/** An exploration has one bit for each. */
+/** The model checker keeps the running timers of a party as the bits of one number. */
 const MOST_TIMERS = 30;
 
+/** The charts that a draft file has edited. */
 export type OwnCharts = { readonly [Name in ChartName]?: RoleMachine };
 
 export interface ClosedCharts {
   readonly machines: OwnMachines;
+  /** The transitions of each chart in words, for reports that show what a draft has changed. */
   readonly outlines?: Outlines;
   readonly starts?: ChildStarts;
   /** The timers that only this draft has. */
   readonly timers: readonly string[];
-  /** What is named but has no effect. */
+  /** Warnings about what the file names, but what has no effect. */
   readonly notes: readonly string[];
-  /** As in `Written`. */
+  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
 }
 
+/** What the check of a chart needs to know of the rest of its draft. */
 export interface Surroundings {
   readonly rules: Rules;
+  /** The folds that the file adds. */
   readonly folds: readonly Fold[];
+  /** The handlers that the file marks as never triggered on purpose. */
   readonly unreachable?: Unreachable | undefined;
   /** Whether a property of the draft's own reads a tag. */
   readonly readsTag: (tag: string) => boolean;
-  /** Told where the work is, so that a chart that loops can be located. */
+  /**
+   * Reports progress to the parent process, which can then say where a chart has hung. A line that begins with `@` says
+   * where the work is, and one with `+` which event is tried there.
+   */
   readonly say: (line: string) => void;
 }
 
-/** Adds the machine's name to what is refused. */
+/** Does the work, and puts the name of the machine before the message of a `NameRefused` that it throws. */
 export function within<T>(name: string, work: () => T): T {
   try {
     return work();
@@ -79,12 +93,18 @@ export function within<T>(name: string, work: () => T): T {
 /** Events that the engines cause, so that no message may have their names. */
 const ENGINE_EVENTS = /^((TIMER|FOLD|ROGUE)\..*|CRASH|RESTART|STOP|REVOKED|IMPATIENT|UNDO|EFFECT\.changed)$/;
 
+const TIMER_PREFIX = 'TIMER.';
+
+/** The names of the timers among these types of events. */
+const timersAmong = (types: readonly string[]): readonly string[] =>
+  types.flatMap((type) => (type.startsWith(TIMER_PREFIX) ? [type.slice(TIMER_PREFIX.length)] : []));
+
 const sentText = (output: Output): string =>
   output.type === 'send' && output.message ? messageText(output.message) : '';
 
 class Closing {
   private readonly charts = new Map<ChartName, RoleMachine>();
-  /** They only grow, so the reactions that were computed keep their numbers. */
+  /** The events of each kind of machine. They only grow, so the transitions that were computed keep their numbers. */
   private readonly alphabets: Readonly<Record<MachineKind, EventObject[]>>;
   private readonly surroundings: Surroundings;
   private readonly notes = new Set<string>();
@@ -96,38 +116,55 @@ class Closing {
     this.surroundings = surroundings;
     const given = (kind: MachineKind) => BUILT[kind](surroundings.rules);
     this.alphabets = Object.fromEntries(MACHINES.map((kind) => [kind, [...given(kind).alphabet]])) as never;
-    const differ = own.firstChild !== undefined || own.lastChild !== undefined;
-    const all = { ...(differ && { child: given('child') }), ...own };
+    // If one child differs, the others need a table too, since all children will share one.
+    const childrenDiffer = own.firstChild !== undefined || own.lastChild !== undefined;
+    const all = { ...(childrenDiffer && { child: given('child') }), ...own };
     for (const [name, role] of Object.entries(all) as [ChartName, RoleMachine][])
       this.charts.set(name, { ...role, alphabet: this.alphabets[kindOfChart(name)] });
   }
 
   closed(): ClosedCharts {
     for (const fold of this.surroundings.folds) this.addFold(fold);
+    const tables = this.tablesWithAllEvents();
+
+    const builtInChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
+    this.surroundings.say('@repeating the steps of the machines');
+    refuseHiddenState([...this.charts].map(([name, role]) => [role, builtInChart(name)]));
+    for (const [name, table] of tables) within(name, () => this.check(name, table));
+
+    const finished = new Map(
+      [...tables].map(([name, table]) => [name, forEngines(kindOfChart(name), this.withoutFalseReports(name, table))]),
+    );
+    const outlines = Object.fromEntries(
+      [...this.charts].map(([name, role]) => [name, outlineOf(role, builtInChart(name))]),
+    );
+    return {
+      ...withOneChildTable(finished),
+      outlines,
+      timers: [...this.timers],
+      notes: [...this.notes],
+      unchecked: this.unchecked,
+    };
+  }
+
+  /** A new event may lead to new outputs, so the tables are computed again until no alphabet grows. */
+  private tablesWithAllEvents(): ReadonlyMap<ChartName, ClosedMachine> {
     const tables = new Map<ChartName, ClosedMachine>();
-    const size = () => Object.values(this.alphabets).flat().length;
-    for (let before = -1; before !== size(); ) {
-      before = size();
+    const countEvents = (): number => Object.values(this.alphabets).flat().length;
+    let eventsBefore: number;
+    do {
+      eventsBefore = countEvents();
       for (const [name, role] of this.charts) {
         const table = this.close(name, role);
         tables.set(name, table);
-        within(name, () => this.listen(name, table));
+        within(name, () => this.connectOutputs(name, table));
       }
-    }
-    const givenChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
-    this.surroundings.say('@repeating the steps of the machines');
-    refuseHiddenState([...this.charts].map(([name, role]) => [role, givenChart(name)]));
-    for (const [name, table] of tables) within(name, () => this.check(name, table));
-    const played = new Map(
-      [...tables].map(([name, table]) => [name, asPlayed(kindOfChart(name), this.attested(name, table))]),
-    );
-    const outlines = Object.fromEntries(
-      [...this.charts].map(([name, role]) => [name, outlineOf(role, givenChart(name))]),
-    );
-    return { ...joined(played), outlines, timers: [...this.timers], notes: [...this.notes], unchecked: this.unchecked };
+    } while (countEvents() !== eventsBefore);
+    return tables;
   }
 
-  private attested(name: ChartName, written: ClosedMachine): ClosedMachine {
+  /** Removes each observation that the event of its step does not bear out (`observable.ts`), and warns of it. */
+  private withoutFalseReports(name: ChartName, written: ClosedMachine): ClosedMachine {
     const kind = kindOfChart(name);
     const given = BUILT[kind](this.surroundings.rules).alphabet;
     const causes = written.alphabet.map((event) =>
@@ -138,6 +175,7 @@ class Closing {
     return table;
   }
 
+  /** Computes the chart's reaction to every event in every state that it can reach. */
   private close(name: ChartName, role: RoleMachine): ClosedMachine {
     const { say } = this.surroundings;
     const table = new MachineTable(role, { states: MOST_STATES });
@@ -151,19 +189,21 @@ class Closing {
     return { ...table.closed(), alphabet: [...role.alphabet], definition: prunedChart(role) };
   }
 
-  /** Checks each output, and adds the events that it causes. */
-  private listen(name: ChartName, { rows, alphabet }: ClosedMachine): void {
+  /** Checks each output, and adds the event that it causes to the alphabet of its receiver. */
+  private connectOutputs(name: ChartName, table: ClosedMachine): void {
     const kind = kindOfChart(name);
     const seen = new Set<string>();
-    for (const [row, , outputs] of rows)
+    for (const [row, , outputs] of table.rows)
       for (const output of outputs) {
-        const event = alphabet[row % alphabet.length]?.type ?? '';
+        const event = table.alphabet[eventOfRow(table, row)]?.type ?? '';
+        // Equal outputs are checked once. An answer of the log is checked once for each call, since it must fit that.
         const key = JSON.stringify([output.type === 'answer' && event, output, sentText(output)]);
         if (seen.has(key)) continue;
         seen.add(key);
         for (const note of checkOutput(kind, event, output)) this.notes.add(`machine "${name}": ${note}`);
         if (output.type === 'arm') this.addTimer(name, output.timer);
         if (output.type === 'tell') this.orders.add(output.order);
+        // The head passes its own CRASH on to the legs, which know that event already.
         if (output.type === 'tell' && output.order !== 'CRASH') this.addMessage('leg', { type: output.order });
         if (output.type !== 'send') continue;
         if (output.to !== undefined)
@@ -172,6 +212,7 @@ class Closing {
             'a function hides that it names the receiver of a message',
             'write outputs.sendTo in the action itself',
           );
+        // The engines build the child's events for PREPARE themselves, so that message adds none.
         if (kind === 'child') this.addMessage('leg', legEvent(output.message));
         else if (output.message.type !== 'PREPARE') this.addToChild(heardByChild(output.message));
         else if (kind === 'operator')
@@ -179,7 +220,7 @@ class Closing {
       }
   }
 
-  /** A search may take a retry for the first message, and a child may refuse an act. */
+  /** An engine may also deliver a retry as the first message, or let the child refuse, so those forms are added too. */
   private addToChild(event: EventObject): void {
     for (const each of [event, firstAttemptOf(event)]) this.addMessage('child', each);
     if (event.type === 'ATTEMPT' || event.type === 'COMPENSATE') this.addMessage('child', refusalOf(event));
@@ -201,6 +242,7 @@ class Closing {
     return [...this.charts].flatMap(([name, role]) => (kindOfChart(name) === kind ? [role] : []));
   }
 
+  /** Adds a message to its receiver's alphabet. It is refused if the receiver could not react to it. */
   private addMessage(to: MachineKind, event: EventObject): void {
     const { type } = event;
     if (ENGINE_EVENTS.test(type) || (LOG_REPLIES as readonly string[]).includes(type))
@@ -247,7 +289,7 @@ class Closing {
     if (BUILT[kind](this.surroundings.rules).alphabet.some(({ type }) => type === event.type)) return;
     const { machine } = this.charts.get(name) as RoleMachine;
     if (!handles(machine, event.type)) {
-      const known = handledBy(machine).flatMap((each) => (each.startsWith('TIMER.') ? [each.slice(6)] : []));
+      const known = timersAmong(handledBy(machine));
       const remedy = `${nearestText(timer, known)}; if it is new, add a handler for "${event.type}"`;
       throw new NameRefused(timer, `it starts the timer "${timer}", which none of its states handles`, remedy);
     }
@@ -277,7 +319,7 @@ class Closing {
     this.add('head', event);
   }
 
-  /** What can be judged only once every event is known. */
+  /** The checks that need the complete alphabets. */
   private check(name: ChartName, table: ClosedMachine): void {
     const { rows } = table;
     const { rules, folds, unreachable, readsTag } = this.surroundings;
@@ -299,11 +341,14 @@ class Closing {
         `a fold counts the tag "${counted}", which is for legs`,
         "give the child's tag another name",
       );
-    const holding = [...folds, ...foldsOf(rules)].map(({ event }) => event.type);
-    const mayCome = ({ type }: EventObject): boolean =>
-      type.startsWith('ROGUE.')
-        ? rules.coordinator === 'rogue'
-        : !type.startsWith('FOLD.') || rules.profile !== 'strict' || holding.includes(type);
+    const foldEvents = [...folds, ...foldsOf(rules)].map(({ event }) => event.type);
+    /** Whether an engine can send this event of the alphabet under the draft's rules. */
+    const mayCome = ({ type }: EventObject): boolean => {
+      if (type.startsWith('ROGUE.')) return rules.coordinator === 'rogue';
+      // Under mitigation the folds depend on the composite's join rule, so any of them may come.
+      if (type.startsWith('FOLD.')) return rules.profile !== 'strict' || foldEvents.includes(type);
+      return true;
+    };
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
     const ofStates = [...checkTags(kind, role, isRead), ...lostInCrash(table)];
     const dropped = droppedFieldsOf(kind, role.alphabet);
@@ -313,7 +358,11 @@ class Closing {
   }
 }
 
-/** A known message with a member or a value that is new. `unchanged`: its receiver, if that cannot know of anything new. */
+/**
+ * Checks a message whose type is built in, but which has a new field or value. `alike` are the built-in events of that
+ * type. What looks like a typo of one of theirs is refused. If the file has not edited the receiver, `unchanged` names
+ * it, and anything new is refused, since that machine cannot know it.
+ */
 function refuseMisspelt(event: EventObject, alike: readonly EventObject[], unchanged: MachineKind | undefined): void {
   const members = alike.flatMap((each) => Object.keys(each));
   for (const [member, value] of Object.entries(event)) {
@@ -321,6 +370,7 @@ function refuseMisspelt(event: EventObject, alike: readonly EventObject[], uncha
       Object.entries(each).flatMap(([name, held]) => (name === member ? [String(held)] : [])),
     );
     const [name, known] = values.length === 0 ? [member, members] : [String(value), values];
+    // Numbers and error codes differ by one digit, so a new one is not taken for a typo.
     const isSlip = !/^(EF-)?\d+$/.test(name) && misspeltName(name, known) !== undefined;
     if (known.includes(name) || (!isSlip && unchanged === undefined)) continue;
     throw new NameRefused(
@@ -338,6 +388,7 @@ function refuseMisspelt(event: EventObject, alike: readonly EventObject[], uncha
   );
 }
 
+/** The votes that are sent in a step without any observation, so that no property would see them. */
 const unobservedVotes = (reactions: readonly (readonly Output[])[]): readonly string[] =>
   reactions
     .filter((outputs) => !outputs.some(({ type }) => type === 'observe'))
@@ -347,7 +398,7 @@ const unobservedVotes = (reactions: readonly (readonly Output[])[]): readonly st
 /** Only a timer that was started can be stopped, or resumed with its old deadline. */
 function refuseUnstarted(outputs: readonly Output[], given: RoleMachine): void {
   const started = [
-    ...given.alphabet.flatMap(({ type }) => (type.startsWith('TIMER.') ? [type.slice(6)] : [])),
+    ...timersAmong(given.alphabet.map(({ type }) => type)),
     ...outputs.flatMap((output) => (output.type === 'arm' && output.mode === 'start' ? [output.timer] : [])),
   ];
   for (const output of outputs) {
@@ -357,40 +408,14 @@ function refuseUnstarted(outputs: readonly Output[], given: RoleMachine): void {
   }
 }
 
-/** A table as every engine runs it. */
-function asPlayed(kind: MachineKind, table: ClosedMachine): ClosedMachine {
-  if (kind === 'log') return narrated(answering(table));
+/** Adds and removes what every engine needs, so that none of them has to. */
+function forEngines(kind: MachineKind, table: ClosedMachine): ClosedMachine {
+  if (kind === 'log') return withSilentStepsObserved(withMissingAnswers(table));
+  // A party that has crashed can start no timer and make no call.
   const effective = withEffectiveOutputs(table);
   return kind === 'child' ? withObservedPromises(effective) : effective;
 }
 
-/** Children that differ share one table, in which each begins at another state. */
-function joined(tables: ReadonlyMap<ChartName, ClosedMachine>): Pick<ClosedCharts, 'machines' | 'starts'> {
-  const machines: { [Kind in MachineKind]?: ClosedMachine } = {};
-  for (const kind of MACHINES) {
-    const table = tables.get(kind);
-    if (table !== undefined) machines[kind] = table;
-  }
-  const starts: { -readonly [Name in keyof ChildStarts]?: number } = {};
-  for (const name of ['firstChild', 'lastChild'] as const) {
-    const [all, own] = [machines.child, tables.get(name)];
-    if (all === undefined || own === undefined) continue;
-    const start = all.states.length;
-    const states = own.states.map(({ key, tags }) => ({ key: `${key.slice(0, -1)},"${name}"]`, tags }));
-    const rows = own.rows.map(
-      ([row, next, outputs]) => [row + start * all.alphabet.length, next + start, outputs] as const,
-    );
-    machines.child = {
-      ...all,
-      others: { ...all.others, [name]: own.definition },
-      states: [...all.states, ...states],
-      rows: [...all.rows, ...rows],
-    };
-    starts[name] = start;
-  }
-  return Object.keys(starts).length === 0 ? { machines } : { machines, starts };
-}
-
-/** Throws `MachineRefused`. */
+/** Makes the tables of a draft file's charts. It throws `NameRefused` or `MachineRefused` for a mistake in the file. */
 export const closeCharts = (own: OwnCharts, surroundings: Surroundings): ClosedCharts =>
   new Closing(own, surroundings).closed();

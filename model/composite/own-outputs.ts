@@ -1,4 +1,8 @@
-/** Checks what a machine of a draft file puts out and which tags it carries: each name must be one that is played. */
+/**
+ * Checks the outputs and the tags of a machine that a draft file has edited. A name that no engine or property
+ * understands would silently do nothing, so it is refused with `NameRefused`, or gets a warning (a *note*) if it may be
+ * meant.
+ */
 import { NameRefused } from '../machine/chart-names.ts';
 import { listOf, type NewState, statesIn } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
@@ -20,6 +24,7 @@ export const ROLE_OF: Readonly<Record<MachineKind, Role>> = {
   operator: 'operator',
 };
 
+/** The outputs that the engines carry out for each machine. `tell` is an order to the legs, `later` a delayed write. */
 const OUTPUTS_OF: Readonly<Record<MachineKind, readonly Output['type'][]>> = {
   head: ['tell', 'call', 'arm', 'disarm', 'observe'],
   leg: ['send', 'observe'],
@@ -28,6 +33,7 @@ const OUTPUTS_OF: Readonly<Record<MachineKind, readonly Output['type'][]>> = {
   operator: ['send', 'call', 'observe'],
 };
 
+/** The advice for an author who has given a machine an output that it cannot have. */
 const INSTEAD: Readonly<Record<MachineKind, string>> = {
   head: 'a head tells its legs, and they send',
   leg: 'let the head start the timer or ask the log, and tell its legs',
@@ -38,25 +44,26 @@ const INSTEAD: Readonly<Record<MachineKind, string>> = {
 
 const DECISIONS = ['COMMIT', 'ABORT'];
 
-function oneOf(what: string, value: unknown, known: readonly string[]): void {
+function requireOneOf(what: string, value: unknown, known: readonly string[]): void {
   const name = String(value);
   if (!known.includes(name)) throw new NameRefused(name, `"${name}" is no ${what}`, nearestText(name, known));
 }
 
+/** The advice for an author who asks more of the log than it can do. */
 export const LOG_OF_ROLES =
   'the built-in log takes only a read, and a cas of COMMIT or ABORT. For more, write a log made of roles, with a logClient, as in examples/drafts/log-that-forgets.ts and log-with-epochs.ts';
 
-function ofTheLog(what: string, value: unknown, known: readonly string[]): void {
+function requireKnownToLog(what: string, value: unknown, known: readonly string[]): void {
   const name = String(value);
   if (!known.includes(name))
     throw new NameRefused(name, `"${name}" is no ${what}`, `${nearestText(name, known)}; ${LOG_OF_ROLES}`);
 }
 
-function refuseMembers(what: string, value: object, known: readonly string[]): void {
-  for (const name of Object.keys(value)) oneOf(`member of ${what}`, name, known);
+function requireKnownFields(what: string, value: object, known: readonly string[]): void {
+  for (const name of Object.keys(value)) requireOneOf(`member of ${what}`, name, known);
 }
 
-function isName(what: string, name: unknown): void {
+function requireName(what: string, name: unknown): void {
   if (typeof name !== 'string' || !/^[\w.-]{1,56}$/.test(name))
     throw new NameRefused(
       String(name),
@@ -67,7 +74,7 @@ function isName(what: string, name: unknown): void {
 
 /** The engines make the child's event for a prepare themselves, and would drop any other data. */
 function checkPrepare(message: { readonly retry?: unknown }): void {
-  refuseMembers('PREPARE (send more in a message of your own)', message, ['type', 'retry']);
+  requireKnownFields('PREPARE (send more in a message of your own)', message, ['type', 'retry']);
   if (typeof (message.retry ?? false) === 'boolean') return;
   throw new NameRefused(
     'retry',
@@ -76,7 +83,10 @@ function checkPrepare(message: { readonly retry?: unknown }): void {
   );
 }
 
-/** Throws if the engines would not play the output as it is meant. `event` is what the machine reacts to. Returns notes. */
+/**
+ * Throws if the engines would not carry the output out as it is meant, and returns warnings otherwise. `event` is the
+ * type of the event that the machine reacts to.
+ */
 export function checkOutput(kind: MachineKind, event: string, output: Output): readonly string[] {
   if (output.type === 'send' && output.to === 'log')
     throw new NameRefused('sendTo', 'it sends a message to the log', LOG_OF_ROLES);
@@ -93,8 +103,8 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
   }
   switch (output.type) {
     case 'send':
-      isName('a message', output.message?.type);
-      if (output.message.type === 'VOTE') isName('a vote', output.message.vote);
+      requireName('a message', output.message?.type);
+      if (output.message.type === 'VOTE') requireName('a vote', output.message.vote);
       if (kind !== 'child' && output.message.type === 'PREPARE') checkPrepare(output.message);
       if (kind !== 'operator' || output.message.type === 'OPERATOR') return [];
       return [
@@ -102,40 +112,43 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       ];
     case 'call': {
       const { access } = output;
-      ofTheLog('operation of the log', access?.operation, ['read', 'cas']);
+      requireKnownToLog('operation of the log', access?.operation, ['read', 'cas']);
+      // `guarded` asks the log to refuse the write if the composite handle has been revoked.
       const fields = access.operation === 'read' ? ['operation'] : ['operation', 'value', 'guarded'];
-      for (const name of Object.keys(access)) ofTheLog('member of this access', name, fields);
-      if (access.operation === 'cas') ofTheLog('value of the log', access.value, DECISIONS);
+      for (const name of Object.keys(access)) requireKnownToLog('member of this access', name, fields);
+      if (access.operation === 'cas') requireKnownToLog('value of the log', access.value, DECISIONS);
       return [];
     }
     case 'arm':
-      oneOf('way to start a timer', output.mode, ['start', 'resume']);
-      isName('a timer', output.timer);
+      requireOneOf('way to start a timer', output.mode, ['start', 'resume']);
+      requireName('a timer', output.timer);
       return [];
     case 'disarm':
-      isName('a timer', output.timer);
+      requireName('a timer', output.timer);
       return [];
     case 'tell':
-      isName('an order', output.order);
+      requireName('an order', output.order);
       return [];
     case 'answer': {
       const fitting = LOG_REPLIES.filter((reply) => reply.startsWith('READ') === event.startsWith('READ'));
-      oneOf(`answer to ${event}`, output.reply, fitting);
+      requireOneOf(`answer to ${event}`, output.reply, fitting);
       return [];
     }
     case 'later':
-      oneOf('value of the log', output.write, DECISIONS);
+      requireOneOf('value of the log', output.write, DECISIONS);
       return [];
     case 'observe':
       return checkObservation(ROLE_OF[kind], output.observation);
   }
 }
 
+/** The fields of each type of observation. */
 const SHAPES = new Map(observationSchema.options.map(({ shape }) => [shape.type.value as string, shape]));
+/** The codes of receipts: why a child has rejected, a partial commit, an unreachable log, and why an abort began. */
 const CODES = [...REJECTION_CODES, 'EF-047', 'EF-048', 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'];
 
-/** Members that may hold any text, with the values that the properties read. */
-const OPEN_MEMBERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+/** The fields of observations that may hold any text, each with the values that the properties understand. */
+const FREE_TEXT_FIELDS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   alert: { code: ['EF-048', 'HOLD_LIMIT', 'COMPENSATION_FAILED'] },
   rejected: { code: REJECTION_CODES },
   'vote.received': { code: REJECTION_CODES },
@@ -144,25 +157,26 @@ const OPEN_MEMBERS: Readonly<Record<string, Readonly<Record<string, readonly str
   'operator.act': { value: ['CAS ABORT', 'CAS COMMIT', 'post', 'release', 'post, unproven', 'release, unproven'] },
 };
 
+/** Throws if the observation does not fit its schema. Returns a warning for each value that no property understands. */
 export function checkObservation(role: Role, observation: Readonly<Record<string, unknown>>): readonly string[] {
   const type = String(observation?.type);
-  oneOf('observation', type, [...SHAPES.keys()]);
+  requireOneOf('observation', type, [...SHAPES.keys()]);
   const members = Object.keys(SHAPES.get(type) ?? {}).filter((name) => !(name in envelope));
-  refuseMembers(`the observation "${type}"`, observation, members);
+  requireKnownFields(`the observation "${type}"`, observation, members);
   const seen = observationSchema.safeParse({ seq: 0, at: 0, composite: 'C', party: role, role, ...observation });
   for (const issue of seen.error?.issues ?? []) {
     const member = String(issue.path[0]);
     const value = observation[member];
     if (issue.code === 'invalid_value' && value !== undefined)
-      oneOf(`${member} of the observation "${type}"`, value, issue.values.map(String));
+      requireOneOf(`${member} of the observation "${type}"`, value, issue.values.map(String));
     throw new NameRefused(type, `no observation is ${JSON.stringify(observation)}`, `${member}: ${issue.message}`);
   }
-  return Object.entries(OPEN_MEMBERS[type] ?? {}).flatMap(([member, known]) => {
+  return Object.entries(FREE_TEXT_FIELDS[type] ?? {}).flatMap(([member, known]) => {
     const value = observation[member];
     if (typeof value !== 'string' || known.includes(value)) return [];
-    /** Registry codes differ by one digit, so a new one is no slip of the pen. */
+    // The source's error codes differ by one digit, so an unknown one is not taken for a typo.
     if (!/^EF-\d{3}$/.test(value) && misspeltName(value, known) !== undefined)
-      oneOf(`${member} of the observation "${type}"`, value, known);
+      requireOneOf(`${member} of the observation "${type}"`, value, known);
     return [`the ${member} "${value}" of "${type}" is played, but no property knows it; ${nearestText(value, known)}`];
   });
 }
@@ -176,13 +190,18 @@ const TAGS_OF: Readonly<Record<MachineKind, readonly string[]>> = {
   operator: [],
 };
 
+/** Whether a tag looks like a typo of one that the engines read. */
 export const isSlipOfTag = (tag: string): boolean => misspeltName(tag, Object.values(TAGS_OF).flat()) !== undefined;
 
 export const tagsOf = ({ machine }: RoleMachine): readonly string[] => [
   ...new Set([...statesIn(machine.config as NewState)].flatMap(([{ tags }]) => listOf(tags))),
 ];
 
-/** `read`: tags that the draft's own folds and properties read. The head knows a leg by its tags alone, so none may be idle. */
+/**
+ * Checks that something reads each tag of a machine. `isRead` says whether a fold or a property of the draft file does.
+ * The head knows a leg only by its tags, so an unread tag on a leg is refused. On other machines it gets a warning,
+ * unless it looks like a typo.
+ */
 export function checkTags(kind: MachineKind, role: RoleMachine, isRead: (tag: string) => boolean): readonly string[] {
   const known = TAGS_OF[kind];
   return tagsOf(role).flatMap((tag) => {

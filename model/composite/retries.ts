@@ -1,6 +1,7 @@
 /**
- * A leg marks a message that it sends again with `retry: true`. A search may take such a retry for the first message, which
- * saves many states, but only if the child is seen to react to both alike. In any other message `retry` is ordinary data.
+ * A leg marks a message that it sends again with `retry: true`. The model checker has far fewer states if it treats
+ * such a retry as the first message. That is sound only if the child reacts to both alike in every state, which the
+ * functions here find out. In messages of other types, `retry` is ordinary data.
  */
 import { type ChartState, ChartStates, type Reaction } from '../machine/chart-states.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
@@ -13,7 +14,10 @@ const RETRIED_TYPES: readonly string[] = ['PREPARE', 'DECISION', 'ATTEMPT', 'COM
 export const isRetry = (event: EventObject): boolean =>
   RETRIED_TYPES.includes(event.type) && 'retry' in event && event.retry === true;
 
-/** The retry that a search has merged with this event, if there can be one. */
+/**
+ * The retry that may have been merged with this event, if there is one. The engines mark an event as a retry only if
+ * the child accepts its act and its handle is valid, so a refused or failed one has none.
+ */
 export function retryOf(event: EventObject): EventObject | undefined {
   const { act = 'accepted', verification = 'ok', retry } = event as Readonly<Record<string, unknown>>;
   const canBeRetried = RETRIED_TYPES.includes(event.type) && act === 'accepted' && verification === 'ok';
@@ -27,7 +31,7 @@ export function firstAttemptOf<Event extends EventObject>(event: Event): Event {
   return first as unknown as Event;
 }
 
-/** The places in an alphabet of each retry and of its first attempt. */
+/** For each retry in an alphabet, its index and the index of the same message without `retry`. */
 function retryPairsIn(alphabet: readonly EventObject[]): readonly (readonly [retry: number, first: number])[] {
   const keys = alphabet.map(eventKey);
   return alphabet.flatMap((event, retry) => {
@@ -36,6 +40,7 @@ function retryPairsIn(alphabet: readonly EventObject[]): readonly (readonly [ret
   });
 }
 
+/** Whether some state of a child's table reacts to a retry in another way than to the first message. */
 export function tableTellsRetriesApart({ alphabet, states, rows }: ClosedMachine): boolean {
   const reactions = new Map(rows.map(([row, ...reaction]) => [row, JSON.stringify(reaction)]));
   const reactionOf = (state: number, event: number): string | undefined =>
@@ -51,11 +56,13 @@ export const areAlike = (one: Reaction | null, other: Reaction | null): boolean 
 /** A chart with data may have endlessly many states. If it has more than these, retries are kept apart. */
 const MOST_STATES = 1024;
 
+/** The cached results of `chartTellsRetriesApart`. */
 const answers = new WeakMap<RoleMachine, boolean>();
 
 /**
- * The same for a chart that is no table. Which data its own messages carry shows only in a run, so they are tried without
- * any. A state that only data reaches is missed here, and the open engine checks each state that it meets.
+ * Whether a chart that cannot be made into a table reacts to a retry in another way than to the first message. The data
+ * of the messages that a draft file adds is known only in a run, so they are tried without any. A state that only such
+ * data reaches is missed here, and therefore the generic engine checks each state that it meets again.
  */
 export function chartTellsRetriesApart(role: RoleMachine): boolean {
   const answer = answers.get(role) ?? findsDifference(role);

@@ -1,4 +1,8 @@
-/** The states that the machines have in every draft, for the types of `redraw`. A test compares them with the charts. */
+/**
+ * The names of the states that each machine has in every draft, nested as in its chart. They serve only as types: when
+ * a draft file edits a chart with `redraw(({ PREPARED }) => …)`, the editor completes these names and the compiler
+ * rejects others. The charts say what each state means, and a test compares this list with them.
+ */
 import type { MachineKind } from './machines.ts';
 
 export const STATE_NAMES = {
@@ -26,6 +30,7 @@ export const STATE_NAMES = {
     IDLE: {},
     ASKED: {},
     VOTED: {},
+    // There is one state for each code with which a child can vote no.
     REFUSED: { 'EF-023': {}, 'EF-040': {}, 'EF-041': {}, 'EF-081': {}, LATE_PREPARE: {}, ACT_REFUSED: {} },
     COMMITTING: {},
     GIVEN_UP: {},
@@ -47,6 +52,7 @@ export const STATE_NAMES = {
     PREPARING: {},
     RESERVING: {},
     ASKING_FOR_TOMBSTONE: {},
+    // In `reading` the child waits for a read of the log, and in `casing` for its compare-and-swap (CAS).
     PREPARED: { waiting: {}, reading: {}, casing: {}, HOLD: { waiting: {}, reading: {}, casing: {} } },
     POST_DUE: {},
     RELEASE_DUE: {},

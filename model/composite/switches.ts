@@ -1,7 +1,7 @@
 /**
- * Every switch: the readings that an ambiguity allows, the reference's first. Most are rules of a
- * machine and have their row there; the rest stand here. `readBy` says who reads a switch today: one that nothing reads yet
- * is refused on the command line instead of being accepted without effect.
+ * Collects the switches of all three models. A switch selects one reading of an ambiguous passage of a source, as in
+ * `reference+late_prepare=accept`. Most switches are rules of a machine, and come from the rule tables. The few that
+ * change no machine are defined here.
  */
 import { DELEGATION_RULES } from '../delegation/rules.ts';
 import type { Rule, RuleTable, SwitchesOf } from '../rule.ts';
@@ -9,16 +9,27 @@ import { SAGA_RULES } from '../saga/rules.ts';
 import { RULES } from './rules.ts';
 
 interface SwitchDefinition<Value extends string = string> {
+  /** The readings, with that of the draft `reference` first. */
   readonly values: readonly [Value, ...Value[]];
+  /** The literal reading, which the draft `published` takes. */
   readonly published: string;
+  /** The id of the passage in `model/registry/`. */
   readonly ambiguity: string;
   readonly domain: 'composite' | 'gate' | 'saga';
+  /**
+   * Who follows the switch: a machine, only the properties (`judgement`), or only the lint of documents. A switch that
+   * nothing reads yet is refused on the command line, so that it is not accepted without effect.
+   */
   readonly readBy: Rule['readBy'] | 'lint' | 'nothing yet';
   readonly about: string;
 }
 
 /** Switches that change no machine. */
 const WITHOUT_MACHINE = {
+  /**
+   * Theorem 2 says that every composite ends. It needs an assumption that the source lacks, which we call A7: some
+   * party will write a decision.
+   */
   A7: {
     values: ['on', 'off'],
     published: 'off',
@@ -27,6 +38,7 @@ const WITHOUT_MACHINE = {
     readBy: 'judgement',
     about: 'whether Theorem 2 assumes that a party decides or prepares',
   },
+  /** Whether a composite with the join rule ALL_THEN_OPTIONAL may claim atomicity for its required children. */
   ato_claim: {
     values: ['none', 'required_set'],
     published: 'required_set',
@@ -35,6 +47,7 @@ const WITHOUT_MACHINE = {
     readBy: 'lint',
     about: 'claim of ALL_THEN_OPTIONAL',
   },
+  /** Whether a composite under the strict profile must have a composite handle (EH_C). */
   ehc_required: {
     values: ['strict_only', 'never'],
     published: 'never',
@@ -43,6 +56,7 @@ const WITHOUT_MACHINE = {
     readBy: 'lint',
     about: 'whether EH_C must exist',
   },
+  /** The source's assumption A6 is that the log becomes reachable in the end: for each party, or only for some. */
   A6_scope: {
     values: ['per_party', 'global'],
     published: 'global',
@@ -51,6 +65,10 @@ const WITHOUT_MACHINE = {
     readBy: 'judgement',
     about: 'who must reach the log again',
   },
+  /**
+   * Effect is the source's predicate for a composite that has succeeded. As `printed`, it holds once the required
+   * children have posted. `strengthened` also demands a recorded COMMIT, and that nothing else has posted.
+   */
   effect_def: {
     values: ['strengthened', 'printed'],
     published: 'printed',
@@ -93,6 +111,7 @@ export function isSwitchName(name: string): name is SwitchName {
   return Object.hasOwn(SWITCHES, name);
 }
 
+/** One value for every switch. */
 function pick(choose: (definition: SwitchDefinition) => string): Switches {
   return Object.fromEntries(SWITCH_NAMES.map((name) => [name, choose(SWITCHES[name])])) as unknown as Switches;
 }

@@ -1,4 +1,10 @@
-/** The bugs that can be planted in a child. `../mutations.ts` gives them their ids. */
+/**
+ * Adds the bugs that can be planted in a child to its chart. Each is a branch behind a guard that holds only under the
+ * wrong value of a rule, and the guard's name says what the bug is. `../mutations.ts` gives the bugs their ids.
+ *
+ * Two named actions come from elsewhere: `say posted` reports the effect in the trace, and `lose the reservation` notes
+ * that the child has nothing left to post.
+ */
 import { assign } from 'xstate';
 import type { Branch } from '../../machine/redraw.ts';
 import { call, observe, send } from '../../machine/setup.ts';
@@ -11,6 +17,15 @@ import { isTold, reserveAndPromise, resumeTimers } from './child-readings.ts';
 
 type Child = Variant<Situation>;
 
+/** The code of a verification that has failed because the sink cannot reach its store of used handles. */
+const CONSUME_STORE_IS_DOWN = 'EF-081';
+
+/** The last three branches of an unprepared child's PREPARE accept it: two of other readings, and the reference's. */
+const BEFORE_ACCEPTING = -3;
+/** The first branch of a waiting child's REVOKED tries to write ABORT. */
+const AFTER_TRYING_ABORT = 1;
+
+/** A vote of yes that starts no timer. */
 const vote = [observe({ type: 'prepared' }), send({ type: 'VOTE', vote: 'PREPARED' })];
 
 export function addMutations(child: Child, rules: ChildRules): void {
@@ -18,8 +33,10 @@ export function addMutations(child: Child, rules: ChildRules): void {
     add(child, rules);
 }
 
+/** Bugs in the answer to a prepare. */
 function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
-  /** A wrong presentation that the rules let through counts as verified (M-01, M-05, M-06, M-11). */
+  // `presented` says which wrong handle the coordinator has shown. The guards that reject a handle are replaced by ones
+  // that overlook the kind which the rule `accepts` names (M-01, M-05, M-06, M-11).
   for (const code of rules.accepts === 'bound' ? [] : FAILURES)
     when(
       `failed ${code}`,
@@ -28,9 +45,12 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   const unreserved = when(
     'a promise without a reservation is made',
     ({ event }) =>
-      event.type === 'PREPARE' && event.verification === 'EF-081' && rules.onStoreDown === 'promise_unreserved',
+      event.type === 'PREPARE' &&
+      event.verification === CONSUME_STORE_IS_DOWN &&
+      rules.onStoreDown === 'promise_unreserved',
     { target: 'PREPARED', actions: ['lose the reservation', ...promise] },
   );
+  // `at_once` says that the provider would make the effect immediately, in place of a reservation.
   const posts = when(
     'prepare posts',
     ({ event }) => event.type === 'PREPARE' && event.act === 'at_once' && rules.onPrepare === 'post',
@@ -40,7 +60,7 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
     event.type === 'PREPARE' && event.verification === 'ok' && event.act === 'accepted';
   const isAgain = (now: Situation): boolean => isAccepted(now) && rules.onPrepareAfterRelease === 'reserve_again';
   branch('NEVER_PREPARED', 'PREPARE', unreserved);
-  branch('NEVER_PREPARED', 'PREPARE', posts, -3);
+  branch('NEVER_PREPARED', 'PREPARE', posts, BEFORE_ACCEPTING);
   branch(
     'EFFECTUATED',
     'PREPARE',
@@ -49,6 +69,7 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   branch('RELEASED', 'PREPARE', when('a released handle is reserved again', isAgain, reserveAndPromise(rules)));
 }
 
+/** Bugs in which a timer ends a promise without the log, or fails to ask the log. */
 function wrongTimers({ when, branch }: Child, { onReservationTimer, onHoldLimit, onHoldRetry }: ChildRules): void {
   const rejected = observe({ type: 'rejected', code: 'ACT_REFUSED', handleUsable: false });
   branch('PREPARED.waiting', 'TIMER.reservation', [
@@ -68,11 +89,12 @@ function wrongTimers({ when, branch }: Child, { onReservationTimer, onHoldLimit,
   branch('PREPARED.HOLD.waiting', 'TIMER.retry', stays);
 }
 
+/** Bugs in the reaction to the log's answers. A child asks the log both outside HOLD and within it. */
 function wrongLogAnswers({ when, branch, at }: Child, { onEmptyRead, onLostCas, onUnknownCas }: ChildRules): void {
-  for (const [path, wait, hold] of [
-    ['PREPARED', 'waiting', 'HOLD'],
-    ['PREPARED.HOLD', '#child.PREPARED.waiting', 'waiting'],
-  ] as const) {
+  for (const { path, wait, hold } of [
+    { path: 'PREPARED', wait: 'waiting', hold: 'HOLD' },
+    { path: 'PREPARED.HOLD', wait: '#child.PREPARED.waiting', hold: 'waiting' },
+  ]) {
     const casing = `${path}.casing`;
     branch(`${path}.reading`, 'READ.EMPTY', [
       when('an empty log is only waited for', (now) => now.context.expired && onEmptyRead === 'wait', { target: wait }),
@@ -89,11 +111,12 @@ function wrongLogAnswers({ when, branch, at }: Child, { onEmptyRead, onLostCas, 
   }
 }
 
+/** Bugs in which a revocation, an operator or a crash ends a promise, or makes the child forget that it was posting. */
 function brokenPromises({ when, branch, handle }: Child, rules: ChildRules): void {
   const REVOKED = when('revocation releases', rules.onRevocation === 'release', RELEASE);
   const byHand = when('operator posts', ({ event }) => event.type === 'OPERATOR' && event.act === 'post', POST);
   handle('PREPARED', { REVOKED, OPERATOR: [byHand, RELEASE] }, 'EFFECT.changed');
-  branch('PREPARED.waiting', 'REVOKED', { ...REVOKED }, 1);
+  branch('PREPARED.waiting', 'REVOKED', { ...REVOKED }, AFTER_TRYING_ABORT);
   const isLost = ({ context }: Situation): boolean => rules.reservation === 'lost_on_crash' && !context.lost;
   const actions = [observe({ type: 'dropped' }), 'lose the reservation', ...resumeTimers(rules)];
   branch('PREPARED.waiting', 'RESTART', when('a crash loses the reservation', isLost, { actions }));
@@ -101,6 +124,7 @@ function brokenPromises({ when, branch, handle }: Child, rules: ChildRules): voi
   branch('POSTING.interrupted', 'RESTART', { ...forgotten, target: '#child.PREPARED', actions: resumeTimers(rules) });
 }
 
+/** Bugs in the answer to a repeated message. Most take it for a new one, and so have a second effect. */
 function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRules): void {
   actions['note the second reservation'] = assign({ again: true });
   actions['forget the second reservation'] = assign({ again: false });
@@ -138,12 +162,13 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   }
 }
 
+/** Bugs in which an effect is reversed without a new, verified handle. */
 function wrongUndoing({ when, branch, handle }: Child, rules: ChildRules): void {
   const undo = (through: 'consumed' | 'unverified'): Branch => ({
     actions: [observe({ type: 'compensation.posted', attempt: 1, through })],
   });
   branch('EFFECTUATED', 'UNDO', when('the consumed handle undoes', rules.onUndo === 'reverse', undo('consumed')));
-  /** CEF-CMP-04: no coordinator has sent it, so a sink that verifies owes nobody an answer. */
+  // An attacker sends this request, so a correct child ignores it without an answer (CEF-CMP-04).
   const unverified = when('an unverified handle undoes', rules.compensationHandle === 'unchecked', undo('unverified'));
   handle('EFFECTUATED', { 'COMPENSATE.unverified': unverified }, 'COMPENSATE');
 }

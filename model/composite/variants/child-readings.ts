@@ -1,4 +1,7 @@
-/** What a child does where the draft can be read in another way than the reference reads it. */
+/**
+ * Adds to the child's chart what it does where the source can be read in another way than the reference reads it. There
+ * is one function for each ambiguity, and a guard that reads the rules selects the reading.
+ */
 import { assign, enqueueActions } from 'xstate';
 import { type Branch, type ChartAction, listOf } from '../../machine/redraw.ts';
 import { call, observe, resume, start } from '../../machine/setup.ts';
@@ -9,27 +12,43 @@ import { endTimers, promise, repeatPromise, report } from '../child-answers.ts';
 import type { Situation } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
 
+type Child = Variant<Situation>;
+
+/** The position of a branch that goes before the last one of its handler, which has no guard. */
+const BEFORE_DEFAULT = -1;
+
 const DECISIONS = ['COMMIT', 'ABORT'] as const;
 const CAS_ANSWERS = ['won', 'refused.COMMIT', 'refused.ABORT', 'refused_no_value', 'refused_handle', 'unknown'];
 
-const ifVoided = (rules: ChildRules, action: ChartAction): ChartAction[] =>
+/** The action, if the provider voids reservations by itself, so that the child needs the timer `provider`. */
+const ifProviderVoids = (rules: ChildRules, action: ChartAction): ChartAction[] =>
   rules.providerAutovoid === 'at_time' ? [action] : [];
 export const resumeTimers = (rules: ChildRules): ChartAction[] => [
   resume('reservation'),
-  ...ifVoided(rules, resume('provider')),
+  ...ifProviderVoids(rules, resume('provider')),
 ];
 export const reserveAndPromise = (rules: ChildRules): Branch => ({
   target: 'PREPARED',
-  actions: [observe({ type: 'reserved' }), ...promise, ...ifVoided(rules, start('provider'))],
+  actions: [observe({ type: 'reserved' }), ...promise, ...ifProviderVoids(rules, start('provider'))],
 });
 export const isTold = ({ event }: Situation, value: Decision): boolean =>
   event.type === 'DECISION' && event.value === value;
 
-export function addReadings(
-  { when, change, branch, handle, nest, actions }: Variant<Situation>,
-  rules: ChildRules,
-): void {
-  /** AMB-01: a child acts on a message without reading the log. */
+/** The order matters, since a later function places its additions beside those of an earlier one. */
+export function addReadings(child: Child, rules: ChildRules): void {
+  trustInMessages(child, rules);
+  providerThatVoids(child, rules);
+  latePrepares(child, rules);
+  decisionsBeforePrepare(child, rules);
+  writersOfAbort(child, rules);
+  repeatedPrepares(child, rules);
+  effectThatChanges(child, rules);
+  postInTwoSteps(child, rules);
+  postAfterCannotPost(child, rules);
+}
+
+/** A child acts on a message without reading the log: always, or if the log's signed answer is attached (AMB-01). */
+function trustInMessages({ when, branch, handle }: Child, rules: ChildRules): void {
   const obeyed = DECISIONS.flatMap((value) => {
     const act = value === 'COMMIT' ? POST : RELEASE;
     const isCertified = (now: Situation): boolean =>
@@ -44,36 +63,51 @@ export function addReadings(
   });
   handle('PREPARED', { DECISION: obeyed }, 'STOP');
   branch('PREPARED.waiting', 'DECISION', obeyed);
+}
 
-  /** AMB-25: the provider voids the reservation by itself and does not report it, so the oracle sees no release. */
+/**
+ * The provider voids the reservation by itself after some time (AMB-25). The trace shows that as `dropped`, and not as
+ * `released`, which is what the child itself does.
+ */
+function providerThatVoids({ when, change, branch, handle, actions }: Child, rules: ChildRules): void {
   actions['lose the reservation'] = assign({ unable: true, lost: true });
   const lost = when('nothing is left to release', ({ context }) => context.lost);
   const releaseNothing = [...endTimers, observe({ type: 'released' }), ...report('RELEASED')];
-  const alsoIfVoided = (action: ChartAction) => (own: Branch) => ({
+  const withProviderTimer = (action: ChartAction) => (own: Branch) => ({
     ...own,
-    actions: [...listOf(own.actions), ...ifVoided(rules, action)],
+    actions: [...listOf(own.actions), ...ifProviderVoids(rules, action)],
   });
-  change('PREPARING', 'READ.EMPTY', alsoIfVoided(start('provider')));
-  change('PREPARED.waiting', 'RESTART', alsoIfVoided(resume('provider')));
+  change('PREPARING', 'READ.EMPTY', withProviderTimer(start('provider')));
+  change('PREPARED.waiting', 'RESTART', withProviderTimer(resume('provider')));
   handle(
     'PREPARED',
     { 'TIMER.provider': [lost, { actions: [observe({ type: 'dropped' }), 'lose the reservation'] }] },
     'CRASH',
   );
   branch('RELEASE_DUE', 'always', { ...lost, target: 'RELEASED', actions: releaseNothing });
+}
 
-  /** AMB-04: a decision can fall before the reservation, which breaks I3. */
+/**
+ * A child promises without reading the log, or reads it before it reserves (AMB-04). Either way, it may promise after
+ * the composite has been decided.
+ */
+function latePrepares({ when, branch, nest }: Child, rules: ChildRules): void {
   const unasked = when('prepare does not ask the log', rules.latePrepare === 'accept', reserveAndPromise(rules));
   const readsFirst = when('prepare reserves after reading', rules.latePrepare === 'read_then_reserve');
   const RESERVING = {
     entry: [start('reserve')],
     on: { 'TIMER.reserve': reserveAndPromise(rules), CRASH: 'NEVER_PREPARED' },
   };
-  branch('NEVER_PREPARED', 'PREPARE', [unasked, { ...readsFirst, target: 'PREPARING' }], -1);
+  branch('NEVER_PREPARED', 'PREPARE', [unasked, { ...readsFirst, target: 'PREPARING' }], BEFORE_DEFAULT);
   branch('PREPARING', 'READ.EMPTY', { ...readsFirst, target: 'RESERVING' });
   nest('', { RESERVING }, 'ASKING_FOR_TOMBSTONE');
+}
 
-  /** AMB-06, CEF-LOG-08: no tombstones; or no log to ask, so that the coordinator's message burns the handle. */
+/**
+ * A decision reaches a child that has not prepared (AMB-06). Without tombstones, the child does not remember it. Under
+ * the profile without a log, the child burns its handle on the coordinator's word alone, "unproven" (CEF-LOG-08).
+ */
+function decisionsBeforePrepare({ when, change }: Child, rules: ChildRules): void {
   const burnsUnproven = rules.abortTombstone === 'on' && rules.profile === 'mitigation_nocdl';
   change('NEVER_PREPARED', 'DECISION', (asking) => [
     ...DECISIONS.map((value) =>
@@ -82,8 +116,14 @@ export function addReadings(
     when('tombstones are kept', rules.abortTombstone === 'on', asking),
     { actions: report('NEVER_PREPARED') },
   ]);
+}
 
-  /** AMB-07, AMB-16: who writes ABORT, and when. A rejecting child stays REJECTED, whatever the log answers. */
+/**
+ * Whether a child writes ABORT before its TTL is over: when it rejects the act, when it is compromised (the injected
+ * event IMPATIENT), or when its handle is revoked (AMB-07, AMB-16).
+ */
+function writersOfAbort({ when, change, branch, handle, nest }: Child, rules: ChildRules): void {
+  // A rejecting child stays REJECTED, whatever the log answers.
   const settled = Object.fromEntries(CAS_ANSWERS.map((answer) => [`CAS.${answer}`, 'settled']));
   const writing = { entry: [call({ operation: 'cas', value: 'ABORT' })], on: { ...settled, CRASH: 'settled' } };
   const writes = when('a rejecting child writes ABORT', rules.abortWriters === 'and_rejecting', { target: 'writing' });
@@ -94,11 +134,16 @@ export function addReadings(
   change('PREPARED.waiting', 'REVOKED', (own) =>
     when('revocation tries ABORT', rules.onRevocation === 'try_abort', own),
   );
+}
 
+/** A repeated prepare starts the TTL anew (AMB-31). */
+function repeatedPrepares({ when, branch }: Child, rules: ChildRules): void {
   const restarts = when('a repeated prepare restarts the TTL', rules.ttlOnReprepare === 'restart');
   branch('PREPARED', 'PREPARE', { ...restarts, actions: [...repeatPromise, start('reservation')] });
+}
 
-  /** What is posted need not be what was prepared. */
+/** The pending effect may be altered after the prepare, so what is posted need not be what was verified (AMB-24). */
+function effectThatChanges({ when, handle, actions }: Child, rules: ChildRules): void {
   actions['note the change'] = assign({ changed: true });
   const sayPosted = actions['say posted'] as ChartAction;
   actions['say posted'] = enqueueActions(({ context, enqueue }) => {
@@ -112,8 +157,10 @@ export function addReadings(
     },
   );
   handle('PREPARED', { 'EFFECT.changed': changes }, 'TIMER.reservation');
+}
 
-  /** AMB-35: intent, then effect, then record; a crash may fall between any two of them. */
+/** A child notes its intent, makes the effect, and then records it. It may crash between any two steps (AMB-35). */
+function postInTwoSteps({ when, branch, nest, actions }: Child, rules: ChildRules): void {
   actions['note the effect'] = assign({ effect: true });
   const recorded = { target: '#child.EFFECTUATED', actions: report('EFFECTUATED') };
   const begun = { target: 'POSTING', actions: [...endTimers, observe({ type: 'posting' })] };
@@ -134,10 +181,12 @@ export function addReadings(
       },
     },
   };
-  branch('POST_DUE', 'always', when('posts are in two steps', rules.postAtomic === 'two_step', begun), -1);
+  branch('POST_DUE', 'always', when('posts are in two steps', rules.postAtomic === 'two_step', begun), BEFORE_DEFAULT);
   nest('', { POSTING }, 'EFFECTUATED');
+}
 
-  /** AMB-17, M-60: the reason for the stop is gone, and the child asks again. */
+/** A child that has reported CANNOT_POST asks the log again later, and posts after all (AMB-17, M-60). */
+function postAfterCannotPost({ when, branch, nest }: Child, rules: ChildRules): void {
   const on = { 'READ.COMMIT': POST, 'READ.ABORT': 'stopped', 'READ.EMPTY': 'stopped', 'READ.unknown': 'stopped' };
   const unfenced = when('CannotPost is not final', rules.cannotPost === 'unfenced', { target: 'reading' });
   branch('CANNOT_POST.stopped', 'DECISION', unfenced);

@@ -1,4 +1,7 @@
-/** A leg of the coordinator under the rules of any draft. */
+/**
+ * A leg of the coordinator under the rules of any draft: the reference's chart with the mitigation profile, the lies of
+ * a rogue coordinator, and the bugs that can be planted.
+ */
 import type { AnyStateMachine } from 'xstate';
 import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
@@ -10,50 +13,59 @@ interface Heard {
   readonly event: reference.LegEvent;
 }
 
+/** The reference's COMMITTING handles two reports: the child has posted, or it cannot. Added branches follow these. */
+const AFTER_REFERENCE_REPORTS = 2;
+
+/** A guard that holds if the rules make it apply, and the child reports one of these states. */
 const reports =
   (applies: boolean, ...states: readonly ChildState[]) =>
   ({ event }: Heard): boolean =>
     applies && event.type === 'REPORT' && states.includes(event.state);
 
 export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = reference.referenceLeg()): RoleMachine {
-  const { ask, attempt, attemptAgain, childIs, compensateAgain, issue, tellChild } = reference;
+  const { ask, attempt, attemptAgain, childIs, compensateAgain, issueCompensation, tellChild } = reference;
   const leg = new Variant<Heard>(chart);
   const { when, branch, handle, nest } = leg;
 
-  /** CEF-PRE-14: under mitigation, a child that cannot prepare is attempted once the others have settled. */
+  // Under mitigation, a child that cannot prepare is asked to post once the others have answered (CEF-PRE-14).
   if (rules.profile !== 'strict') handle('', { 'DRIVE.UNPREPARED': '.POSTING_LAST' });
   const REPORT = [childIs('EFFECTUATED', 'EFFECTUATED'), childIs('REJECTED', 'CANNOT')];
   const POSTING_LAST = { entry: [...attempt], on: { RESEND: { actions: [...attemptAgain] }, REPORT } };
   nest('', { POSTING_LAST }, 'COMPENSATING');
-  /** CEF-COO-24: one without a promise has ended. One that never prepared still may, until it burns its handle (AMB-06). */
+  // A quorum may commit without some child. If that child has rejected or released, it will never post (CEF-COO-24).
+  // NEVER_PREPARED is no such final answer, since a delayed prepare may still reach the child (AMB-06).
   const hasEnded = reports(rules.profile !== 'strict', 'REJECTED', 'RELEASED');
-  branch('COMMITTING', 'REPORT', when('child will not post', hasEnded, { target: 'CANNOT' }), 2);
+  branch('COMMITTING', 'REPORT', when('child will not post', hasEnded, { target: 'CANNOT' }), AFTER_REFERENCE_REPORTS);
 
-  /** CEF-LOG-08: without a log, an operator may post by hand what is then aborted. */
+  // Without a log, an operator may have posted a child by hand before the abort (CEF-LOG-08). The leg's tags then say
+  // that the child has answered the abort, and that it has an effect to compensate.
   const hasPosted = reports(rules.profile === 'mitigation_nocdl', 'EFFECTUATED');
   const tags = ['ended', 'ended effectuated', 'effectuated'];
   branch('ABORTING', 'REPORT', when('child posted against ABORT', hasPosted, { target: 'POSTED_AGAINST_ABORT' }));
   nest('', { POSTED_AGAINST_ABORT: { tags, on: { 'DRIVE.COMPENSATE': 'COMPENSATING' } } }, 'ATTEMPTING');
 
-  /** AMB-05 */
+  // A lying coordinator sends any message at any time, but cannot attach the log's signed answer (AMB-05).
   if (rules.coordinator === 'rogue')
     handle('', {
       'ROGUE.ask': { actions: [...ask] },
-      'ROGUE.commit': { actions: tellChild('COMMIT', false) },
-      'ROGUE.abort': { actions: tellChild('ABORT', false) },
+      'ROGUE.commit': { actions: tellChild('COMMIT', { evidence: false }) },
+      'ROGUE.abort': { actions: tellChild('ABORT', { evidence: false }) },
     });
 
+  // A bug: the coordinator assumes that a child which does not know the act has posted it and forgotten it.
   const presumes = reports(rules.onNeverPrepared === 'presume_effectuated', 'NEVER_PREPARED');
   const presumed = when('NEVER_PREPARED is taken for the effect', presumes, { target: 'EFFECTUATED' });
-  branch('COMMITTING', 'REPORT', presumed, 2);
+  branch('COMMITTING', 'REPORT', presumed, AFTER_REFERENCE_REPORTS);
 
-  /** M-36: the coordinator stops driving this child. */
+  // A bug: the head has given up, so the leg stops sending COMMIT (M-36).
   handle('COMMITTING', { 'STOP.DRIVING': 'GIVEN_UP' });
   nest('', { GIVEN_UP: {} }, 'EFFECTUATED');
 
-  /** M-59: C'' is issued while C' is unresolved. */
+  // A bug: the leg issues a second compensation while the first is unanswered (M-59).
   const again = when('an unresolved compensation is issued again', rules.reissue === 'anytime', { target: 'second' });
   branch('COMPENSATING.first', 'RESEND', again);
-  nest('COMPENSATING', { second: { entry: [...issue(2)], on: { RESEND: { actions: compensateAgain(2) } } } });
+  nest('COMPENSATING', {
+    second: { entry: [...issueCompensation(2)], on: { RESEND: { actions: compensateAgain(2) } } },
+  });
   return { role: 'coordinator-leg', machine: leg.machine(), alphabet: reference.LEG_ALPHABET };
 }

@@ -1,4 +1,8 @@
-/** The decision log under the rules of any draft. A correct log answers alike on both of its nodes. */
+/**
+ * The decision log under the rules of any draft: the reference's register with other readings of the source and with
+ * the bugs that can be planted. The log has two nodes here, and the events `*.replica` are calls that the second node
+ * serves. A correct log answers alike on both.
+ */
 import type { AnyStateMachine } from 'xstate';
 import { type Branch, branchesIn, type NewState } from '../../machine/redraw.ts';
 import { answer, later, observe, type RoleMachine } from '../../machine/setup.ts';
@@ -13,34 +17,38 @@ const VALUES = ['EMPTY', ...DECISIONS] as const;
 export function decisionLogMachine(rules: LogRules, chart: AnyStateMachine = referenceLog()): RoleMachine {
   const log = new Variant(chart);
   const { at, change, handle, nest } = log;
-  const own = (value: LogValue, event: string): Branch => ({ ...branchesIn(at(value).on?.[event])[0] });
-  /** M-44: the log has read EMPTY and will write later, whatever the register holds by then. */
+  /** What the log does on this event while it holds this value. */
+  const copyOfBranch = (value: LogValue, event: string): Branch => ({ ...branchesIn(at(value).on?.[event])[0] });
+
+  // The CAS is not atomic. The log reads EMPTY, and `later` makes the engine send it WRITE some time after that. It
+  // then writes, whatever the register holds (M-44).
   if (rules.log === 'read_then_write') {
     for (const value of DECISIONS) change('EMPTY', `CAS.${value}`, () => ({ actions: [later(value)] }));
-    change('EMPTY', 'CAS.COMMIT.unproven', () => own('EMPTY', 'CAS.COMMIT'));
+    change('EMPTY', 'CAS.COMMIT.unproven', () => copyOfBranch('EMPTY', 'CAS.COMMIT'));
   }
-  /** AMB-05, AMB-21 */
+  // The log itself refuses a COMMIT for which a vote is missing, which is what `.unproven` means (AMB-05).
   if (rules.commitGuard === 'log_checks_votes')
     change('EMPTY', 'CAS.COMMIT.unproven', () => replies('CAS.refused_no_value'));
+  // The log accepts a COMMIT that a child writes, which is what `.participant` means (AMB-21).
   if (rules.commitWriters === 'any_participant')
-    change('EMPTY', 'CAS.COMMIT.participant', () => own('EMPTY', 'CAS.COMMIT'));
+    change('EMPTY', 'CAS.COMMIT.participant', () => copyOfBranch('EMPTY', 'CAS.COMMIT'));
 
   for (const value of VALUES) {
     const atReplica = {
-      /** M-40: the other node never catches up. */
-      'READ.replica': own(rules.log === 'stale_replica' ? 'EMPTY' : value, 'READ'),
-      'CAS.COMMIT.replica': own(value, 'CAS.COMMIT'),
-      'CAS.ABORT.replica': own(value, 'CAS.ABORT'),
+      // A stale replica never catches up, so it always answers EMPTY (M-40).
+      'READ.replica': copyOfBranch(rules.log === 'stale_replica' ? 'EMPTY' : value, 'READ'),
+      'CAS.COMMIT.replica': copyOfBranch(value, 'CAS.COMMIT'),
+      'CAS.ABORT.replica': copyOfBranch(value, 'CAS.ABORT'),
     };
     handle(value, atReplica, 'CAS.COMMIT.revoked');
-    /** AMB-23: RETIRED is not empty. It answers like the value that it replaced. */
+    // Garbage collection retires a decision. The RETIRED state still answers like the value that it replaces (AMB-23).
     if (rules.logGc === 'tombstone' && value !== 'EMPTY')
       nest('', { [`RETIRED_${value}`]: structuredClone(at(value)) });
     for (const written of DECISIONS)
       handle(value, { [`WRITE.${written}`]: written === value ? replies('CAS.won') : decides(written) });
   }
   for (const value of DECISIONS) {
-    /** M-42, M-43: the log loses its value. */
+    // The log loses its decision: in a crash (M-43), or when its garbage collection sends COLLECT (M-42).
     const forgets = (): Branch => ({ target: 'EMPTY', actions: [observe({ type: 'log.effective', value: 'EMPTY' })] });
     if (rules.log === 'volatile') handle(value, { CRASH: forgets() });
     if (rules.logGc === 'forget') handle(value, { COLLECT: forgets() });
@@ -50,7 +58,7 @@ export function decisionLogMachine(rules: LogRules, chart: AnyStateMachine = ref
   return { role: 'decision-log', machine: log.machine(), alphabet: LOG_EVENTS.map((type) => ({ type })) };
 }
 
-/** Each node decides by itself, so a state is a pair of values. */
+/** Each node decides by itself, so a state is a pair of values, such as `COMMIT_ABORT_AT_REPLICA` (M-41). */
 function withSecondRegister(states: Readonly<Record<string, NewState>>): Record<string, NewState> {
   const nameOf = (primary: string, replica: string): string =>
     replica === 'EMPTY' || primary.startsWith('RETIRED') ? primary : `${primary}_${replica}_AT_REPLICA`;
@@ -68,5 +76,7 @@ function withSecondRegister(states: Readonly<Record<string, NewState>>): Record<
       return [nameOf(primary, replica), { ...states[primary], on: Object.fromEntries(on) }];
     }),
   );
-  return Object.fromEntries([...pairs, ...Object.entries(states).slice(VALUES.length)]);
+  // The chart begins with one state for each value. The RETIRED states follow these, and are kept as they are.
+  const retired = Object.entries(states).slice(VALUES.length);
+  return Object.fromEntries([...pairs, ...retired]);
 }
