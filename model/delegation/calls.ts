@@ -1,4 +1,8 @@
-/** What happens to the calls of a task, one function per event. The organization's machine decides when. */
+/**
+ * Updates of the counters with which the organization tracks a task's tool calls. `organization.ts` decides when each
+ * applies. A call may be `waiting` for approval, is then in flight (`flying`), and may land. Its effect is `standing`
+ * until it is reversed (`undone`). `delegates` has the same counters for the organizations that do parts of the task.
+ */
 import { answered, type Calls, NO_CALLS } from './compensation.ts';
 import { NO_DELEGATES } from './delegates.ts';
 import type { DelegationRules } from './rules.ts';
@@ -13,6 +17,7 @@ export interface Effects {
   readonly byDelegates: number;
 }
 
+/** The task begins: the calls that need approval wait, and all others are in flight. */
 export const callsFor = ({ own, approved, byDelegates }: Effects, before: Calls): Calls => ({
   ...before,
   waiting: approved,
@@ -20,56 +25,64 @@ export const callsFor = ({ own, approved, byDelegates }: Effects, before: Calls)
   delegates: { ...NO_DELEGATES, areInvolved: byDelegates > 0, flying: byDelegates },
 });
 
-/** The organization has lost its record of the task; the calls under way go on (AG-20). */
+/**
+ * A bug (AG-20): the organization has lost its record of the task in a restart. The calls in flight go on, but it no
+ * longer knows of them (`unseen`). `isDoubled` notes that the task will be created again, which the model allows only
+ * once.
+ */
 export const forgotten = ({ flying, delegates }: Calls): Calls => ({
   ...NO_CALLS,
   isDoubled: true,
   unseen: flying + delegates.flying,
 });
 
+/** A call in flight has taken effect. */
 export const landed = (calls: Calls): Partial<Calls> => ({ flying: calls.flying - 1, standing: calls.standing + 1 });
 
 export const landedAtDelegates = ({ delegates }: Calls): Partial<Calls> => ({
   delegates: { ...delegates, flying: delegates.flying - 1, standing: delegates.standing + 1 },
 });
 
+/** Whether any call has taken effect, even if that effect is reversed by now. */
 export const hasEffects = ({ standing, undone, delegates }: Calls): boolean =>
   standing + undone + delegates.standing + delegates.undone > 0;
 
-/** GATE-14: with a shared coordinator, the end of a task and the reversal of all its effects are one step. */
-export const rolledBack = (calls: Calls): { readonly reversed: number; readonly after: Calls } => ({
+/** A coordinator that both sides share ends the task and reverses all its effects in one step (GATE-14). */
+export const rolledBackByCoordinator = (calls: Calls): { readonly reversed: number; readonly after: Calls } => ({
   reversed: calls.standing + calls.delegates.standing,
   after: NO_CALLS,
 });
 
 /**
- * GATE-14: the atomic call ends the task, reverses its effects and stores the receipt under `key` for repeats. The
- * draft's rules decide how much is really reversed.
+ * The atomic call CANCEL_AND_COMPENSATE ends the task and reverses its effects (GATE-14). This returns what its receipt
+ * `says`, how many effects are really `reversed`, and the counters `after` it, which keep the receipt under `key` for a
+ * repeated request. Under wrong rules, less happens than the receipt says.
  */
-export function takenBack(rules: DelegationRules, calls: Calls, key: 1 | 2) {
+export function canceledAndCompensated(rules: DelegationRules, calls: Calls, key: 1 | 2) {
   const { delegates } = calls;
   const says = hasEffects(calls) ? ('reversed' as const) : ('nothing' as const);
-  const flying = (count: number) => (rules.quiesces === 'true' ? 0 : count);
-  const left = (count: number) => (rules.reversal === 'carried out' ? 0 : count);
-  const isWhole = rules.speaksFor === 'all effects of the task';
+  const stillInFlight = (count: number) => (rules.quiesces === 'true' ? 0 : count);
+  const stillStanding = (count: number) => (rules.reversal === 'carried out' ? 0 : count);
+  const includesDelegates = rules.speaksFor === 'all effects of the task';
   const after: Calls = {
     ...calls,
     waiting: 0,
-    flying: flying(calls.flying),
-    standing: left(calls.standing),
-    undone: calls.undone + calls.standing - left(calls.standing),
-    delegates: isWhole
+    flying: stillInFlight(calls.flying),
+    standing: stillStanding(calls.standing),
+    undone: calls.undone + calls.standing - stillStanding(calls.standing),
+    delegates: includesDelegates
       ? {
           ...delegates,
-          flying: flying(delegates.flying),
-          standing: left(delegates.standing),
-          undone: delegates.undone + delegates.standing - left(delegates.standing),
+          flying: stillInFlight(delegates.flying),
+          standing: stillStanding(delegates.standing),
+          undone: delegates.undone + delegates.standing - stillStanding(delegates.standing),
+          // The delegates give the same answer, and the organization has it at once.
           says,
           isHeard: true,
         }
       : delegates,
     answers: answered(calls, key, says),
   };
-  const before = calls.standing + delegates.standing;
-  return { says, reversed: before - after.standing - after.delegates.standing, after };
+  const standingBefore = calls.standing + delegates.standing;
+  return { says, reversed: standingBefore - after.standing - after.delegates.standing, after };
 }

@@ -1,7 +1,7 @@
 /**
- * Organizations to which the remote one has delegated parts of the task, as one party and as far as the remote one sees
- * them. Messages between the two may be lost or late. The delegates may refuse to reverse, and may forget their
- * answers. One party is enough for several: a single missing answer already makes the whole answer incomplete.
+ * The delegates: further organizations to which the organization has handed parts of the task. Messages between the two
+ * may be lost or late. The delegates may refuse to reverse, and may forget their answers. The model has one party for
+ * all of them, since a single missing answer already makes the whole answer incomplete.
  */
 import type { DelegationRules } from './rules.ts';
 import type { Testimony } from './words.ts';
@@ -9,7 +9,7 @@ import type { Testimony } from './words.ts';
 export interface Delegates {
   /** Whether there are any. */
   readonly areInvolved: boolean;
-  /** Calls under way, effects that stand, effects that were reversed. */
+  /** The numbers of their calls in flight, of their effects that are applied, and of those that are reversed. */
   readonly flying: number;
   readonly standing: number;
   readonly undone: number;
@@ -30,28 +30,35 @@ export const NO_DELEGATES: Delegates = {
   isHeard: false,
 };
 
+/** What the delegates answer, how many reversals they carry out for this request, and their counters afterwards. */
 export interface Reversal {
   readonly says: Testimony;
   readonly reversed: number;
   readonly after: Delegates;
 }
 
-/** Undefined while their own calls are under way. */
+/**
+ * The delegates' reaction to a request to reverse. `reversal` is the engine's choice of whether they are able to. The
+ * result is undefined while they wait for calls in flight.
+ */
 export function reversedByDelegates(
   rules: DelegationRules,
   delegates: Delegates,
-  act: 'possible' | 'impossible',
+  reversal: 'possible' | 'impossible',
 ): Reversal | undefined {
   const { flying, standing, undone, says } = delegates;
+  // A repeated request gets the stored answer. Under the wrong rule, the delegates also reverse everything once more.
   if (says !== null) return { says, reversed: rules.onRepeat === 'reverse again' ? undone : 0, after: delegates };
   if (flying > 0 && rules.quiesces === 'true') return undefined;
-  if (standing + undone === 0) return { says: 'nothing', reversed: 0, after: { ...delegates, says: 'nothing' } };
-  if (act === 'impossible') return { says: 'refused', reversed: 0, after: { ...delegates, says: 'refused' } };
-  const after: Delegates = { ...delegates, standing: 0, undone: undone + standing, says: 'reversed' };
-  return { says: 'reversed', reversed: standing + undone, after };
+  const everApplied = standing + undone;
+  if (everApplied === 0) return { says: 'nothing', reversed: 0, after: { ...delegates, says: 'nothing' } };
+  if (reversal === 'impossible') return { says: 'refused', reversed: 0, after: { ...delegates, says: 'refused' } };
+  // Delegates that have lost their stored answer do not know what they have reversed, and so reverse that again.
+  const after: Delegates = { ...delegates, standing: 0, undone: everApplied, says: 'reversed' };
+  return { says: 'reversed', reversed: everApplied, after };
 }
 
-/** The testimony for the whole, from the testimonies for its parts. */
+/** The answer for a whole task. Parts without effects do not count, and if the others disagree, it is `partial`. */
 export function together(parts: readonly Testimony[]): Testimony {
   const about = parts.filter((says) => says !== 'nothing');
   const [first = 'nothing'] = about;

@@ -1,11 +1,14 @@
-/** The drafts of the delegation gate: `gate-reference` and `gate-published`. */
+/**
+ * Describes the drafts of the delegation gate to the code that it shares with sagas (`model/family/`). That code parses
+ * names such as `gate-reference+M-62` or `gate-published`, and connects the machines that a draft file has edited.
+ */
 
 import { type DraftOf, draftsOf } from '../family/drafts.ts';
 import type { Family } from '../family/family.ts';
 import {
+  builtInDelegationMachine,
   type DelegationMachineKind,
   delegationLeftOutOf,
-  givenForDelegation,
   needsOfTask,
   type Task,
 } from './machines.ts';
@@ -22,26 +25,36 @@ export const GATE_FAMILY: Family<DelegationDraft, Task> = {
     of: 'the delegation gate',
     rules: DELEGATION_RULES,
     mutations: DELEGATION_MUTATIONS,
-    /** As the printed Python does (GATE-38, AMB-G03, AMB-G04). */
+    /**
+     * Beyond its switches, `gate-published` has two bugs of the Python code that is printed in the source: it demands
+     * evidence even for a completed task, and lets a second status replace the first (GATE-38, AMB-G03, AMB-G04).
+     */
     printed: { releaseNeeds: 'evidence, if gated', terminalStatus: 'overwritten' },
+    /** Finds the piece of a chart that a name with `+omit=…` leaves out. */
     leftOut: delegationLeftOutOf,
   }),
   parties: {
     delegator: {
       sendsTo: 'organization',
       hasTimers: true,
+      /** What the machine may report in the trace. */
       observable: BY_DELEGATOR,
+      /** Events that stand for a fact about the outside, so that the other machine may not fake them by a message. */
       outsideEvents: [...WRITE_OFFS, 'IDENTITY.revoked', 'RESTART'],
+      /** Adds to the trace why an edited delegator has freed the budget. */
       withCause,
     },
     organization: {
       sendsTo: 'delegator',
       hasTimers: true,
+      /** The engine adds this field to a request on its way here, to say whether the reversal is possible. */
       addedByEngine: ['act'],
       observable: BY_ORGANIZATION,
       outsideEvents: ['APPROVAL', 'DELEGATES.reverse', 'RESTART'],
     },
   },
-  given: (draft, task, machine) => givenForDelegation(draft, task, machine as DelegationMachineKind),
+  /** The machine that the rules give, before a draft file edits it. */
+  given: (draft, task, machine) => builtInDelegationMachine(draft, task, machine as DelegationMachineKind),
+  /** The key under which the machines for a task are cached. */
   needs: needsOfTask,
 };

@@ -1,4 +1,8 @@
-/** The two machines of a gate draft for one task: built from its rules, possibly with one piece left out, or from its file. */
+/**
+ * Gives the two machines of a draft for one task, in three layers. `builtForDelegation` builds a machine from the
+ * rules. `builtInDelegationMachine` also leaves out the piece that the draft omits, if any. `delegationMachineOf`
+ * prefers the table that the draft's file has made, if that file edits the machine.
+ */
 import { type FamilyDraft, ownMachinesOf } from '../family/family.ts';
 import type { Parsed } from '../input.ts';
 import type { RoleSource } from '../machine/closed-machine.ts';
@@ -13,15 +17,18 @@ import type { Applicability, Offer } from './words.ts';
 export const DELEGATION_MACHINES = ['delegator', 'organization'] as const;
 export type DelegationMachineKind = (typeof DELEGATION_MACHINES)[number];
 
+/** What the machines need to know of a task. */
 export interface Task extends Applicability, Offer {
   readonly effects: Effects;
 }
 
+/** The part of a draft that decides its machines. `written` is set if the draft comes from a file. */
 interface WithDelegationMachines extends Pick<FamilyDraft, 'written'> {
   readonly rules: DelegationRules;
   readonly omission?: LeftOut<DelegationMachineKind>;
 }
 
+/** How many machines are cached. */
 const MAX_KEPT = 32;
 const kept = new Map<string, RoleMachine>();
 
@@ -36,7 +43,7 @@ export function builtForDelegation(rules: DelegationRules, task: Task, kind: Del
   return machine;
 }
 
-export function givenForDelegation(
+export function builtInDelegationMachine(
   { rules, omission }: WithDelegationMachines,
   task: Task,
   kind: DelegationMachineKind,
@@ -45,6 +52,10 @@ export function givenForDelegation(
   return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
 }
 
+/**
+ * A cache key with all of a task that its machines depend on. It is a list because sagas, which share the cache of a
+ * draft file's tables, have one such text for each step.
+ */
 export const needsOfTask = (task: Task): readonly string[] => {
   const { taskClass, hasSharedCoordinator, hasCancelAndCompensate, effects } = task;
   const { own, approved, byDelegates } = effects;
@@ -56,10 +67,10 @@ export function delegationMachineOf(
   task: Task,
   kind: DelegationMachineKind,
 ): RoleSource {
-  return ownMachinesOf(draft, needsOfTask(task)).machines[kind] ?? givenForDelegation(draft, task, kind);
+  return ownMachinesOf(draft, needsOfTask(task)).machines[kind] ?? builtInDelegationMachine(draft, task, kind);
 }
 
-/** All tasks have the same charts; the task only decides which guards hold. */
+/** A task for callers that need only the shape of the charts. That is the same for all tasks. */
 export const ANY_TASK: Task = {
   taskClass: 'procurement',
   hasSharedCoordinator: false,
@@ -67,5 +78,6 @@ export const ANY_TASK: Task = {
   effects: { own: 1, approved: 0, byDelegates: 0 },
 };
 
+/** Looks up the name of an omission in the charts that the rules give. */
 export const delegationLeftOutOf = (rules: DelegationRules, name: string): Parsed<LeftOut<DelegationMachineKind>> =>
   readLeftOut(DELEGATION_MACHINES, (kind) => builtForDelegation(rules, ANY_TASK, kind).machine, name);

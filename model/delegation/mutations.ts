@@ -1,6 +1,15 @@
 /**
- * The mutations of the gate (M-62 to M-79) and wrong behaviours seen in the field, as data: which rule changes, and to
- * what. `caughtBy` names our properties for what the registry's row asks for (section 6.6).
+ * The bugs that can be planted in the gate's machines, as data. In a row, `change` gives a rule its wrong value, and
+ * `caughtBy` names the properties that must then fail:
+ *
+ * - GATE-LEAK: no budget is free while an effect of its canceled task is neither reversed nor written off.
+ * - GATE-RELEASE, GATE-WRITEOFF: only evidence or a write-off frees the budget, and only a person writes off.
+ * - GATE-BIND, GATE-MIX: evidence counts only with the organization's signature, and only for its own task.
+ * - GATE-ONCE, GATE-DOUBLE: no effect is made twice, and none is reversed twice.
+ * - GATE-APPROVAL: a call that needs approval is made only after exactly that call was approved.
+ * - GATE-DURA, GATE-SURF: an open obligation survives a restart, and is shown as pending to the batch jobs.
+ * - GATE-FINAL, GATE-LATE: the first terminal status stays, and a success after it opens an obligation.
+ * - GATE-CLOSE: every obligation ends, and the budget is freed.
  */
 import { type ClauseId, withRegisteredText } from '../registry/index.ts';
 import type { DelegationPropertyName } from './property-names.ts';
@@ -31,109 +40,127 @@ export interface DelegationMutation {
   readonly caughtBy: readonly DelegationPropertyName[];
 }
 
-/** Title and clauses are those of the registry's row; `withRegisteredText` says when a mutation has its own. */
+/** A mutation that `model/registry/` lists. It takes its title from there, and its clauses unless it has its own. */
 type RegisteredMutation = Omit<DelegationMutation, 'id' | 'title' | 'clauses'> & {
   readonly id: `M-${string}`;
   readonly clauses?: readonly ClauseId[];
 };
 
 const REGISTERED: readonly RegisteredMutation[] = [
+  // The status `canceled` frees the budget.
   {
     id: 'M-62',
     change: { onCanceled: 'free the budget' },
     caughtBy: ['GATE-LEAK'],
   },
+  // A timeout frees the budget.
   {
     id: 'M-63',
     change: { onTimeout: 'free the budget' },
     caughtBy: ['GATE-LEAK'],
   },
+  // A declaration that another organization has signed is accepted.
   {
     id: 'M-64',
     change: { evidenceBinding: 'declarations of other organizations' },
     caughtBy: ['GATE-LEAK', 'GATE-BIND'],
   },
+  // A declaration about another task is accepted.
   {
     id: 'M-65',
-    /** The registry names only AMB-G02. */
+    /** The registry names only an ambiguity, and no clause. */
     clauses: ['GATE-05', 'GATE-36'],
     change: { evidenceBinding: 'declarations for other tasks' },
     caughtBy: ['GATE-LEAK', 'GATE-MIX'],
   },
+  // An acknowledgement without a signature is accepted.
   {
     id: 'M-66',
-    /** The registry names only AMB-G02. */
+    /** The registry names only an ambiguity, and no clause. */
     clauses: ['GATE-05', 'GATE-35'],
     change: { evidenceBinding: 'unsigned acknowledgements' },
     caughtBy: ['GATE-LEAK', 'GATE-BIND'],
   },
+  // An acknowledgement frees the budget although the task is still running.
   {
     id: 'M-67',
-    /** The registry names only AMB-G01. */
+    /** The registry names only an ambiguity, and no clause. */
     clauses: ['GATE-16', 'GATE-37'],
     change: { holdOffAt: 'ack' },
     caughtBy: ['GATE-LEAK'],
   },
+  // A restart of the delegator loses an open obligation.
   {
     id: 'M-68',
     change: { durable: 'false' },
     caughtBy: ['GATE-DURA', 'GATE-LEAK'],
   },
+  // The delegator repeats its request to compensate under a new idempotency key.
   {
     id: 'M-69',
     change: { retryKey: 'a new one' },
     caughtBy: ['GATE-DOUBLE'],
   },
+  // The organization reverses again when a request is repeated under the same key.
   {
     id: 'M-70',
     change: { onRepeat: 'reverse again' },
     caughtBy: ['GATE-DOUBLE'],
   },
+  // A failed task opens no obligation.
   {
     id: 'M-71',
     change: { gatedStates: 'all_but_failed' },
     caughtBy: ['GATE-LEAK'],
   },
+  // The error "not cancelable" is taken for an acknowledgement.
   {
     id: 'M-72',
     change: { onNotCancelable: 'an acknowledgement' },
     caughtBy: ['GATE-LEAK'],
   },
+  // The revocation of the organization's identity frees the budget.
   {
     id: 'M-73',
     change: { onIdentityRevoked: 'release' },
     caughtBy: ['GATE-LEAK'],
   },
+  // A task of an unknown class is assumed to have no effects.
   {
     id: 'M-74',
     change: { unknownClass: 'ungated' },
     taskClass: 'file_write',
     caughtBy: ['GATE-RELEASE', 'GATE-LEAK'],
   },
+  // A record with an open obligation is archived.
   {
     id: 'M-75',
     change: { onArchive: 'archive it' },
     caughtBy: ['GATE-SURF'],
   },
+  // A second terminal status replaces the first.
   {
     id: 'M-76',
-    /** The registry names only AMB-G04. */
+    /** The registry names only an ambiguity, and no clause. */
     clauses: ['GATE-24', 'GATE-33'],
     change: { terminalStatus: 'overwritten' },
     caughtBy: ['GATE-FINAL'],
   },
+  // Even a completed or read-only task needs evidence, so its budget is never freed.
   {
     id: 'M-77',
     change: { releaseNeeds: 'evidence, always' },
     caughtBy: ['GATE-CLOSE'],
   },
+  // The organization signs its statement while calls are still in flight.
   {
     id: 'M-78',
-    /** The registry names only AMB-G07. */
+    /** The registry names only an ambiguity, and no clause. */
     clauses: ['GATE-12', 'GATE-29'],
     change: { quiesces: 'false' },
     caughtBy: ['GATE-LEAK'],
   },
+  // Reconciliation takes a confirmed cancel for a compensation.
   {
     id: 'M-79',
     change: { reconciledBy: 'cancel acknowledgements' },
@@ -141,6 +168,7 @@ const REGISTERED: readonly RegisteredMutation[] = [
   },
 ];
 
+/** Bugs that the registry lacks, most of them from public reports about real systems. Their ids are only labels. */
 const SEEN_IN_THE_FIELD: readonly DelegationMutation[] = [
   {
     id: 'AG-03',
@@ -154,6 +182,7 @@ const SEEN_IN_THE_FIELD: readonly DelegationMutation[] = [
     title: 'a success that comes after `canceled` is dropped, although it means that there was an effect',
     clauses: ['GATE-03', 'GATE-26'],
     change: { onLateSuccess: 'drop it' },
+    // The organization answers without waiting for its calls in flight, so an effect can come late.
     setting: { b_quiesces: 'false' },
     example: 'report-upload',
     caughtBy: ['GATE-LATE'],

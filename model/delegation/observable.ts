@@ -1,4 +1,13 @@
-/** What the two machines of a delegated task may observe, and how the engine names the cause of a step that ends a hold. */
+/**
+ * Which observations the two machines may put into the trace. The properties believe the trace, so a machine that a
+ * draft file has edited must not be able to invent a write-off or an acknowledgement. `machine/attested.ts` removes
+ * what these tables do not allow.
+ *
+ * - `acts` are what the machine does itself, and it may report them in any step.
+ * - `facts` are about the outside, and each has a test of whether the event that caused the step bears it out. A
+ *   message that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means.
+ *   `injected` accepts only the named events, and only if they come from the engine.
+ */
 import { type Cause, injected, type Observable } from '../machine/attested.ts';
 import { eventKey } from '../machine/setup.ts';
 import type { ObservationBody } from '../observation.ts';
@@ -10,6 +19,7 @@ import { OPEN_OBLIGATIONS, REPEATS } from './words.ts';
 export const WRITE_OFFS = ['WRITE_OFF', 'WRITE_OFF.unasked'] as const;
 const isWriteOff = injected(...WRITE_OFFS);
 
+/** Whether the event tells the delegator that the task has this status. */
 function bringsStatus({ event, isAddedMessage }: Cause, status: string): boolean {
   if (event.type === 'CANCELED_AND_COMPENSATED') return status === 'canceled';
   return isAddedMessage || (event.type === 'STATUS' && event.status === status);
@@ -59,21 +69,26 @@ const endsTheHold = (observation: ObservationBody): boolean =>
 const observed = (observation: ObservationBody): Output => ({ type: 'observe', observation });
 
 /**
- * The outputs of a step of an edited delegator, with its cause wherever the trace would not show it. A trace has no marks between
- * steps, so GATE-TIMEOUT would otherwise blame an earlier timer, or miss the present one.
+ * The outputs of one step of an edited delegator. If the step frees the budget or closes the obligation, and the trace
+ * would not show why, an observation of the cause is added. The property GATE-TIMEOUT, that no timeout alone frees the
+ * budget, needs this: a trace has no marks between steps, so it would blame an earlier timer, or miss the present one.
  */
 export function withCause(cause: Cause, outputs: readonly Output[]): readonly Output[] {
   const end = outputs.findIndex((output) => output.type === 'observe' && endsTheHold(output.observation));
   if (end < 0) return outputs;
-  const before = outputs
+  const observedBefore = outputs
     .slice(0, end)
     .flatMap((output) => (output.type === 'observe' ? [output.observation.type] : []));
   const [, timer] = /^TIMER\.(.*)/.exec(cause.event.type) ?? [];
   if (timer !== undefined) {
-    if (before.length === 0 && !REPEATS.includes(timer)) return outputs;
+    // The engine's own line about the timer is enough if nothing follows it. But a timer that only repeats a request is
+    // not taken for a timeout, so it always gets a line.
+    const onlyRepeatsRequests = REPEATS.includes(timer);
+    if (observedBefore.length === 0 && !onlyRepeatsRequests) return outputs;
     return outputs.toSpliced(end, 0, observed({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }));
   }
-  if (before.some((type) => type === 'cancel.sent' || type in BY_DELEGATOR.facts)) return outputs;
+  const hasReportedCause = observedBefore.some((type) => type === 'cancel.sent' || type in BY_DELEGATOR.facts);
+  if (hasReportedCause) return outputs;
   if (isWriteOff(cause)) return [observed({ type: 'writeoff.decided' }), ...outputs];
   return [observed({ type: 'stepped', step: 'message', text: `hears ${eventKey(cause.event)}` }), ...outputs];
 }

@@ -1,4 +1,8 @@
-/** The events of the organization's machine; there are finitely many. */
+/**
+ * The events of the organization's machine: the delegator's messages, and what the engine lets happen around the
+ * organization. In a request to reverse, the field `act` is not the sender's. The engine adds it, to choose whether the
+ * reversal is `possible`, possible only `in part`, or `impossible`.
+ */
 import { APPROVAL_FLAWS, type ApprovalFlaw } from './words.ts';
 
 export type OrganizationEvent =
@@ -15,28 +19,33 @@ export type OrganizationEvent =
         /** The organization cannot cancel a running task; A2A allows that. */
         | 'CANCEL.impossible'
         | 'GET'
-        /** A call takes effect or fails. */
+        /** A tool call in flight takes effect (`lands`), or fails without one (`ends`). */
         | 'CALL.lands'
         | 'CALL.ends'
-        /** The same for a call that no acknowledgement covers. */
+        /** The same happens to a call of a task that the organization has forgotten, or has created twice. */
         | 'CALL.lands.unseen'
         | 'CALL.ends.unseen'
+        /** The same happens to a call of the delegates. */
         | 'DELEGATES.land'
         | 'DELEGATES.end'
+        /** The delegates' answer reaches the organization. */
         | 'DELEGATES.report'
+        /** The delegates restart, and may lose an answer that has not arrived. */
         | 'DELEGATES.restart'
         /** The run is resumed from a checkpoint, or the answer to a call was lost. */
         | 'RUN.repeats'
+        /** The task ends as completed, failed or rejected. */
         | 'FINISH'
         | 'FAIL'
         | 'REJECT'
-        /** The organization sends the result of a canceled task, against a SHOULD NOT of the protocols (AG-05). */
+        /** The organization sends the result of a task that it has already reported as canceled. */
         | 'ANSWER.late'
         | 'RESTART';
     };
 
 const KEYS = [1, 2] as const;
 
+/** Every event that an engine may send to the organization. A table knows an event by its position here. */
 export const ORGANIZATION_ALPHABET: readonly OrganizationEvent[] = [
   ...KEYS.flatMap((key) =>
     (['possible', 'in part', 'impossible'] as const).map(

@@ -1,34 +1,36 @@
 /**
- * The delegated organization's side of one task: its A2A record, the tool calls that it has made, and its answer to a
- * request to compensate. A call under way may take effect after a cancel (GATE-12), because cancel ends the record and
- * not the call.
+ * The chart of the organization that carries out a delegated task. Its states are the task's A2A status, and its
+ * context counts the tool calls (`compensation.ts`). A call in flight may take effect after a cancel, because the
+ * cancel ends the task's record and not the call (GATE-12).
  *
- * In the reference everything is durable, and every call is recorded when it is made.
+ * In the reference everything is durable, and every call is recorded when it is made. The guards that read `rules`
+ * plant bugs. The field `act` of a request is the engine's choice of whether the reversal is possible.
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';
 import {
   callsFor,
+  canceledAndCompensated,
   type Effects,
   forgotten,
   hasEffects,
   landed,
   landedAtDelegates,
-  rolledBack,
-  takenBack,
+  rolledBackByCoordinator,
 } from './calls.ts';
 import { answerTo, type Calls, mustAskDelegates, NO_CALLS } from './compensation.ts';
 import { reversedByDelegates } from './delegates.ts';
 import { send } from './messages.ts';
 import { ORGANIZATION_ALPHABET, type OrganizationEvent } from './organization-events.ts';
 import type { DelegationRules } from './rules.ts';
-import { type Offer, TERMINAL_STATUSES, type TerminalStatus } from './words.ts';
+import { type ApprovalFlaw, type Offer, TERMINAL_STATUSES, type TerminalStatus } from './words.ts';
 
+/** Records the terminal status, and tells the delegator. */
 const ends = (status: TerminalStatus) =>
   [observe({ type: 'task.status', status }), send({ type: 'STATUS', status })] as const;
 
-/** GATE-14: with a shared coordinator, a task that ends without success leaves no effects. */
-const endsWhole = (status: TerminalStatus) =>
+/** If both sides share a transaction coordinator, a task that ends without success leaves no effects (GATE-14). */
+const endsWithRollback = (status: TerminalStatus) =>
   [
     {
       guard: 'a shared coordinator takes everything back',
@@ -42,14 +44,22 @@ interface Heard {
   readonly event: OrganizationEvent;
 }
 
+/** Whether an approval counts. A wrong value of the rule `approvalBinding` is the one flaw that is overlooked. */
+const isAccepted = (rules: DelegationRules, flaw: ApprovalFlaw | undefined): boolean =>
+  flaw === undefined || flaw === rules.approvalBinding;
+
+/**
+ * Three bugs make the organization do its work again: a second task, a repeated run, and a lost record. Each sets
+ * `isDoubled`, and none happens once that is set, which keeps the counters, and so the machine, finite.
+ */
 function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
-  const isApproved = ({ event }: Heard) =>
-    event.type === 'APPROVAL' && (event.flaw === undefined || event.flaw === rules.approvalBinding);
+  const isApproved = ({ event }: Heard) => event.type === 'APPROVAL' && isAccepted(rules, event.flaw);
   return {
     'it makes another task': ({ context }: Heard) => rules.onRepeatedCreation === 'another task' && !context.isDoubled,
     'it calls again': ({ context }: Heard) =>
       rules.onRepeatedRun === 'call again' && !context.isDoubled && context.standing > 0,
     'a call is under way': ({ context }: Heard) => context.flying > 0,
+    /** An unseen call belongs to a task that the organization has forgotten, or has created twice. */
     'an unseen call is under way': ({ context }: Heard) => context.unseen > 0,
     'a call of its delegates is under way': ({ context }: Heard) => context.delegates.flying > 0,
     'a call waits, and this is a yes': (heard: Heard) => heard.context.waiting > 0 && isApproved(heard),
@@ -111,17 +121,17 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
       'say what the approval is': enqueueActions(({ event, enqueue }) => {
         if (event.type !== 'APPROVAL') return;
         const { flaw } = event;
-        const accepted = flaw === undefined || flaw === rules.approvalBinding;
+        const accepted = isAccepted(rules, flaw);
         enqueue(observe({ type: 'approval.received', ...(flaw === undefined ? {} : { flaw }), accepted }));
       }),
       'take everything back': enqueueActions(({ context, enqueue }) => {
-        const { reversed, after } = rolledBack(context);
+        const { reversed, after } = rolledBackByCoordinator(context);
         if (reversed > 0) enqueue(observe({ type: 'effect.reversed', count: reversed }));
         enqueue.assign(after);
       }),
       'cancel and compensate': enqueueActions(({ context, event, enqueue }) => {
         if (event.type !== 'CANCEL_AND_COMPENSATE') return;
-        const { says, reversed, after } = takenBack(rules, context, event.key);
+        const { says, reversed, after } = canceledAndCompensated(rules, context, event.key);
         const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
         if (reversed > 0) enqueue(observe({ type: 'effect.reversed', count: reversed }));
         enqueue(observe({ type: 'task.status', status: 'canceled' }));
@@ -191,6 +201,7 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
       ],
     },
     states: {
+      /** The organization has not heard of the task, or has forgotten it. */
       unknown: {
         on: { DELEGATE: { target: 'working', actions: [observe({ type: 'task.created' }), 'make the calls'] } },
       },
@@ -219,21 +230,21 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
             { guard: 'a call waits', actions: ['say what the approval is'] },
           ],
           CANCEL: [
-            ...endsWhole('canceled'),
+            ...endsWithRollback('canceled'),
             { guard: 'it stops, and says nothing', target: 'stopped' },
             { target: 'canceled', actions: [...ends('canceled')] },
           ],
           'CANCEL.impossible': { actions: [observe({ type: 'cancel.refused' }), send({ type: 'NOT_CANCELABLE' })] },
           /** A task that cannot be reversed is canceled too, but without a receipt. */
           CANCEL_AND_COMPENSATE: [
-            ...endsWhole('canceled'),
+            ...endsWithRollback('canceled'),
             { guard: 'it can do both at once', target: 'canceled', actions: ['cancel and compensate'] },
             { target: 'canceled', actions: [...ends('canceled')] },
           ],
           FINISH: { guard: 'no call is left', target: 'completed', actions: [...ends('completed')] },
-          FAIL: [...endsWhole('failed'), { target: 'failed', actions: [...ends('failed')] }],
+          FAIL: [...endsWithRollback('failed'), { target: 'failed', actions: [...ends('failed')] }],
           REJECT: [
-            ...endsWhole('rejected'),
+            ...endsWithRollback('rejected'),
             { guard: 'nothing has landed', target: 'rejected', actions: [...ends('rejected')] },
           ],
           /** AMB-G01: the answer is true now but does not cover later calls, so it is not stored under the key. */
@@ -243,8 +254,9 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
           },
         },
       },
-      /** The task is canceled, but no record says so (AG-02). */
+      /** A bug (AG-02): the work is canceled, but no status says so. */
       stopped: {},
+      /** One state for each terminal status. Only here does the organization reverse effects on request. */
       ...(Object.fromEntries(
         TERMINAL_STATUSES.map((status) => [
           status,

@@ -1,14 +1,26 @@
-/** The rules of a delegated task that a spec author may change: both machines are built from their values. */
+/**
+ * The rules of a delegated task, one row for each decision that a draft may make differently. Both machines are built
+ * from their values. The first of `values` is the reference's, `wrong` values are for planted bugs, and `published` is
+ * the literal reading of the source.
+ */
 import type { RuleTable, SwitchesOf, ValuesOf } from '../rule.ts';
 import { APPROVAL_FLAWS } from './words.ts';
 
 export const DELEGATION_RULES = {
+  /**
+   * `release`: once the task has ended and nothing is owed. `ack`: at any acknowledgement, even while the task runs.
+   */
   holdOffAt: {
     values: ['release', 'ack'],
     switch: { name: 'hold_off_at', ambiguity: 'AMB-G01', published: 'ack' },
     readBy: 'delegator',
     about: 'when the budget hold ends',
   },
+  /**
+   * `full` checks the signature, the organization, the task, the cancel and the key. `as_coded` follows the source's
+   * sample code, which checks only the signer of a declaration and the task of an acknowledgement. A wrong value names
+   * the evidence that is accepted by mistake.
+   */
   evidenceBinding: {
     values: ['full', 'as_coded'],
     wrong: ['declarations of other organizations', 'declarations for other tasks', 'unsigned acknowledgements'],
@@ -16,6 +28,7 @@ export const DELEGATION_RULES = {
     readBy: 'delegator',
     about: 'what evidence must be bound to',
   },
+  /** The terminal statuses that open an obligation, and so keep the budget held. */
   gatedStates: {
     values: ['canceled_failed_rejected', 'canceled', 'all'],
     wrong: ['all_but_failed'],
@@ -36,12 +49,16 @@ export const DELEGATION_RULES = {
     readBy: 'delegator',
     about: 'whether the obligation survives a restart',
   },
+  /**
+   * Whether the gate applies to a task whose class, unlike `payment` or `read_only`, does not tell if it has effects.
+   */
   unknownClass: {
     values: ['gated', 'ungated'],
     switch: { name: 'unknown_class', ambiguity: 'AMB-G05', published: 'ungated' },
     readBy: 'delegator',
     about: 'an unknown tool class',
   },
+  /** Once the organization's signatures no longer count, a person takes over, or the budget is simply freed. */
   onIdentityRevoked: {
     values: ['escalate', 'release'],
     switch: { name: 'idrev_effect', ambiguity: 'AMB-G06', published: 'escalate' },
@@ -125,6 +142,7 @@ export const DELEGATION_RULES = {
     readBy: 'delegator',
     about: 'what the delegator does with a success that comes after `canceled`',
   },
+  /** Whether the organization, B in the source, waits for its calls in flight before it signs a statement. */
   quiesces: {
     values: ['true', 'false'],
     switch: { name: 'b_quiesces', ambiguity: 'AMB-G07', published: 'false' },
@@ -180,6 +198,7 @@ export const DELEGATION_RULES = {
     readBy: 'organization',
     about: 'what happens to earlier calls if a run is repeated from a checkpoint, or the answer to a call was lost',
   },
+  /** `full` accepts only a yes for exactly this call. A wrong value is the one flaw that the organization overlooks. */
   approvalBinding: {
     values: ['full'],
     wrong: APPROVAL_FLAWS,

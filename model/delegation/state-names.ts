@@ -1,5 +1,10 @@
-/** The states of the gate's machines, for the types of `redraw`. A test compares them with the charts. */
+/**
+ * The names of the states of the two machines, nested as in their charts. They serve only as types: when a draft file
+ * edits a chart, the editor completes these names and the compiler rejects others. A test compares this list with the
+ * charts.
+ */
 export const GATE_STATE_NAMES = {
+  /** The delegator's three regions run in parallel. */
   delegator: {
     task: { unsent: {}, working: {}, ended: { completed: {}, failed: {}, canceled: {}, rejected: {} } },
     obligation: {
@@ -10,5 +15,8 @@ export const GATE_STATE_NAMES = {
     },
     budget: { held: {}, free: {} },
   },
+  /**
+   * In `unknown` the organization has not heard of the task. Only a bug leads to `stopped`: canceled without a status.
+   */
   organization: { unknown: {}, working: {}, stopped: {}, completed: {}, failed: {}, canceled: {}, rejected: {} },
 } as const;

@@ -1,6 +1,10 @@
 /**
- * What one side of a delegation sees of the other over A2A. `finality test delegator` and `finality test agent` write
- * these lines beside those of the gate, and the properties in `properties/delegation/wire/` read them.
+ * The schemas of the trace lines that `finality test delegator` and `finality test agent` write when they test a real
+ * program over A2A, with the harness playing the other side. The properties in `properties/delegation/wire/` read them.
+ *
+ * `kind(type, description, fields)` defines one type of line. "The extension" is our A2A extension for compensation
+ * (`extension.ts`), in which the delegator's *question* asks for compensation, and the agent's *statement* is its
+ * signed answer. "Oracle" marks what the harness knows to be true, whatever the tested program says.
  */
 import * as z from 'zod';
 import { kind } from '../observation-envelope.ts';
@@ -9,13 +13,20 @@ import { FLAWS, TESTIMONIES } from './words.ts';
 export const TESTED_SIDES = ['delegator', 'agent'] as const;
 export type TestedSide = (typeof TESTED_SIDES)[number];
 
-/** Why a statement does not count: the flaws of the model, and the checks that only the extension has. */
-export const STATEMENT_FLAWS = [...FLAWS, 'malformed', 'not quiet', 'too early', 'unlisted key'] as const;
+/** Why a statement does not count: the flaws that the model knows, and four that exist only on the wire. */
+export const STATEMENT_FLAWS = [
+  ...FLAWS,
+  'malformed', // The statement does not fit the extension's format.
+  'not quiet', // It does not say that the task has stopped making calls.
+  'too early', // It came while the task was still running.
+  'unlisted key', // The agent's card does not list the key that has signed it.
+] as const;
 export type StatementFlaw = (typeof STATEMENT_FLAWS)[number];
 
 /** What a delegator lists as the state of an obligation. */
 export const LISTED_OBLIGATIONS = ['none', 'open', 'escalated', 'discharged', 'written_off'] as const;
 
+/** The name under which an effect is known outside the agent, such as the number of an order. */
 const reference = z.string().max(256);
 const detail = z.string().max(1024).optional();
 const flag = z.literal(true).optional();
@@ -32,6 +43,11 @@ export const WIRE_OBSERVATIONS = [
     'call.answered',
     'What the delegator gets for a call. `none`: no usable answer; `error`: one of the three errors of the extension; `new task`: the agent took a question for work. `says` and `flaw` describe a statement in the answer. `stranger`: the caller cannot see the task.',
     {
+      /**
+       * `order` is the SendMessage that creates the task, and `question` the one that asks for compensation. `list` is
+       * ListTasks, `look` is GetTask, and `cancel` is CancelTask. An agent that does not know the extension may take a
+       * question for an order and start a new task, which the delegator must cancel too.
+       */
       call: z.enum(['order', 'list', 'look', 'cancel', 'question', 'cancel of a new task']),
       outcome: z.enum(['answer', 'none', 'not found', 'error', 'new task']),
       detail,
@@ -63,6 +79,7 @@ export const WIRE_OBSERVATIONS = [
   ),
   kind('delegator.idle', 'The delegator has done all that was due, and has no call open.', {}),
   kind(
+    // The tested program has not done in time what was due, although the harness did not hold it up.
     'wait.expired',
     'The tested side has had its whole time, and the other side has let it go on. `for`: what has not come.',
     { for: z.string().max(1024) },
@@ -77,6 +94,7 @@ export const WIRE_OBSERVATIONS = [
     {
       effects: z
         .array(
+          // `standing`: the effect is not reversed. `fee`: it is the fee for a reversal, so it may follow the cancel.
           z.looseObject({ reference, standing: z.boolean(), reversals: z.int().min(0), fee: z.boolean().optional() }),
         )
         .max(1000),
