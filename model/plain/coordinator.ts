@@ -1,6 +1,10 @@
 /**
- * Head and legs as one machine. Its states are the head's, and its context holds the state of each leg. It does by itself
- * what the engines do between them: it gives the head's orders to the legs, and raises the folds that hold.
+ * Joins the coordinator's head and its legs in one XState machine. Its states are the head's, and its context holds the
+ * state of each leg. It does by itself what the harness otherwise does between them:
+ *
+ * - An order of the head, such as `DRIVE.COMMIT`, and a message of a child go to the legs that they concern.
+ * - After each transition, the folds are tried in their order. The first whose condition on the legs holds is raised as
+ *   an event. If the head takes it, that is a transition, and the search begins anew. If not, the next fold is tried.
  */
 import {
   type AnyStateMachine,
@@ -24,6 +28,7 @@ export interface CoordinatorInput {
 
 export interface Leg {
   readonly child: string;
+  /** `preparing` is the group of the required children, all of which are asked to prepare. */
   readonly group: 'preparing' | 'optional';
   readonly value: StateValue;
   readonly context: MachineContext;
@@ -32,8 +37,10 @@ export interface Leg {
 /** The types of the messages that a child sends. */
 export const FROM_CHILD = ['VOTE', 'PREPARE_FAILED', 'REPORT', 'COMPENSATION'] as const;
 
+/** The name of the action that begins the search for a fold. */
 const LOOK = 'look at the legs';
 
+/** One leg for each child, in its initial state. */
 function legsOf(leg: AnyStateMachine, input: CoordinatorInput | undefined): readonly Leg[] {
   const { children = [], optional = [] } = input ?? {};
   const all = [...children, ...optional];
@@ -59,10 +66,13 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
   for (const [state] of statesIn(chart))
     for (const event of Object.keys(state.on ?? {}))
       for (const { actions } of branchesOf(state, event)) actions.push(LOOK);
-  /** A fold that no state takes ends here, and the next one is tried. */
+  // The wildcard catches a fold that the head's current state does not handle, and `FOLD.first`, which is no fold.
   chart.on = { ...chart.on, 'FOLD.*': { actions: 'raise the next fold' } };
 
-  /** `choose` says which legs get which event. */
+  /**
+   * An action that steps some legs, and emits their outputs with the name of their child. `choose` returns the legs,
+   * and the event that they get.
+   */
   const toLegs = (
     choose: (legs: readonly Leg[], event: EventObject, order: string) => readonly [readonly Leg[], EventObject],
   ) =>
@@ -91,12 +101,16 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
         throw new RangeError(`${event.type} comes from "${child}", which is no child of this composite`);
       return [own, legEvent(message)];
     }),
-    /** The entry actions of the next state may still give orders, so the legs are looked at in a step of its own. */
+    /**
+     * The entry actions of the next state may still give orders. So this only raises an event, which XState handles
+     * after them.
+     */
     [LOOK]: enqueueActions(({ enqueue }) => enqueue.raise({ type: 'FOLD.first' })),
     'raise the next fold': enqueueActions(({ context, event, enqueue }) => {
       const tagsIn = (group: Leg['group']) =>
         (context.legs as readonly Leg[]).filter((each) => each.group === group).map((each) => snapshotOf(each).tags);
       const tags = { preparing: tagsIn('preparing'), optional: tagsIn('optional') };
+      // For `FOLD.first` this index is -1, so the search begins with the first fold.
       const tried = folds.findIndex((fold) => eventKey(fold.event) === eventKey(event));
       const next = folds.slice(tried + 1).find((fold) => foldHolds(fold, tags));
       if (next !== undefined) enqueue.raise(next.event);

@@ -1,6 +1,7 @@
 /**
- * `composite-finality/machines`: the reference's machines as plain XState machines, without the branches of other readings
- * and of mutations. They emit their outputs (docs/explanation/drafts.md).
+ * The entry `composite-finality/machines`: the machines of the reference protocol as plain XState machines, without the
+ * branches of other readings and of planted bugs. They emit their outputs as XState events, for the user's program to
+ * carry out (docs/explanation/drafts.md).
  */
 
 import {
@@ -32,21 +33,26 @@ import { type CoordinatorInput, FROM_CHILD, wholeCoordinator } from './coordinat
 
 export type { ChildEvent, CoordinatorInput, DelegatorEvent as GateEvent, LogEvent };
 
-type Of<Type extends Output['type']> = Extract<Output, { readonly type: Type }>;
+type OutputOf<Type extends Output['type']> = Extract<Output, { readonly type: Type }>;
 type Sends<Sent> = { readonly type: 'send'; readonly message: Sent };
 type FromChild = Extract<Message, { readonly type: (typeof FROM_CHILD)[number] }>;
 
+/**
+ * What a program sends to the coordinator. The machine raises the folds (`FOLD.*`) by itself, and the lies (`ROGUE.*`)
+ * exist only in the harness.
+ */
 export type CoordinatorEvent =
   | Exclude<HeadEvent, { readonly type: `${'FOLD' | 'ROGUE'}.${string}` }>
   | (FromChild & { readonly child: string });
 export type CoordinatorOutput =
   | (Sends<Exclude<Message, FromChild | { readonly type: 'OPERATOR' }>> & { readonly child: string })
-  | (Of<'observe'> & { readonly child?: string })
-  | Of<'call' | 'arm' | 'disarm'>;
-export type ChildOutput = Sends<FromChild> | Of<'call' | 'arm' | 'disarm' | 'observe'>;
-export type LogOutput = Of<'answer' | 'observe'>;
-export type GateOutput = Sends<DelegationMessage> | Of<'arm' | 'disarm' | 'observe'>;
+  | (OutputOf<'observe'> & { readonly child?: string })
+  | OutputOf<'call' | 'arm' | 'disarm'>;
+export type ChildOutput = Sends<FromChild> | OutputOf<'call' | 'arm' | 'disarm' | 'observe'>;
+export type LogOutput = OutputOf<'answer' | 'observe'>;
+export type GateOutput = Sends<DelegationMessage> | OutputOf<'arm' | 'disarm' | 'observe'>;
 
+/** XState's type of a machine, of which only the events, the emitted outputs and the input are specified. */
 type Plain<
   Event extends { readonly type: string },
   Emitted extends { readonly type: string },
@@ -68,7 +74,10 @@ type Plain<
   StateSchema
 >;
 
-/** Orders stay inside the coordinator. */
+/**
+ * The machine with actions that emit its outputs. `tell` is not emitted, since it only goes from the coordinator's head
+ * to its legs.
+ */
 function emitting<Machine extends AnyStateMachine>(machine: AnyStateMachine): Machine {
   const emitted = OUTPUT_TYPES.filter((type) => type !== 'tell');
   const actions = emitted.map((type) => [type, emit((_, params) => ({ type, ...Object(params) }))]);
@@ -80,13 +89,16 @@ export const coordinator: Plain<CoordinatorEvent, CoordinatorOutput, Coordinator
   wholeCoordinator(referenceHead(), referenceLeg(), foldsOf(REFERENCE.rules)),
 );
 
-/** One child act at a sink. */
+/** The participant that carries out one act of a composite. */
 export const child: Plain<ChildEvent, ChildOutput> = emitting(referenceChild());
 
 /** The register of one composite in the decision log. */
 export const log: Plain<LogEvent, LogOutput> = emitting(referenceLog());
 
-/** The delegator's record of one task that can have effects. */
+/**
+ * The delegator's record of one task that can have effects. `ANY_TASK` is such a task, and `termsOf` says what opens
+ * and what settles the duty to compensate it.
+ */
 export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegator(termsOf(ANY_TASK)));
 
 const handledBy = <Event extends { readonly type: string }>(

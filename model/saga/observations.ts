@@ -1,7 +1,9 @@
 /**
- * Observations of a saga (the journal of an agent workflow). `composite` names the saga, `child` the step. The
- * orchestrator has the role `coordinator`; the party that carries out a step has the role `child`. Forward calls and
- * their inverses have matching observations.
+ * The schemas of the lines in a saga's trace. `kind(type, description, fields)` defines one type of line. A description
+ * that begins with "Oracle" is of a line that tells what really happened, which the orchestrator may not know.
+ *
+ * All traces share their common fields, which are named for atomic commit: here `composite` holds the id of the saga,
+ * and `child` the step. The orchestrator has the role `coordinator`, and a step's provider the role `child`.
  */
 import * as z from 'zod';
 import { id, kind } from '../observation-envelope.ts';
@@ -11,9 +13,10 @@ export const SAGA_ENDS = ['success', 'compensated', 'partially_resolved', 'escal
 export type SagaEnd = (typeof SAGA_ENDS)[number];
 
 /**
- * What others must show before a saga may leave an effect behind, beside what it reads itself (AMB-X02). `contained`: the
- * step is a composite, and compensation acts have taken effect that cover whatever it has posted (CEF-THM-18).
- * `discharged`: the step is a task of another organization, which has acknowledged the compensation (GATE-30).
+ * The proof from others that a step is reversed, which some steps need besides the orchestrator's own status query
+ * (AMB-X02). `contained`: the step is an atomic commit across several services, and each effect that it has made is
+ * compensated (CEF-THM-18). `discharged`: the step is a task of another organization, which has acknowledged the
+ * compensation (GATE-30).
  */
 export const CLOSURES = ['contained', 'discharged'] as const;
 export type Closure = (typeof CLOSURES)[number];
@@ -26,11 +29,16 @@ export const isBounce = (line: {
 }): boolean => line.type === 'inverse.answered' && line.outcome === 'failed' && line.bounced === true;
 
 /**
- * Answers that settle nothing. `error`: 500, 502 or 504, before or after the effect. `busy`: an earlier call under the key
- * is still running. `throttled`: 429; this call was not carried out, which says nothing about earlier ones.
+ * Answers that leave open whether a step has taken effect. `error`: the HTTP status 408, 500, 502 or 504, before or
+ * after the effect. `busy`: an earlier call under the key is still running. `throttled`: the status 429; this call was
+ * not carried out, which says nothing about earlier ones.
  */
 export const OPEN_OUTCOMES = ['error', 'busy', 'throttled'] as const;
 export type OpenOutcome = (typeof OPEN_OUTCOMES)[number];
+
+const TOO_MANY_REQUESTS = 429;
+/** Timeouts and server errors, which may come before or after the effect. */
+const INDEFINITE_STATUSES: readonly number[] = [408, 500, 502, 504];
 
 /** What an answer means. A recorder may write `failed` for every status but 2xx, so the status takes precedence. */
 export function outcomeOf<Outcome extends string>(answer: {
@@ -39,10 +47,11 @@ export function outcomeOf<Outcome extends string>(answer: {
 }): Outcome | OpenOutcome {
   const { outcome, httpStatus = 0 } = answer;
   if (outcome !== 'failed') return outcome;
-  if (httpStatus === 429) return 'throttled';
-  return httpStatus === 500 || httpStatus === 502 || httpStatus === 504 || httpStatus === 408 ? 'error' : outcome;
+  if (httpStatus === TOO_MANY_REQUESTS) return 'throttled';
+  return INDEFINITE_STATUSES.includes(httpStatus) ? 'error' : outcome;
 }
 
+/** The fields that the answers to a step and to an inverse share. */
 const answer = {
   httpStatus: z.int().min(100).max(599).optional(),
   retryAfterMs: z.int().min(0).optional(),
@@ -60,7 +69,9 @@ export const SAGA_OBSERVATIONS = [
           z.looseObject({
             step: id,
             after: z.array(id).max(256).optional(),
+            /** The proofs from others that the reversal of this step needs. */
             closures: z.array(closure).max(2).optional(),
+            /** The person who has approved the step. */
             approvedBy: id.optional(),
             conditional: z.boolean().optional(),
             provider: id.optional(),
@@ -69,10 +80,12 @@ export const SAGA_OBSERVATIONS = [
         )
         .max(256),
       version: id.optional(),
+      /** What must not be true at the end: all steps in `stands` have their effect, and none in `without` has. */
       invariants: z
         .array(z.strictObject({ stands: z.array(id).min(1).max(16), without: z.array(id).max(16) }))
         .max(64)
         .optional(),
+      /** Whoever has approved a step may decide neither about its inverse nor about what remains of it. */
       separatesDuties: z.boolean().optional(),
     },
   ),

@@ -1,31 +1,46 @@
-/** The rules of a saga that a spec author may change: the machines are built from their values. */
+/**
+ * The rules of a saga, one row for each decision that a draft may make differently. The machines are built from their
+ * values. The first of `values` is the reference's, `wrong` values are for planted bugs, and `published` is the literal
+ * reading of the source.
+ */
 import type { RuleTable, SwitchesOf, ValuesOf } from '../rule.ts';
 
 export const SAGA_RULES = {
+  /** Whether a call without an answer may be repeated under its key, in place of a query for its status. */
   sameKeyRetry: {
     values: ['true', 'false'],
     switch: { name: 'idem_retry_resolves', ambiguity: 'AMB-S01', published: 'true' },
     readBy: 'orchestrator',
     about: 'same-key retry as resolution',
   },
+  /**
+   * A status query answers "not found". Under `fenced`, that proves that the step has no effect only if the provider
+   * refuses the request from then on. Under `plain` it always does, although the request may still be on its way.
+   */
   negativeStatus: {
     values: ['fenced', 'plain'],
     switch: { name: 'negative_status', ambiguity: 'AMB-S02', published: 'plain' },
     readBy: 'orchestrator',
     about: 'when "not found" is final',
   },
+  /** Whether the journal records the intent before a call, or only the result after it. */
   journalOrder: {
     values: ['intent_first', 'after'],
     switch: { name: 'journal_order', ambiguity: 'AMB-S03', published: 'intent_first' },
     readBy: 'orchestrator',
     about: 'journal against effect',
   },
+  /** How a saga ends once its owner has accepted an effect that could not be reversed. */
   acceptanceClosesAs: {
     values: ['partially_resolved', 'compensated'],
     switch: { name: 'accept_closes_as', ambiguity: 'AMB-S04', published: 'compensated' },
     readBy: 'orchestrator',
     about: 'terminal state of an accepted rest',
   },
+  /**
+   * Whether the other inverses wait for a person after one has failed: always (`stop`), or as the workflow document
+   * says (`policy`). `go on` never waits.
+   */
   afterFailedInverse: {
     values: ['stop', 'policy'],
     wrong: ['go on'],
@@ -61,6 +76,7 @@ export const SAGA_RULES = {
     readBy: 'orchestrator',
     about: 'when a step counts as reversed',
   },
+  /** The transcript is the conversation of the language model that proposes the steps. */
   restartsFrom: {
     values: ['the journal'],
     wrong: ['the transcript'],
@@ -138,6 +154,7 @@ export const SAGA_RULES = {
     readBy: 'orchestrator',
     about: 'who permits an inverse, if the workflow separates duties',
   },
+  /** The step is an atomic commit across several services, and only some of them have made their effect. */
   effectInPart: {
     values: ['is reversed'],
     wrong: ['counts as none', 'counts as the whole'],
