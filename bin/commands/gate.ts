@@ -17,7 +17,7 @@ import {
 } from '../../reports/index.ts';
 import { placedChecksOf, splitByFolder } from '../../reports/policy/baseline.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
-import { isMeant, type Policy, withWarningLimitsOf } from '../../reports/policy/policy.ts';
+import { matchesEntry, type Policy, withWarningLimitsOf } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { STDIN } from '../../runs/files.ts';
 import { isFile } from '../../runs/fingerprints/target-files.ts';
@@ -144,7 +144,7 @@ function withOldWarningLimits(path: string, policy: Policy, records: readonly Ru
   try {
     const old = jsonFrom(path, policySchema);
     for (const entry of old.evidence.filter(({ maxWarnings }) => maxWarnings !== undefined))
-      if (!records.some((record) => isMeant(entry, record)))
+      if (!records.some((record) => matchesEntry(entry, record)))
         note(`none of these runs is one of "${entry.name}", so its maxWarnings is not kept`);
     return withWarningLimitsOf(old, policy, records);
   } catch (error) {

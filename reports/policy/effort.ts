@@ -1,17 +1,25 @@
-/** How hard a run has tried, and in what that falls short of a policy. `plan-members.ts` classifies the options. */
+/**
+ * Computes the effort of a run, which says how hard the run has tried, and compares it with the effort that a policy
+ * asks for. This is an effort:
+ *
+ *     { atLeast: { depth: 3 }, atMost: { 'limits.runMs': 5000 }, with: ['--probe'], without: ['reply-lost'] }
+ *
+ * A run is weaker if it has a lower depth or a higher limit, has no probe, or leaves out any other fault than that one.
+ */
 
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
 import { ITS_SCRIPT } from '../../properties/results/test-form.ts';
 import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
-import { SHARE } from './member-efforts.ts';
+import { SHARE_PLAYED } from './member-efforts.ts';
 import { type Members, PLAN_MEMBERS } from './plan-members.ts';
 
+/** Each member of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
 export function effortOf(record: RunRecord): Effort {
   const { kind, plan, test } = record.header;
   const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combined, {});
-  return tidy({ ...ofPlan, ...(test && { tests: [test] }) });
+  return withoutEmptyFields({ ...ofPlan, ...(test && { tests: [test] }) });
 }
 
 function effortsOfMembers(members: Members, plan: unknown, record: RunRecord): readonly Effort[] {
@@ -30,90 +38,120 @@ const combined = (a: Effort, b: Effort): Effort => ({
 });
 
 /** An empty `without` stays, because it says that no fault may be left out. */
-const tidy = ({ atLeast = {}, atMost = {}, with: means = [], without, tests }: Effort): Effort => ({
+const withoutEmptyFields = ({ atLeast = {}, atMost = {}, with: features = [], without, tests }: Effort): Effort => ({
   ...(Object.keys(atLeast).length === 0 ? {} : { atLeast }),
   ...(Object.keys(atMost).length === 0 ? {} : { atMost }),
-  ...(means.length === 0 ? {} : { with: means }),
+  ...(features.length === 0 ? {} : { with: features }),
   ...(without === undefined ? {} : { without }),
   ...(tests === undefined ? {} : { tests }),
 });
 
-const hasMeans = ({ with: means = [] }: Effort, name: string): boolean =>
-  means.includes(name) || (name === LEDGER_WITHOUT_FREE && means.includes(LEDGER));
-
-/** The most that both efforts reach. */
-export function commonEffort(a: Effort, b: Effort): Effort {
-  const shared = (side: 'atLeast' | 'atMost', pick: (x: number, y: number) => number) =>
-    Object.fromEntries(
-      Object.entries(a[side] ?? {}).flatMap(([name, value]) => {
-        const other = amountIn(b[side], name);
-        return other === undefined ? [] : [[name, pick(value, other)]];
-      }),
-    );
-  return tidy({
-    atLeast: shared('atLeast', Math.min),
-    atMost: shared('atMost', Math.max),
-    with: [...new Set([...(a.with ?? []), ...(b.with ?? [])])].filter((name) => hasMeans(a, name) && hasMeans(b, name)),
-    without: a.without && b.without && [...new Set([...a.without, ...b.without])],
-    tests: a.tests &&
-      b.tests && [...new Map([...a.tests, ...b.tests].map((each) => [JSON.stringify(each), each])).values()],
-  });
-}
+/**
+ * A feature is anything that `with` lists as switched on. One feature includes another: a ledger that reads the free,
+ * held and paid funds of an account (`LEDGER`) also meets the demand for a ledger that reads only the held and paid.
+ */
+const hasFeature = ({ with: features = [] }: Effort, name: string): boolean =>
+  features.includes(name) || (name === LEDGER_WITHOUT_FREE && features.includes(LEDGER));
 
 const amountIn = (amounts: Effort['atLeast'], name: string): number | undefined =>
   amounts !== undefined && Object.hasOwn(amounts, name) ? amounts[name] : undefined;
 
-const amountText = (value: number): string => (value === Number.MAX_SAFE_INTEGER ? 'unlimited' : String(value));
+/** The strongest effort that both efforts reach. */
+export function commonEffort(a: Effort, b: Effort): Effort {
+  const commonAmounts = (side: 'atLeast' | 'atMost', weakerOf: (x: number, y: number) => number) =>
+    Object.fromEntries(
+      Object.entries(a[side] ?? {}).flatMap(([name, value]) => {
+        const other = amountIn(b[side], name);
+        return other === undefined ? [] : [[name, weakerOf(value, other)]];
+      }),
+    );
+  const features = new Set([...(a.with ?? []), ...(b.with ?? [])]);
+  return withoutEmptyFields({
+    atLeast: commonAmounts('atLeast', Math.min),
+    atMost: commonAmounts('atMost', Math.max),
+    with: [...features].filter((name) => hasFeature(a, name) && hasFeature(b, name)),
+    without: a.without && b.without && withoutDuplicates([...a.without, ...b.without]),
+    tests: a.tests && b.tests && withoutDuplicates([...a.tests, ...b.tests]),
+  });
+}
 
-/** One sentence for each respect in which the run has tried less than the policy asks for. */
+function withoutDuplicates<Item>(items: readonly Item[]): Item[] {
+  return [...new Map(items.map((item) => [JSON.stringify(item), item] as const)).values()];
+}
+
+/** Returns one sentence for each respect in which the run has tried less (`done`) than the policy asks for. */
 export function weaknesses(asked: Effort, done: Effort): readonly string[] {
-  const known = { ...done.atLeast, ...done.atMost };
-  const isShallower = (known.depth ?? 0) < (asked.atLeast?.depth ?? 0);
-  const beyond = (side: 'atLeast' | 'atMost', words: string, isWeaker: (is: number, bound: number) => boolean) =>
-    Object.entries(asked[side] ?? {}).flatMap(([name, bound]) => {
-      const value = amountIn(known, name);
-      const demand = `must be ${words} ${amountText(bound)}`;
-      if (value !== undefined) return isWeaker(value, bound) ? [`${name} is ${amountText(value)}, and ${demand}`] : [];
-      /** The sentence about the depth says why the deeper levels are missing. */
-      if (isShallower && (name.startsWith(SHARE) || name.startsWith('samples'))) return [];
-      const meant = misspeltName(name, Object.keys(known));
-      return [`${name} ${demand}, and this run has none${meant ? ` (the nearest known name is "${meant}")` : ''}`];
-    });
-  const lacking = (asked.with ?? [])
-    .filter((name) => !hasMeans(done, name))
-    .map((name) => (name === LEDGER && hasMeans(done, LEDGER_WITHOUT_FREE) ? '`free` in its ledger' : name));
-  const mayBeLeftOut = (fault: string): boolean =>
-    asked.without === undefined || asked.without.some((each) => fault === each || fault.endsWith(`: ${each}`));
-  const leftOut = (done.without ?? []).filter((fault) => !mayBeLeftOut(fault));
+  const features = missingFeatures(asked, done);
+  const faults = wronglyOmittedFaults(asked, done);
   return [
-    ...beyond('atLeast', 'at least', (is, bound) => is < bound),
-    ...beyond('atMost', 'at most', (is, bound) => is > bound),
-    ...(lacking.length === 0 ? [] : [`it ran without ${lacking.join(', ')}`]),
-    ...(leftOut.length === 0 ? [] : [`it leaves out faults that the policy asks for: ${leftOut.join(', ')}`]),
+    ...weakerAmounts('atLeast', asked, done),
+    ...weakerAmounts('atMost', asked, done),
+    ...(features.length === 0 ? [] : [`it ran without ${features.join(', ')}`]),
+    ...(faults.length === 0 ? [] : [`it leaves out faults that the policy asks for: ${faults.join(', ')}`]),
   ];
 }
 
-/** What a later run could lower without a no. */
+function weakerAmounts(side: 'atLeast' | 'atMost', asked: Effort, done: Effort): readonly string[] {
+  const amounts = { ...done.atLeast, ...done.atMost };
+  const isShallower = (amounts.depth ?? 0) < (asked.atLeast?.depth ?? 0);
+  return Object.entries(asked[side] ?? {}).flatMap(([name, bound]) => {
+    const value = amountIn(amounts, name);
+    const demand = `must be ${side === 'atLeast' ? 'at least' : 'at most'} ${amountText(bound)}`;
+    if (value !== undefined) {
+      const isWeaker = side === 'atLeast' ? value < bound : value > bound;
+      return isWeaker ? [`${name} is ${amountText(value)}, and ${demand}`] : [];
+    }
+    /** A shallower search lacks the amounts of the greater depths, and the sentence about its depth says enough. */
+    if (isShallower && isAmountOfOneDepth(name)) return [];
+    const meant = misspeltName(name, Object.keys(amounts));
+    return [`${name} ${demand}, and this run has none${meant ? ` (the nearest known name is "${meant}")` : ''}`];
+  });
+}
+
+/** Such amounts are `percent of the planned schedules played at depth 2` and `samples at depth 3`. */
+const isAmountOfOneDepth = (name: string): boolean => name.startsWith(SHARE_PLAYED) || name.startsWith('samples');
+
+/** JSON has no infinity, so the greatest safe integer stands for it. */
+const amountText = (value: number): string => (value === Number.MAX_SAFE_INTEGER ? 'unlimited' : String(value));
+
+const missingFeatures = (asked: Effort, done: Effort): readonly string[] =>
+  (asked.with ?? [])
+    .filter((name) => !hasFeature(done, name))
+    .map((name) => (name === LEDGER && hasFeature(done, LEDGER_WITHOUT_FREE) ? '`free` in its ledger' : name));
+
+/** A run leaves a fault out everywhere (`reply-lost`) or for one effect (`charge: reply-lost`). */
+function wronglyOmittedFaults({ without: allowed }: Effort, { without: omitted = [] }: Effort): readonly string[] {
+  if (allowed === undefined) return [];
+  return omitted.filter((fault) => !allowed.some((each) => fault === each || fault.endsWith(`: ${each}`)));
+}
+
+/** Names the parts of a run's effort that the policy does not constrain, so that a later run could weaken them. */
 export function leftOpen(asked: Effort, done: Effort): readonly string[] {
   const bounded = { ...asked.atLeast, ...asked.atMost };
   const amounts = Object.keys({ ...done.atLeast, ...done.atMost }).filter((name) => !Object.hasOwn(bounded, name));
-  const summed = amounts.map((name) => {
-    if (name.startsWith(SHARE)) return 'the share of planned schedules played';
-    if (name.startsWith('faults.')) return 'the faults left out';
-    return name.startsWith('limits.') || SCENARIO_LIMITS.includes(name) ? 'the limits' : name;
-  });
   const faults = done.without !== undefined && asked.without === undefined ? ['the faults left out'] : [];
-  const means = (done.with ?? []).filter((name) => asked.with?.includes(name) !== true);
-  const test =
-    done.tests !== undefined && !asked.tests?.length ? ['edits of the test itself'] : scriptsLeftOpen(asked, done);
-  return [...new Set([...summed, ...faults, ...means, ...test])];
+  const features = (done.with ?? []).filter((name) => asked.with?.includes(name) !== true);
+  const isTestOpen = done.tests !== undefined && !asked.tests?.length;
+  const edits = isTestOpen ? ['edits of the test itself'] : scriptsLeftOpen(asked, done);
+  return [...new Set([...amounts.map(groupOfAmount), ...faults, ...features, ...edits])];
 }
 
+/** Related amounts get one name, which keeps the message short. */
+function groupOfAmount(name: string): string {
+  if (name.startsWith(SHARE_PLAYED)) return 'the share of planned schedules played';
+  if (name.startsWith('faults.')) return 'the faults left out';
+  return name.startsWith('limits.') || SCENARIO_LIMITS.includes(name) ? 'the limits' : name;
+}
+
+/**
+ * The normal form of a test has a digest of each script that belongs to the test, under a path such as
+ * `ledger.balance.run's script`. A policy of an earlier release may lack that digest.
+ */
 function scriptsLeftOpen(asked: Effort, done: Effort): readonly string[] {
   const scriptsOf = ({ tests = [] }: Effort): readonly string[] =>
     tests.flatMap(Object.keys).filter((path) => path.endsWith(ITS_SCRIPT));
-  const held = scriptsOf(asked);
+  const pinned = scriptsOf(asked);
   return scriptsOf(done)
-    .filter((script) => !held.includes(script))
+    .filter((script) => !pinned.includes(script))
     .map((script) => `edits of ${script}`);
 }

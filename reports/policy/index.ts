@@ -5,7 +5,7 @@
 
 export { type Baseline, baselineSchema, EMPTY_BASELINE, updated } from './baseline.ts';
 export { decided, isExcused, isMerged } from './decision.ts';
-export { isOfTheSame, policyOf, policySchema } from './policy.ts';
+export { policyOf, policySchema, testsSameSubject } from './policy.ts';
 export type { Decision } from './reason.ts';
 export { type GivenRun, type OtherFiles, type Since, standingOf } from './standing.ts';
 export { decisionJson, decisionText } from './text.ts';

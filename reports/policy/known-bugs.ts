@@ -1,80 +1,91 @@
 /**
- * All hooks have one subject and the same few checks, so those do not tell one service or one bug from another. An entry of a
- * baseline therefore also names the bugs that each target had when it was written. An entry without them accepts any.
+ * Lets the baseline excuse single bugs of hooks. Hooks are a vendor's functions reserve, post, release and lookup. All
+ * hooks are tested under one subject, with the same few checks, so the name of a failed check tells neither the service
+ * nor the bug. An excuse therefore also lists the bugs that each target had when the excuse was written:
+ *
+ *     { "suite": "cases", "check": "…", "bugs": { "hooks:./cards.ts": ["post hooks/twice"] }, … }
+ *
+ * The gate refuses a further bug, even if that bug fails only excused checks. An excuse without `bugs`, as earlier
+ * releases wrote it, accepts its check whatever the bug is.
  */
 
 import type { Check } from '../check.ts';
-import { checksOfRun, type RunRecord } from '../run/index.ts';
+import { checksOfRun, type RunHeader, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, baselineIn, isForFolder, isOf } from './baseline.ts';
 import { folderOf } from './policy.ts';
 
-const violationsIn = (record: RunRecord): RunRecord['checks'] =>
+const isTestOfHooks = ({ plan }: RunHeader): boolean => Object(plan).role === 'hooks';
+const targetOf = ({ plan }: RunHeader): string => String(Object(plan).target);
+const violationsIn = (record: RunRecord): readonly Check[] =>
   checksOfRun(record).filter(({ verdict }) => verdict === 'violated');
-const targetOf = ({ header }: Pick<RunRecord, 'header'>): string => String(Object(header.plan).target);
-const concerns = (entry: Accepted, record: RunRecord): boolean =>
-  Object(record.header.plan).role === 'hooks' &&
-  isForFolder(entry, folderOf(record.header)) &&
-  violationsIn(record).some((check) => isOf(entry, check));
 
-/** A bug is a hook with a reason code, such as `post hooks/twice`. A control run that shows it otherwise does not rename it. */
+const excusesHooksIn = (excuse: Accepted, record: RunRecord): boolean =>
+  isTestOfHooks(record.header) &&
+  isForFolder(excuse, folderOf(record.header)) &&
+  violationsIn(record).some((check) => isOf(excuse, check));
+
+/**
+ * The name of a bug is the hook to repair and the code of its mistake, such as `post hooks/twice`. After a failure, the
+ * harness repeats the calls without the fault, and may then blame another hook or code. The fact `foundAs` keeps the
+ * first name, so that baselines stay valid.
+ */
 function bugsOf(checks: readonly Check[]): readonly string[] {
   const reasons = checks.flatMap(({ shows }) => shows.flatMap((evidence) => evidence.reasons ?? []));
   return [...new Set(reasons.map(({ code, facts }) => String(facts.foundAs ?? `${facts.hook} ${code}`)))];
 }
 
-const bugsIn = (record: RunRecord): readonly string[] => bugsOf(violationsIn(record));
-
-/** An entry that names no bugs knows those which its own case shows in this run. One for a whole rule would know those of every case. */
-function bugsKnownTo(entry: Accepted, record: RunRecord): readonly string[] {
-  if (entry.bugs !== undefined) return entry.bugs[targetOf(record)] ?? [];
-  return bugsOf(violationsIn(record).filter((check) => check.suite === 'cases' && isOf(entry, check)));
+/**
+ * An excuse without `bugs` knows the bugs that its own case shows in this run. If it is the excuse of a clause, it
+ * knows none, because the check of a clause sums up many cases.
+ */
+function bugsKnownTo(excuse: Accepted, record: RunRecord): readonly string[] {
+  if (excuse.bugs !== undefined) return excuse.bugs[targetOf(record.header)] ?? [];
+  return bugsOf(violationsIn(record).filter((check) => check.suite === 'cases' && isOf(excuse, check)));
 }
 
-/** The check's own entry. A release may add a case in which a known bug shows too, so an entry that has all its bugs also counts. */
-export function entryFor(baseline: Baseline, check: Check, record: RunRecord): Accepted | undefined {
+/**
+ * Returns the excuse that names this check, of any kind of run. A release may add a case that a known bug of hooks
+ * fails too, so an excuse of another check also serves if it knows all bugs that this check shows.
+ */
+export function excuseFor(baseline: Baseline, check: Check, record: RunRecord): Accepted | undefined {
   const { accepted } = baselineIn(folderOf(record.header), baseline);
   const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
-  const hasItsBugs = (entry: Accepted): boolean =>
-    bugs.length > 0 && concerns(entry, record) && bugs.every((bug) => bugsKnownTo(entry, record).includes(bug));
-  return accepted.find((entry) => isOf(entry, check)) ?? accepted.find(hasItsBugs);
+  const knowsAllBugs = (excuse: Accepted): boolean =>
+    bugs.length > 0 && excusesHooksIn(excuse, record) && bugs.every((bug) => bugsKnownTo(excuse, record).includes(bug));
+  return accepted.find((excuse) => isOf(excuse, check)) ?? accepted.find(knowsAllBugs);
 }
 
-/** Whether these entries may cover each bug of the check. Undefined unless the check shows a bug of hooks. */
-export function hasOnlyKnownBugs(
-  entries: readonly Accepted[],
-  check: Check,
-  header: RunRecord['header'],
-): boolean | undefined {
-  const shown = Object(header.plan).role === 'hooks' ? bugsOf([check]) : [];
+/** Whether these excuses may cover each bug of the check. Returns undefined if the check shows no bug of hooks. */
+export function hasOnlyKnownBugs(excuses: readonly Accepted[], check: Check, header: RunHeader): boolean | undefined {
+  const shown = isTestOfHooks(header) ? bugsOf([check]) : [];
   if (shown.length === 0) return undefined;
-  return shown.every((bug) =>
-    entries.some(({ bugs }) => bugs === undefined || bugs[targetOf({ header })]?.includes(bug)),
-  );
+  return shown.every((bug) => excuses.some(({ bugs }) => bugs === undefined || bugs[targetOf(header)]?.includes(bug)));
 }
 
-const bugsBeyond = ({ bugs }: Accepted, record: RunRecord): readonly string[] =>
-  bugsIn(record).filter((bug) => bugs?.[targetOf(record)]?.includes(bug) !== true);
+/** The bugs of the run that none of these excuses lists for its target. */
+function unlistedBugs(excuses: readonly Accepted[], record: RunRecord): readonly string[] {
+  const listed = excuses.flatMap(({ bugs }) => bugs?.[targetOf(record.header)] ?? []);
+  return bugsOf(violationsIn(record)).filter((bug) => !listed.includes(bug));
+}
 
-/** Why the entries for the failed checks of this run do not cover it; none if they do. */
+/** Returns one objection for each new bug that hides behind an excused check of this run. */
 export function unknownBugs({ accepted }: Baseline, record: RunRecord): readonly string[] {
-  const entries = accepted.filter((entry) => concerns(entry, record));
-  if (entries.length === 0 || entries.some(({ bugs }) => bugs === undefined)) return [];
-  return bugsIn(record)
-    .filter((bug) => entries.every((entry) => bugsBeyond(entry, record).includes(bug)))
-    .map((bug) => `${targetOf(record)}: the baseline does not know the bug "${bug}"`);
+  const excuses = accepted.filter((excuse) => excusesHooksIn(excuse, record));
+  if (excuses.length === 0 || excuses.some(({ bugs }) => bugs === undefined)) return [];
+  const target = targetOf(record.header);
+  return unlistedBugs(excuses, record).map((bug) => `${target}: the baseline does not know the bug "${bug}"`);
 }
 
-/** Adds the bugs of these runs to the new entries, and to those that name bugs already. */
+/** Adds the bugs of these runs to the excuses, for `--update-baseline`. An old excuse without `bugs` stays as it is. */
 export function withBugs(updated: Baseline, before: Baseline, records: readonly RunRecord[]): Baseline {
-  function widened(entry: Accepted, record: RunRecord): Accepted {
-    const added = concerns(entry, record) ? bugsBeyond(entry, record) : [];
-    if (added.length === 0) return entry;
-    const target = targetOf(record);
-    return { ...entry, bugs: { ...entry.bugs, [target]: [...(entry.bugs?.[target] ?? []), ...added].sort() } };
+  function withBugsOfRun(excuse: Accepted, record: RunRecord): Accepted {
+    const added = excusesHooksIn(excuse, record) ? unlistedBugs([excuse], record) : [];
+    if (added.length === 0) return excuse;
+    const target = targetOf(record.header);
+    return { ...excuse, bugs: { ...excuse.bugs, [target]: [...(excuse.bugs?.[target] ?? []), ...added].sort() } };
   }
-  const acceptsAny = (entry: Accepted): boolean => entry.bugs === undefined && before.accepted.includes(entry);
-  return {
-    ...updated,
-    accepted: updated.accepted.map((entry) => (acceptsAny(entry) ? entry : records.reduce(widened, entry))),
-  };
+  const acceptsAnyBug = (excuse: Accepted): boolean => excuse.bugs === undefined && before.accepted.includes(excuse);
+  const completed = (excuse: Accepted): Accepted =>
+    acceptsAnyBug(excuse) ? excuse : records.reduce(withBugsOfRun, excuse);
+  return { ...updated, accepted: updated.accepted.map(completed) };
 }

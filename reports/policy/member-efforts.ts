@@ -1,4 +1,7 @@
-/** What single members of a plan add to the effort of a run. `plan-members.ts` says which function reads which member. */
+/**
+ * Turns single options of a run (the members of its plan) into effort, so that a policy can demand them. For example,
+ * `--depth 3` becomes `{ atLeast: { depth: 3 } }`. `plan-members.ts` says which function reads which member.
+ */
 import * as z from 'zod';
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { FREE_NOT_TESTED, LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
@@ -7,10 +10,11 @@ import type { RunRecord } from '../run/index.ts';
 
 type Amount = readonly [name: string, value: number];
 
-export const SHARE = 'percent of the planned schedules played';
+export const SHARE_PLAYED = 'percent of the planned schedules played';
 
 export const atLeast = (name: string, value: number): Effort => highestOf([[name, value]]);
 
+/** The effort of a feature that makes a run stronger if it is switched on. */
 export const withIf = (isOn: boolean, name: string): Effort => (isOn ? { with: [name] } : {});
 
 /** The highest value of each name. An amount of 0 asks for nothing, and is left out. */
@@ -20,31 +24,40 @@ function highestOf(amounts: readonly Amount[]): Effort {
   return { atLeast: Object.fromEntries(highest) };
 }
 
-/** The plan of a suite for hooks has the word for its ledger before any balance was read. */
+/**
+ * A plan says `LEDGER` if the test reads account balances. Only the run shows whether those balances include the free
+ * funds. If they do not, the run has a fact that says so, and its effort has the weaker `LEDGER_WITHOUT_FREE` instead.
+ */
 export function withLedgerAsSeen(effort: Effort, { about }: RunRecord): Effort {
   const lacksFree = about.some(({ name, value }) => name === 'not seen' && String(value).startsWith(FREE_NOT_TESTED));
-  return lacksFree
-    ? { ...effort, with: effort.with?.map((word) => (word === LEDGER ? LEDGER_WITHOUT_FREE : word)) }
-    : effort;
+  if (!lacksFree) return effort;
+  return { ...effort, with: effort.with?.map((feature) => (feature === LEDGER ? LEDGER_WITHOUT_FREE : feature)) };
 }
 
+/** Whether the run is one of `finality test effects`. No other plan has the member `isPruned`. */
 export const isOfEffects = ({ header }: RunRecord): boolean => Object(header.plan).isPruned !== undefined;
 
-/** False for a replay of saved failures. */
+/** `test effects` either searches for failures, or only replays the saved ones that its plan lists under `only`. */
 export const isSearchOfEffects = (record: RunRecord): boolean =>
   isOfEffects(record) && !Array.isArray(Object(record.header.plan).only);
 
-/** A time budget can end a search at any depth, so the share that was played counts too. */
+/**
+ * `test --depth` is the greatest number of faults in one schedule. A time budget can end a search at any depth, so the
+ * share of its schedules that it played counts too. `test effects` has such a share for each depth.
+ */
 export function effortOfDepth(depth: number, record: RunRecord): Effort {
   const { runs, effort } = Object(record.header.plan);
   if (!isOfEffects(record)) {
     const hasSearch = runs !== 0 && numberOf(record, RANDOM_FACT) !== undefined;
-    return hasSearch ? { atLeast: { depth, [SHARE]: percentPlayed(record, RANDOM_FACT) } } : {};
+    return hasSearch ? { atLeast: { depth, [SHARE_PLAYED]: percentPlayed(record, RANDOM_FACT) } } : {};
   }
   if (!isSearchOfEffects(record)) return {};
-  /** A record without the effort of its file does not say how many schedules were planned either. */
+  /** The plan of an early release has no member `effort`, and its record does not say how much was planned. */
   const levels = Array.from({ length: effort === undefined ? 0 : depth }, (_, index) => index + 1);
-  const shares = levels.map((level) => [`${SHARE} at depth ${level}`, percentPlayed(record, `${DEPTH_FACT} ${level}`)]);
+  const shares = levels.map((level) => [
+    `${SHARE_PLAYED} at depth ${level}`,
+    percentPlayed(record, `${DEPTH_FACT} ${level}`),
+  ]);
   return { atLeast: { depth, ...Object.fromEntries(shares) } };
 }
 
@@ -53,7 +66,7 @@ function numberOf({ about }: RunRecord, name: string): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-/** Rounded down, so that 100 means all schedules. */
+/** A record has the planned number only if fewer were played. The share is rounded down, so that 100 means all. */
 function percentPlayed(record: RunRecord, fact: string): number {
   const [played, planned] = [numberOf(record, fact), numberOf(record, `${fact}${PLANNED}`)];
   if (played === undefined) return 0;
@@ -62,7 +75,10 @@ function percentPlayed(record: RunRecord, fact: string): number {
 
 export const scenariosSchema = z.array(z.looseObject({ faults: z.record(z.string(), z.number()).optional() }));
 
-/** A scenario file keeps its name when its faults are changed. A protocol lists its own faults among the facts. */
+/**
+ * The scenarios of `sim` count by the weights of their faults and by their limits, because an edited scenario keeps its
+ * name. A user's protocol defines its own faults, and the run has a fact `struck: NAME` for each of them.
+ */
 export function effortOfScenarios(scenarios: z.infer<typeof scenariosSchema>, { about }: RunRecord): Effort {
   const amounts = scenarios.flatMap((scenario): readonly Amount[] => [
     ...Object.entries(scenario.faults ?? {}).map(([name, weight]): Amount => [`faults.${name}`, weight]),
@@ -78,22 +94,35 @@ export const closureSchema = z.union([
   z.object({ kind: z.string(), fairness: z.record(z.string(), z.boolean()).optional() }),
 ]);
 
+/**
+ * Closure is the liveness property that every transaction ends. `verify` may leave it out, check it in a small search
+ * of its own, or check it under all allowed faults (`--liveness`). Each fairness assumption that `--without` drops
+ * makes the check stricter.
+ */
 export function effortOfClosure(closure: z.infer<typeof closureSchema>): Effort {
   const { kind: scope, fairness = {} } = typeof closure === 'object' ? closure : { kind: closure };
   if (scope === false || scope === 'left out') return {};
+  const isUnderAllFaults = scope === 'within the bounds';
   const dropped = Object.entries(fairness).flatMap(([name, isAssumed]) => (isAssumed ? [] : `--without ${name}`));
-  return { with: ['closure', ...(scope === 'within the bounds' ? ['--liveness'] : []), ...dropped] };
+  return { with: ['closure', ...(isUnderAllFaults ? ['--liveness'] : []), ...dropped] };
 }
 
+/** The bounds of a search say how often each fault may happen, as `compare --allow` sets them. */
 export const boundsSchema = z.record(z.string(), z.unknown());
 type Bounds = z.infer<typeof boundsSchema>;
 
-/** The bounds that are words, by how many schedules they allow. */
-const RANKS: Readonly<Record<string, number>> = { none: 0, atomic: 0, 'of writes': 1, split: 1, all: 2 };
+/**
+ * Some bounds are words, and a word that allows more schedules has a higher rank. The log may lose no reply (`none`),
+ * the replies `of writes`, or `all`. An access to the log is one step (`atomic`), or is `split` into several.
+ */
+const RANK_OF_BOUND: Readonly<Record<string, number>> = { none: 0, atomic: 0, 'of writes': 1, split: 1, all: 2 };
 
+/** The bound `composites` is the number of transactions, and no fault. */
 function faultsIn({ composites: _, ...bounds }: Bounds): readonly Amount[] {
+  const amountOf = (bound: unknown): number =>
+    typeof bound === 'string' ? (RANK_OF_BOUND[bound] ?? 1) : Number(bound);
   return Object.entries(bounds)
-    .map(([name, bound]): Amount => [`faults.${name}`, typeof bound === 'string' ? (RANKS[bound] ?? 1) : Number(bound)])
+    .map(([name, bound]): Amount => [`faults.${name}`, amountOf(bound)])
     .filter(([, amount]) => amount > 0);
 }
 
@@ -108,7 +137,11 @@ export function effortOfSearches(searches: readonly { readonly bounds: Bounds }[
   ]);
 }
 
-/** The more a child may take on trust, the more traces pass. Without `--trust`, the header of the trace chooses. */
+/**
+ * `check --trust` says how a participant in a trace may learn the decision: only from the log, also from a signed
+ * `certificate`, or also from a plain message of the coordinator (`relay`). The less it may trust, the stricter is the
+ * check. Without the option, the header of the trace may choose a laxer value, so giving the option counts too.
+ */
 export function effortOfTrust(trust: string | undefined): Effort {
   if (trust === 'relay') return {};
   const distrusted = trust === 'certificate' ? ['a relayed decision'] : ['a relayed decision', 'a certificate'];

@@ -1,8 +1,12 @@
 /**
- * What a policy does with each member of each kind of plan. A record can only be begun with a plan whose members all stand here, so the
- * compiler refuses a new option until someone has decided whether the option can make a run easier.
+ * The plan of a run holds every option that the result depends on. This table says, for each kind of run, how a policy
+ * notices that someone has weakened an option (a member of the plan), or why the option cannot weaken a run.
  *
- * An older policy must keep its answers. So let a new member add to `atLeast`, `atMost` or `with`, which such a policy leaves open.
+ * A record can be begun only with a plan whose members all stand here. So the compiler refuses a new option until
+ * someone has decided whether the option can make a run easier.
+ *
+ * An older policy must keep its answers. So let a new member add to `atLeast`, `atMost` or `with` of the effort, since
+ * a policy does not constrain what it does not name there.
  */
 import * as z from 'zod';
 import { type Effort, effortSchema, SEEDED_RUNS } from '../../properties/results/effort.ts';
@@ -27,6 +31,7 @@ import {
 
 export type Members = Readonly<Record<string, Treatment>>;
 
+/** A member adds to the effort, or is compared in another way, or is harmless, or has members of its own. */
 type Treatment =
   | { readonly effortOf: (value: unknown, record: RunRecord) => Effort }
   | { readonly comparedThrough: 'facts' | 'checks' | 'the normal form of the test' | 'the member effort' }
@@ -43,11 +48,13 @@ const compared = <Value>(schema: z.ZodType<Value>, effortOf: (value: Value, reco
 
 const harmless = (reason: string) => ({ harmlessBecause: reason });
 
-/** `TELLING` in `policy.ts` names the fact. */
+/** The record also has the member as a fact, which `POLICY_FACTS` in `policy.ts` lets a policy demand. */
 const AS_FACT = { comparedThrough: 'facts' } as const;
 /** The member selects checks, and a policy lists the checks that it requires. */
 const AS_CHECKS = { comparedThrough: 'checks' } as const;
+/** The member comes from the file that describes the test, and `test-changes.ts` notices every edit of that file. */
 const AS_TEST = { comparedThrough: 'the normal form of the test' } as const;
+/** The plan has a member `effort`, which already includes this one. */
 const IN_EFFORT = { comparedThrough: 'the member effort' } as const;
 
 const UNDER_TEST = harmless('it is the code or the design under test, which a pull request may change');
@@ -58,12 +65,16 @@ const DERIVED = harmless('it only describes what follows from other members');
 
 const list = z.array(z.unknown());
 const flag = z.boolean().default(false);
+/** The command has computed this part of the effort itself, for example from the limits in a user's file. */
 const EFFORT = compared(effortSchema, withLedgerAsSeen);
+/** The corpus is the list of schedules that once failed, and that each run replays first. */
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
 
+/** The plan of `sim` and `main`. */
 const CAMPAIGN = {
   kind: DERIVED,
   draft: AS_FACT,
+  /** The digest of the file in which the draft is written. */
   written: UNDER_TEST,
   act: AS_TEST,
   scenarios: compared(scenariosSchema, effortOfScenarios),
@@ -74,7 +85,7 @@ const CAMPAIGN = {
   blockRuns: harmless('it only divides the work'),
 };
 
-/** The suite of a role, `test effects`, `test party`, and the logs of parties. */
+/** The plans of `test` for every role, including `effects` and `party`, and of `check --system`. */
 const CONFORMANCE = {
   role: AS_FACT,
   target: AS_FACT,
@@ -84,13 +95,14 @@ const CONFORMANCE = {
   suiteId: harmless('it only tells two suites of a test runner apart'),
   seed: SEED,
   runs: AS_FACT,
+  /** No option has asked for the random search, so the search is left out where it does not apply. */
   isDefault: AS_FACT,
   mostFailures: harmless('a search that ends early has played a smaller share of its schedules, which is compared'),
   depth: compared(z.number(), effortOfDepth),
   samples: compared(z.number(), (count, record) =>
     atLeast('samples at depth 3', isSearchOfEffects(record) ? count : 0),
   ),
-  /** In the suite of a role, `only` names cases, which are checks. */
+  /** Under `test effects`, `only` lists the saved failures to replay. Elsewhere it names cases, which are checks. */
   only: compared(list, (saved, record) => atLeast('saved schedules', isOfEffects(record) ? saved.length : 0)),
   corpus: CORPUS,
   probe: compared(z.string(), () => ({ with: ['--probe'] })),
@@ -102,6 +114,7 @@ const CONFORMANCE = {
   ),
   isContained: compared(flag, (isContained) => withIf(isContained, '--contain')),
   cases: AS_CHECKS,
+  /** The effects file states nothing to check, so the checks of the run are not judged. */
   lacksCheck: AS_CHECKS,
   canPrepare: AS_TEST,
   subject: DERIVED,
@@ -112,6 +125,7 @@ const CONFORMANCE = {
   maxStates: IN_EFFORT,
 };
 
+/** The plan of `verify`. One of `act`, `delegation` and `plan` is the document that describes the transaction. */
 const VERIFICATION = {
   draft: AS_FACT,
   act: AS_TEST,
@@ -160,6 +174,7 @@ const COMPARISON = {
   mostStates: compared(z.number(), (states) => atLeast('--max-states', states)),
 };
 
+/** The plan of `check`. */
 const TRACE = {
   trace: AS_FACT,
   draft: compared(z.string().optional(), (draft) => ({
@@ -190,6 +205,7 @@ export const PLAN_MEMBERS = {
     seed: SEED,
     ids: AS_CHECKS,
     limit: harmless('a mutation that is not noticed within the limit does not pass'),
+    /** The number of failing runs that are shrunk in search of the shortest one. */
     enough: harmless('it only shortens the runs that are shown'),
   },
   matrix: {
@@ -219,6 +235,7 @@ type Unclassified<Table, Plan> = Plan extends object
     }[keyof Plan & string]
   : never;
 
+/** If there are such names, no plan has this type, and the compiler's error says what to do. */
 type Demand<Names> = [Names] extends [never]
   ? unknown
   : { readonly 'classify this member in reports/policy/plan-members.ts': Names };

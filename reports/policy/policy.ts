@@ -1,11 +1,11 @@
 /**
- * A policy: the runs that a gate requires, and what they must contain. Written by hand, or derived from runs that are
- * good enough.
+ * A policy lists the runs that the CI gate requires, with one entry for each tested subject. This file has the schema
+ * of a policy, finds the runs that an entry is about, and derives a policy from runs for `--write-policy`.
  */
 import * as z from 'zod';
 import { effortSchema } from '../../properties/results/effort.ts';
 import { isAsked } from '../check.ts';
-import { KINDS, type Named, questionOf, type RunRecord } from '../run/index.ts';
+import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { noneTwice } from './none-twice.ts';
 
@@ -17,7 +17,7 @@ const value = z.union([text, z.number()]);
 
 export const POLICY_FORMAT = 'composite-finality/policy';
 
-const evidenceSchema = z
+const entrySchema = z
   .strictObject({
     name: text.describe("What the gate's table calls the entry."),
     kind: z.enum(KINDS).describe('The kind of run that the entry is about.'),
@@ -53,13 +53,14 @@ const evidenceSchema = z
     path: ['maxWarnings'],
     error: 'only a run of the kind verification or conformance records its warnings',
   });
-export type Evidence = z.infer<typeof evidenceSchema>;
+/** One item of a policy's list `evidence`. */
+export type PolicyEntry = z.infer<typeof entrySchema>;
 
 export const policySchema = z.strictObject({
   format: z.literal(POLICY_FORMAT),
   version: z.literal(1),
   evidence: z
-    .array(evidenceSchema)
+    .array(entrySchema)
     .min(1)
     .max(1_000)
     .superRefine(
@@ -71,8 +72,16 @@ export const policySchema = z.strictObject({
 });
 export type Policy = z.infer<typeof policySchema>;
 
-/** Per kind of run: the facts that identify it, and the facts that may only grow. */
-const TELLING: Readonly<Record<RunRecord['header']['kind'], { readonly facts: RegExp; readonly atLeast: RegExp }>> = {
+/** Patterns for the names of the facts that go into the fields `facts` and `atLeast` of an entry. */
+interface FactNames {
+  /** These facts identify what a run has tested. */
+  readonly facts: RegExp;
+  /** These facts say how large the run was, and may only grow. */
+  readonly atLeast: RegExp;
+}
+
+/** The facts that a policy holds of each kind of run. The pattern `/^$/` selects none. */
+const POLICY_FACTS: Readonly<Record<RunRecord['header']['kind'], FactNames>> = {
   main: { facts: /^(draft|composite|scenarios)$/, atLeast: /^(runs|exercised at least)$/ },
   campaign: { facts: /^(draft|composite|scenarios)$/, atLeast: /^(runs|exercised at least)$/ },
   lint: { facts: /^document$/, atLeast: /^$/ },
@@ -89,52 +98,59 @@ const TELLING: Readonly<Record<RunRecord['header']['kind'], { readonly facts: Re
 };
 
 /**
- * Facts that the target reports about itself. They may be missing or different if it is broken, although it is the same
- * target.
+ * The tested program reports these facts about itself. If it is broken, they may be missing or different, although it
+ * is the same program.
  */
-const TOLD = /^(requirements|profile)$/;
+const SELF_REPORTED = /^(requirements|profile)$/;
 
-/** Whether a run is one of those that the policy asks for. */
-export function isMeant({ kind, facts }: Evidence, record: RunRecord): boolean {
-  const told = new Set(factsOf(record).flatMap((fact) => (fact.value === '' ? [] : [fact.name])));
+/** Whether the run has the kind and the facts that the entry asks for. */
+export function matchesEntry({ kind, facts }: PolicyEntry, record: RunRecord): boolean {
+  const present = new Set(factsOf(record).flatMap((fact) => (fact.value === '' ? [] : [fact.name])));
+  const wasNeverReported = (name: string): boolean => SELF_REPORTED.test(name) && !present.has(name);
   return (
     record.header.kind === kind &&
-    Object.entries(facts).every(([name, value]) => hasFact(record, name, value) || (TOLD.test(name) && !told.has(name)))
+    Object.entries(facts).every(([name, value]) => hasFact(record, name, value) || wasNeverReported(name))
   );
 }
 
-/** Whether two runs test the same thing; build and result may differ. */
-export function isOfTheSame(a: RunRecord, b: RunRecord): boolean {
+/** Whether two runs have the same kind and identifying facts. Their builds, sizes and results may differ. */
+export function testsSameSubject(a: RunRecord, b: RunRecord): boolean {
   const { kind } = a.header;
-  const telling = factsOf(a).filter(({ name }) => TELLING[kind].facts.test(name) && !TOLD.test(name));
-  /** A draft may have two names, of which one is enough. */
-  const isShared = ({ name }: Named) => telling.some((fact) => fact.name === name && hasFact(b, name, fact.value));
-  return b.header.kind === kind && telling.every(isShared);
+  const identifying = factsOf(a).filter(({ name }) => POLICY_FACTS[kind].facts.test(name) && !SELF_REPORTED.test(name));
+  /** A run may have two facts `draft` (see `draftFileOf`), and the other run needs only one of them. */
+  const isShared = ({ name }: Named) => identifying.some((fact) => fact.name === name && hasFact(b, name, fact.value));
+  return b.header.kind === kind && identifying.every(isShared);
 }
 
 const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
-  factsOf(record).some((fact) => fact.name === name && fits(fact, String(value)));
+  factsOf(record).some((fact) => fact.name === name && hasValue(fact, String(value)));
 
-/** Only the default list has several scenarios, and a later release may add more at its end. */
-const fits = ({ name, value }: Named, asked: string): boolean =>
-  String(value) === asked || (name === 'scenarios' && asked.includes(', ') && String(value).startsWith(`${asked}, `));
+/** A run has several scenarios only if it uses the default list, and a later release may add to the end of that list. */
+function hasValue({ name, value }: Named, asked: string): boolean {
+  const asksForDefaultScenarios = name === 'scenarios' && asked.includes(', ');
+  return String(value) === asked || (asksForDefaultScenarios && String(value).startsWith(`${asked}, `));
+}
 
 /**
- * A run that never ended has no facts yet; the plan of a test names the target. A test that names no role is one of a sink, and a plan
- * that names no level has only clauses of the level MUST.
+ * The facts by which an entry can select a run: those of the record, its folder, and the defaults that a record leaves
+ * out. A test that never ended has no facts yet, so its plan stands in for them.
  */
 export function factsOf({ header, about }: RunRecord): readonly Named[] {
-  const place = { name: 'folder', value: folderOf(header) };
-  if (header.kind !== 'conformance') return [...about, ...draftFileOf(header), place];
+  const folder = { name: 'folder', value: folderOf(header) };
+  if (header.kind !== 'conformance') return [...about, ...draftFileOf(header), folder];
   const planned = Object.entries(header.plan ?? {}).flatMap(([name, value]) =>
     /^(target|role|level)$/.test(name) ? [{ name, value }] : [],
   );
-  const level = planned.some(({ name }) => name === 'level') ? [] : [{ name: 'level', value: 'MUST' }];
-  const facts = about.length > 0 ? about : [...planned, ...level];
-  return [...facts, ...(facts.some(isRole) ? [] : [{ name: 'role', value: 'sink' }]), place];
+  const defaultLevel = planned.some(({ name }) => name === 'level') ? [] : [{ name: 'level', value: 'MUST' }];
+  const facts = about.length > 0 ? about : [...planned, ...defaultLevel];
+  const defaultRole = facts.some(isRole) ? [] : [{ name: 'role', value: 'sink' }];
+  return [...facts, ...defaultRole, folder];
 }
 
-/** A report calls a draft file that changes no machine by the draft that it extends. A policy asks for the file, whatever it changes. */
+/**
+ * If a user's draft file changes no state machine, the fact `draft` names the built-in draft that the file extends.
+ * A policy must ask for the file all the same, so the file becomes a second fact `draft`.
+ */
 function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
   const { draftFile } = Object(plan);
   return typeof draftFile === 'string' ? [{ name: 'draft', value: draftFile }] : [];
@@ -142,48 +158,53 @@ function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
 
 const isRole = ({ name }: Named): boolean => name === 'role';
 
-/** From the root of the repository. */
+/** The working directory of a run, from the root of the repository. */
 export const folderOf = ({ folder }: RunRecord['header']): string => folder ?? '.';
 
-/** The strictest policy that these runs satisfy. `elsewhere`: runs that only their folder identifies. */
+/** The strictest policy that these runs satisfy. The entries of the runs in `elsewhere` always name their folder. */
 export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunRecord[] = []): Policy {
-  const evidence = new Map<string, Evidence>();
-  const questions = new Map(runs.map((run) => [`${folderOf(run.header)} ${questionOf(run.header)}`, run]));
-  for (const asked of namingFolders([...questions.values()], elsewhere)) {
-    const question = questionIn(asked);
-    const before = evidence.get(question);
-    evidence.set(question, before === undefined ? asked : both(before, asked));
+  const distinctRuns = new Map(runs.map((run) => [`${folderOf(run.header)} ${planKeyOf(run.header)}`, run]));
+  const bySubject = new Map<string, PolicyEntry>();
+  for (const entry of entriesWithFolders([...distinctRuns.values()], elsewhere)) {
+    const subject = subjectKeyOf(entry);
+    const before = bySubject.get(subject);
+    bySubject.set(subject, before === undefined ? entry : mergedEntry(before, entry));
   }
-  return { format: POLICY_FORMAT, version: 1, evidence: [...evidence.values()] };
+  return { format: POLICY_FORMAT, version: 1, evidence: [...bySubject.values()] };
 }
 
-/** `--write-policy` derives no `maxWarnings` from runs. So each entry keeps the lowest limit that the old policy has for its runs. */
+/**
+ * `--write-policy` derives no `maxWarnings` from runs. So each entry keeps the lowest limit that the old policy has for
+ * its runs.
+ */
 export function withWarningLimitsOf(old: Policy, policy: Policy, runs: readonly RunRecord[]): Policy {
   const evidence = policy.evidence.map((entry) => {
-    const isOfSameRun = (before: Evidence) => runs.some((run) => isMeant(entry, run) && isMeant(before, run));
+    const isOfSameRun = (before: PolicyEntry) =>
+      runs.some((run) => matchesEntry(entry, run) && matchesEntry(before, run));
     const limits = old.evidence.filter(isOfSameRun).flatMap(({ maxWarnings }) => maxWarnings ?? []);
     return limits.length === 0 ? entry : { ...entry, maxWarnings: Math.min(...limits) };
   });
   return { ...policy, evidence };
 }
 
-const questionIn = ({ kind, facts }: Evidence): string => JSON.stringify([kind, facts]);
+/** Two entries have the same key if they are about the same runs. */
+const subjectKeyOf = ({ kind, facts }: PolicyEntry): string => JSON.stringify([kind, facts]);
 
 /** Services of a monorepo often run the same command, each in its own folder. The folder then identifies the run. */
-function namingFolders(runs: readonly RunRecord[], elsewhere: readonly RunRecord[]): readonly Evidence[] {
-  const all = runs.map((run) => ({ run, asked: evidenceOf(run), folder: folderOf(run.header) }));
-  return all.map(({ run, asked, folder }) => {
-    const isElsewhereToo = all.some(
-      (other) => other.folder !== folder && questionIn(other.asked) === questionIn(asked),
+function entriesWithFolders(runs: readonly RunRecord[], elsewhere: readonly RunRecord[]): readonly PolicyEntry[] {
+  const all = runs.map((run) => ({ run, entry: strictestEntryFor(run), folder: folderOf(run.header) }));
+  return all.map(({ run, entry, folder }) => {
+    const isAmbiguous = all.some(
+      (other) => other.folder !== folder && subjectKeyOf(other.entry) === subjectKeyOf(entry),
     );
-    return isElsewhereToo || elsewhere.includes(run)
-      ? { ...asked, name: `${asked.name} in ${folder}`, facts: { ...asked.facts, folder } }
-      : asked;
+    return isAmbiguous || elsewhere.includes(run)
+      ? { ...entry, name: `${entry.name} in ${folder}`, facts: { ...entry.facts, folder } }
+      : entry;
   });
 }
 
-/** What two runs of the same thing have in common. */
-function both(a: Evidence, b: Evidence): Evidence {
+/** Merges two entries of one subject into an entry that asks for the runs of both, and for what all of them reach. */
+function mergedEntry(a: PolicyEntry, b: PolicyEntry): PolicyEntry {
   const atLeast = Object.entries(a.atLeast).flatMap(([name, value]) => {
     const other = b.atLeast[name];
     return other === undefined ? [] : [[name, isLess(other, value) ? other : value]];
@@ -193,56 +214,54 @@ function both(a: Evidence, b: Evidence): Evidence {
   return { ...a, runs: a.runs + b.runs, atLeast: Object.fromEntries(atLeast), effort, checks };
 }
 
-/** Bounds that are sentences, which also change with the design. The normal form of the test has what they come from. */
-const IN_WORDS = /^at most: (messages|timers|within|capacity|partitions)$/;
+/**
+ * The model checker states these bounds of a user's model as sentences, which cannot be ordered, and which change with
+ * the design. If the run has the normal form of its test, that form already holds the settings behind the sentences.
+ */
+const BOUNDS_IN_WORDS = /^at most: (messages|timers|within|capacity|partitions)$/;
 
-function evidenceOf(run: RunRecord): Evidence {
-  const { kind } = run.header;
-  const { facts, atLeast } = TELLING[kind];
-  /** Leaves out empty facts, because a target that never answered could not report them. */
-  const those = (pattern: RegExp) =>
-    Object.fromEntries(
-      [...run.about, ...draftFileOf(run.header)]
-        .filter(({ name, value }) => pattern.test(name) && value !== '')
-        .map(({ name, value }) => [name, value]),
-    );
+function strictestEntryFor(run: RunRecord): PolicyEntry {
+  const { kind, test } = run.header;
+  const names = POLICY_FACTS[kind];
+  /** A fact is empty if the tested program never answered, and a policy must not demand that. */
+  const facts = [...run.about, ...draftFileOf(run.header)].filter(({ value }) => value !== '');
+  const identifying = facts.filter(({ name }) => names.facts.test(name));
+  const sizes = facts.filter(({ name }) => names.atLeast.test(name) && !(test && BOUNDS_IN_WORDS.test(name)));
+  const firstIdentifying = run.about.filter(({ name }) => names.facts.test(name)).slice(0, 1);
   return {
-    name: [
-      kind,
-      ...run.about.filter(isRole).map(asText),
-      ...run.about
-        .filter(({ name }) => facts.test(name))
-        .slice(0, 1)
-        .map(asText),
-    ].join(' '),
+    name: [kind, ...run.about.filter(isRole).map(asText), ...firstIdentifying.map(asText)].join(' '),
     kind,
     runs: 1,
-    facts: those(facts),
-    atLeast: Object.fromEntries(
-      Object.entries(those(atLeast)).filter(([name]) => !(run.header.test && IN_WORDS.test(name))),
-    ),
+    facts: asObject(identifying),
+    atLeast: asObject(sizes),
     effort: effortOf(run),
     checks: run.checks.filter(isAsked).map(({ name }) => name),
   };
 }
 
 const asText = ({ value }: Named): string => String(value);
+const asObject = (facts: readonly Named[]): Record<string, string | number> =>
+  Object.fromEntries(facts.map(({ name, value }) => [name, value]));
 
-/** A system words its bound on a fault as `at most 2`. */
+/** The run of a user's model states the bound on a fault as `at most 2`. This returns the number alone. */
 export const boundText = (value: string | number): string => String(value).replace(/^at most (?=\d)/, '');
 
 const VERSION = /^\d+(\.\d+)*$/;
 
 /**
- * Compares versions part by part; a number is a version with one part. `no` is the least bound on a fault,
- * and `all` the greatest. Anything else is only as good as itself.
+ * Whether the value of a fact is below the least that a policy accepts. Versions are compared part by part, and a
+ * number is a version with one part. `no` is the lowest bound on a fault, and `all` is the highest. Any other word must
+ * be equal.
  */
 export function isLess(value: string | number, least: string | number): boolean {
-  const [is, must] = [boundText(value), boundText(least)];
-  if (must === 'no' || is === 'all') return false;
-  if (!VERSION.test(is) || !VERSION.test(must)) return is !== must;
-  const [a, b] = [is, must].map((each) => each.split('.').map(Number)) as [number[], number[]];
-  const place = Array.from({ length: Math.max(a.length, b.length) }, (_, index) => index);
-  const differs = place.find((index) => (a[index] ?? 0) !== (b[index] ?? 0));
-  return differs !== undefined && (a[differs] ?? 0) < (b[differs] ?? 0);
+  const [actual, required] = [boundText(value), boundText(least)];
+  if (required === 'no' || actual === 'all') return false;
+  if (!VERSION.test(actual) || !VERSION.test(required)) return actual !== required;
+  const actualParts = actual.split('.').map(Number);
+  const requiredParts = required.split('.').map(Number);
+  for (let index = 0; index < Math.max(actualParts.length, requiredParts.length); index++) {
+    const [actualPart, requiredPart] = [actualParts[index] ?? 0, requiredParts[index] ?? 0];
+    if (actualPart !== requiredPart) return actualPart < requiredPart;
+  }
+  return false;
 }

@@ -3,7 +3,7 @@
  * record in place of today's.
  */
 import { isSameJob, type Job, type NamedRecord, type RunRecord } from '../run/index.ts';
-import type { Evidence } from './policy.ts';
+import type { PolicyEntry } from './policy.ts';
 import type { Reason } from './reason.ts';
 
 export const isCommand = ({ record }: NamedRecord): boolean => record.header.kind === 'command';
@@ -11,7 +11,7 @@ export const isCommand = ({ record }: NamedRecord): boolean => record.header.kin
 /** Only commands whose run the policy asks for, or whose record was given to the gate. */
 export function refusedCommands(
   given: readonly NamedRecord[],
-  evidence: readonly Evidence[],
+  evidence: readonly PolicyEntry[],
   job: Job | null,
 ): readonly Reason[] {
   const runs = given.filter((run) => !isCommand(run)).map(({ record }) => record);

@@ -1,14 +1,27 @@
-/** Whether a later run has tried again what an earlier one failed in. A smaller run, or one of another service, has not. */
+/** A failure stands until the same test has run again. This file decides whether a later run is such a repeat. */
 import type { RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
-import { isOfTheSame } from './policy.ts';
+import { testsSameSubject } from './policy.ts';
 
+/** A smaller run, or a run of another service, may pass although the bug is still there. */
 export function repeatsTest(failed: RunRecord, later: RunRecord): boolean {
-  if (!isOfTheSame(failed, later) || failed.header.folder !== later.header.folder) return false;
-  const { atLeast: { depth } = {}, without } = effortOf(failed);
-  const search = { atLeast: depth === undefined ? {} : { depth }, without };
-  if (weaknesses(search, effortOf(later)).length > 0) return false;
-  const hasAllCases = !Array.isArray(Object(later.header.plan).only);
+  const isInSameFolder = failed.header.folder === later.header.folder;
+  return (
+    testsSameSubject(failed, later) && isInSameFolder && injectsAsMuch(failed, later) && hasFailedCases(failed, later)
+  );
+}
+
+/** The later run must inject as many faults into one schedule (its depth), and must leave out no further fault. */
+function injectsAsMuch(failed: RunRecord, later: RunRecord): boolean {
+  const { atLeast: { depth } = {}, without: omittedFaults } = effortOf(failed);
+  const demanded = { atLeast: depth === undefined ? {} : { depth }, without: omittedFaults };
+  return weaknesses(demanded, effortOf(later)).length === 0;
+}
+
+/** If the later run was limited to some cases (`only` in its plan), the failed cases must be among them. */
+function hasFailedCases(failed: RunRecord, later: RunRecord): boolean {
+  const { only: selectedCases } = Object(later.header.plan);
+  if (!Array.isArray(selectedCases)) return true;
   const failedCases = failed.checks.filter(({ suite, verdict }) => suite === 'cases' && verdict === 'violated');
-  return hasAllCases || failedCases.every(({ name }) => later.checks.some((check) => check.name === name));
+  return failedCases.every(({ name }) => later.checks.some((check) => check.name === name));
 }

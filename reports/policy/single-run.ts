@@ -5,13 +5,13 @@
 import type { Check } from '../check.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
 import { type Baseline, baselineIn, isExpired, isOf } from './baseline.ts';
-import { nothingAsked, ofRun, shortfalls } from './decision.ts';
+import { entryWithoutDemands, reasonsForRun, shortfalls } from './decision.ts';
 import { hasOnlyKnownBugs } from './known-bugs.ts';
-import { type Evidence, folderOf, isMeant } from './policy.ts';
+import { folderOf, matchesEntry, type PolicyEntry } from './policy.ts';
 
 export interface Terms {
   /** The entries of the policy that may be about this test. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly PolicyEntry[];
   readonly baseline: Baseline;
   /** As 2027-01-31. */
   readonly today: string;
@@ -21,8 +21,8 @@ export interface Terms {
 export function objectionsToRun(record: RunRecord, terms: Terms): readonly string[] {
   if (record.end?.conclusion === 'part') return objectionsToPart(record.header, record.checks, terms);
   const run = { path: 'the record', record, changed: [], absent: [] };
-  const met = terms.evidence.filter((entry) => isMeant(entry, record) && shortfalls(entry, run).length === 0);
-  const reasons = [nothingAsked(run), ...met].flatMap((entry) => ofRun(entry, run, terms.baseline, terms.today));
+  const met = terms.evidence.filter((entry) => matchesEntry(entry, record) && shortfalls(entry, run).length === 0);
+  const reasons = [entryWithoutDemands(run), ...met].flatMap((entry) => reasonsForRun(entry, run, terms));
   return reasons.flatMap(({ answer, why }) => (answer === 'yes' ? [] : why));
 }
 

@@ -1,36 +1,43 @@
-/** Whether a record can prove a pass of the present code. */
+/**
+ * The standing of a run says whether its record can prove a pass of the present code, and if not, why not. This file
+ * reads no disk: `runs/store/given-runs.ts` has compared each record with the files that are there now.
+ */
 import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts';
 
+/** What git says about the repository of a run. */
 interface InRepository {
+  /** The files that have changed since the run, other than its named files. */
   readonly changed: readonly string[];
+  /** Git tracks a file that the run names as its program, so the state of the repository identifies the program. */
   readonly namesTrackedFile: boolean;
-  /** Of what the changed files were during the run. It is equal for two runs on the same files, even if a commit lies between them. */
+  /** A digest of the content that the changed files had during the run. A commit in between does not affect it. */
   readonly digestOfChanged?: string | undefined;
 }
 
-/** How the files of a run have changed since. */
+/** What has changed since a run. */
 export interface Since {
-  /** Of the files that it names. */
+  /** The named files of the run that have other content now. */
   readonly changed: readonly string[];
-  /** What git says of the other files. Absent if the run or the gate had no git. */
+  /** This is absent if the run or the gate had no git. */
   readonly repository?: InRepository | undefined;
-  /**
-   * Files that cannot be compared because they are not here: the run was on another machine, or its build exists only
-   * there.
-   */
+  /** The named files that are not here to be compared, such as a build that exists only on the machine of the run. */
   readonly absent: readonly string[];
-  /** The release that made the run, if it is not this one. */
+  /** The release of this package that made the run, if the gate is of another release. */
   readonly otherRelease?: string | undefined;
 }
 
-/** Files of a run that was made in another folder, and that have other content where a policy means them. */
+/**
+ * Two services may each have a `sink.py`. If a run was made in another folder than the one that a policy is about,
+ * these are the named files of the run that have other content in the policy's folder.
+ */
 export interface OtherFiles {
-  /** For a policy that names no folder: in the working directory of the gate, or else beside the policy. */
+  /** An entry without a folder is about the gate's working directory, or else about the folder of the policy. */
   readonly here: readonly string[];
-  /** For a policy that names the folder of the run: in that folder of the gate's repository. */
+  /** An entry with a folder is about that folder of the gate's repository. */
   readonly inFolder: readonly string[];
 }
 
+/** A record that was given to the gate, with all that the gate has found out about it. */
 export type GivenRun = NamedRecord &
   Since & {
     readonly otherFiles?: OtherFiles;
@@ -39,20 +46,25 @@ export type GivenRun = NamedRecord &
     readonly isRefusedByGit?: boolean;
     /** A submodule that has files of the run, and that the gate's checkout lacks. */
     readonly unfetchedSubmodule?: string | undefined;
-    /** A test has given up its exit code for it. So it has failed, even if its record has no end. */
+    /**
+     * If a gate follows, a failed test may exit with 0, and leave its record in `.finality/pending` for the gate. This
+     * record was left there, so the run has failed even if the record has no end.
+     */
     readonly isPending?: boolean;
-    /** If it has failed, only this job's gate can still say so. */
+    /** The test relied on this very gate to fail the job, so its failure counts even if the code has changed since. */
     readonly isLeftToGate?: boolean;
   };
 
 export type Standing =
   | { readonly kind: 'counts' }
-  /** Its build is gone, so its results do not apply to the current one. */
+  /** The code has changed since the run. */
   | { readonly kind: 'outdated'; readonly why: string }
-  /** Another release judged it. It cannot prove a pass, and its violations count until this release has judged the same. */
+  /** Another release of this package made the run. Its failures count until this release has tested the same. */
   | { readonly kind: 'other release'; readonly why: string }
-  /** It cannot prove a pass, but its violations may still apply. */
-  | { readonly kind: 'foreign' | 'unidentified'; readonly why: string };
+  /** Another CI job made the run, and nothing shows that the job had the present code. */
+  | { readonly kind: 'foreign'; readonly why: string }
+  /** The record does not tell which program it has tested. */
+  | { readonly kind: 'unidentified'; readonly why: string };
 
 const MOST_NAMED = 4;
 
@@ -61,48 +73,71 @@ function haveChanged(files: readonly string[]): string {
   return `${files.slice(0, MOST_NAMED).join(', ')}${more} ${files.length === 1 ? 'has' : 'have'} changed since`;
 }
 
-/** `job`: the job of the gate. Outside of a job, a gate accepts records of every job. */
+/** `job` is the CI job of the gate. Outside of CI it is null, and the gate accepts the records of every job. */
 export function standingOf(run: GivenRun, job: Job | null): Standing {
-  const { path, record, repository, otherRelease } = run;
-  const { header } = record;
-  const isOfThisJob = job !== null && isSameJob(header.job, job);
-  /** The steps of a job write reports and other files, so there only a named file makes a run outdated. */
-  const changed = isOfThisJob ? run.changed : [...new Set([...run.changed, ...(repository?.changed ?? [])])];
-  if (run.unfetchedSubmodule !== undefined) {
-    const why = `${path} names files of the submodule ${run.unfetchedSubmodule}, which is not fetched here: run "git submodule update --init --recursive" before the gate`;
+  const isOfThisJob = job !== null && isSameJob(run.record.header.job, job);
+  return (
+    ifOutdated(run, { isOfThisJob }) ??
+    ifOfOtherRelease(run) ??
+    (job === null || isOfThisJob ? undefined : ifForeign(run, job)) ??
+    ifUnidentified(run, { isOfThisJob }) ?? { kind: 'counts' }
+  );
+}
+
+function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): Standing | undefined {
+  const { path, repository, unfetchedSubmodule } = run;
+  if (unfetchedSubmodule !== undefined) {
+    const why = `${path} names files of the submodule ${unfetchedSubmodule}, which is not fetched here: run "git submodule update --init --recursive" before the gate`;
     return { kind: 'outdated', why };
   }
-  if (changed.length > 0) {
-    const advice = run.changed.length > 0 ? '' : ', and let git ignore what builds and tests write';
-    return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
-  }
-  if (otherRelease !== undefined) {
-    const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${run.gateRelease ?? 'release'}: test and gate with the same release`;
-    return { kind: 'other release', why };
-  }
-  const isOfKnownCode = header.build !== 'unknown' && repository?.namesTrackedFile === true;
-  if (job !== null && !isOfThisJob && !isOfKnownCode) {
-    const obstacle =
-      repository === undefined
-        ? 'Without git, its code cannot be compared'
-        : 'Neither its target nor --sources names a tracked file';
-    const why = `${path} is of ${jobText(header.job)}, and this is ${jobText(job)}. ${obstacle}: run it in this job, or give both the same FINALITY_JOB`;
-    return { kind: 'foreign', why: repository === undefined ? `${why}. ${ownerAdvice(run)}` : why };
-  }
-  const { role, only } = Object(header.plan);
-  if (role === 'effects' && Array.isArray(only) && header.build !== 'files')
+  /** The steps of a job write reports and other files, so within one job only a named file makes a run outdated. */
+  const changed = isOfThisJob ? run.changed : [...new Set([...run.changed, ...(repository?.changed ?? [])])];
+  if (changed.length === 0) return undefined;
+  const advice = run.changed.length > 0 ? '' : ', and let git ignore what builds and tests write';
+  return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
+}
+
+function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): Standing | undefined {
+  if (otherRelease === undefined) return undefined;
+  const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${gateRelease ?? 'release'}: test and gate with the same release`;
+  return { kind: 'other release', why };
+}
+
+/** The run of another job counts only if git shows that it has tested the present code. */
+function ifForeign(run: GivenRun, job: Job): Standing | undefined {
+  const { path, record, repository } = run;
+  const isOfKnownCode = record.header.build !== 'unknown' && repository?.namesTrackedFile === true;
+  if (isOfKnownCode) return undefined;
+  const obstacle =
+    repository === undefined
+      ? 'Without git, its code cannot be compared'
+      : 'Neither its target nor --sources names a tracked file';
+  const why = `${path} is of ${jobText(record.header.job)}, and this is ${jobText(job)}. ${obstacle}: run it in this job, or give both the same FINALITY_JOB`;
+  return { kind: 'foreign', why: repository === undefined ? `${why}. ${ownerAdvice(run)}` : why };
+}
+
+/**
+ * `header.build` is `files` if the named files identify the tested program, `unknown` for a program such as a URL, and
+ * `changed` if the named files changed during the run. An unknown program is trusted only within the gate's own job.
+ */
+function ifUnidentified(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): Standing | undefined {
+  const { path } = run;
+  const { kind, build, plan } = run.record.header;
+  const { role, only: savedFailures } = Object(plan);
+  const isReplayOfEffects = role === 'effects' && Array.isArray(savedFailures);
+  if (isReplayOfEffects && build !== 'files')
     return { kind: 'unidentified', why: `${path} is only a replay of saved failures: run the whole test again` };
-  if (header.build === 'changed')
+  if (build === 'changed')
     return { kind: 'unidentified', why: `its files changed while ${path} was written: run it again` };
-  if (header.build !== 'unknown' || isOfThisJob) return { kind: 'counts' };
+  if (build !== 'unknown' || isOfThisJob) return undefined;
   const why =
-    header.kind === 'trace'
+    kind === 'trace'
       ? `${path} is of a trace from standard input, and nothing says that it is today's: check a file, or set FINALITY_JOB`
       : `The gate cannot tell which files ${path} tested. Run it with --sources and the files that it consists of, or give the test and the gate the same FINALITY_JOB`;
   return { kind: 'unidentified', why };
 }
 
-/** The gate cannot see why another job had no git. */
+/** The gate knows whether git refuses its own checkout, but can only guess why another job had no git. */
 function ownerAdvice({ isRefusedByGit }: GivenRun): string {
   const remedy = "add the checkout to git's setting safe.directory";
   return isRefusedByGit === true
@@ -113,7 +148,7 @@ function ownerAdvice({ isRefusedByGit }: GivenRun): string {
 export const NAMES_NO_PROGRAM =
   'the run names no file of its program, so a change of the program within a job goes unnoticed (name the files with --sources, or the option sources)';
 
-/** What a yes does not cover. */
+/** The changes that the gate could not rule out, or has tolerated. They are printed beside a yes for the run. */
 export function caveatsOf(run: GivenRun): readonly string[] {
   const { absent, record } = run;
   const { kind, build, program } = record.header;

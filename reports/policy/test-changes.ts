@@ -1,50 +1,78 @@
 /**
- * Compares two tests by their normal forms. Every difference counts, unless a row here knows it to be stronger. A stricter condition
- * cannot be told from a laxer one, so both count. So does a higher count of parties, because a majority that is wrong for two may be
- * right for three.
+ * Finds the edits of a test that may have made it weaker. A test is compared by its normal form, which maps each path
+ * in the test's file to a number, a boolean or a digest:
+ *
+ *     { 'effects.charge.optional': false, 'faults.crash': 2, 'invariants.balanced': '3f9a…' }
+ *
+ * Every difference is doubtful, unless this file knows that it makes the test stronger. A stricter condition cannot be
+ * told from a laxer one, so both are doubtful. So is a higher number of parties, because a majority that is wrong for
+ * two may be right for three.
  */
 import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 
+/** The value at a path is undefined if the test lacks the path. */
 type Value = TestForm[string] | undefined;
+type Edit = (before: Value, after: Value) => boolean;
 
-const isMore = (was: Value, is: Value): boolean => Number(is ?? 0) >= Number(was ?? 0);
-const isLess = (was: Value, is: Value): boolean => isMore(is, was);
+/** A missing value and `false` count as 0, and `true` counts as 1. */
+const isRaised: Edit = (before, after) => Number(after ?? 0) >= Number(before ?? 0);
+const isLowered: Edit = (before, after) => isRaised(after, before);
+const isSwitchedOn: Edit = (before, after) => before === false || after === true;
+const isSwitchedOff: Edit = (before, after) => before === true || after === false;
+const isAdded: Edit = (before) => before === undefined;
+const isRemoved: Edit = (_, after) => after === undefined;
 
-const STRONGER: readonly (readonly [paths: RegExp, isStronger: (was: Value, is: Value) => boolean])[] = [
-  [pathsLike('faults', 'network.(loses|repeats|redelivers|reorders|extraCapacity)', 'losesMessages'), isMore],
-  [pathsLike('network.timely', 'effects.*.optional'), isLess],
-  [pathsLike('(effects|actions).*.idempotent'), (was, is) => was === false || is === true],
-  [pathsLike('effects.*.harmlessHold'), (was, is) => was === true || is === false],
-  [pathsLike('actions.*.leaves'), (was) => was === undefined],
-  [pathsLike(`within(${IN_DEPTH}|${OR_ITS_SOURCE})?`), (_, is) => is === undefined],
-  /** A policy of 0.4.0 has only the first digest of a condition. */
-  [new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)`), (was) => was === undefined],
-  /** A policy of 0.8.0 has no digest of a script that a ledger names. The command that names a script is compared by itself. */
-  [new RegExp(`${ITS_SCRIPT}$`), (was) => was === undefined],
+/** A condition in a user's model is a function. The form has a digest of it, and one of the code that it depends on. */
+const DIGEST_OF_DEPENDENCIES = `(${IN_DEPTH}|${OR_ITS_SOURCE})`;
+
+const HARMLESS_EDITS: readonly (readonly [paths: RegExp, isHarmless: Edit])[] = [
+  /** More faults, and a less reliable network, allow more schedules. */
+  [pathsLike('faults', 'network.(loses|repeats|redelivers|reorders|extraCapacity)', 'losesMessages'), isRaised],
+  /** In a timely network no timer fires before a message arrives. An optional effect may be missing. */
+  [pathsLike('network.timely', 'effects.*.optional'), isLowered],
+  /** What is declared idempotent must withstand a repeat. */
+  [pathsLike('(effects|actions).*.idempotent'), isSwitchedOn],
+  /** A hold that is declared harmless may be left over. */
+  [pathsLike('effects.*.harmlessHold'), isSwitchedOff],
+  /** `leaves` lists the effects that an action must not change. */
+  [pathsLike('actions.*.leaves'), isAdded],
+  /** `within` is a condition that keeps states out of the search. */
+  [pathsLike(`within${DIGEST_OF_DEPENDENCIES}?`), isRemoved],
+  /** A policy of 0.4.0 lacks the digest of a condition's dependencies. */
+  [new RegExp(`${DIGEST_OF_DEPENDENCIES}(\\.|$)`), isAdded],
+  /** A policy of 0.8.0 lacks the digest of a ledger's script. The command that runs the script has its own path. */
+  [new RegExp(`${ITS_SCRIPT}$`), isAdded],
 ];
 
-/** A whole new one of these only adds a check or a fault. A new action, role or party may also hide what another one does. */
-const MAY_BE_ADDED = pathsLike(
+/**
+ * A wholly new item of these sections only adds a check, or a fault (`mishaps`, `faults`). A new action, role or party
+ * is doubtful, because it may hide what another one does.
+ */
+const ADDABLE_ITEM = pathsLike(
   '(always|books|invariants|properties|observers|mishaps).*',
   'services.*.has.*',
   'roles.*.faults.*',
 );
 
-/** The paths of the differences that may make the test weaker. */
+/** The paths at which the run's test (`done`) differs from the policy's (`asked`) in a way that may be weaker. */
 function doubtfulPaths(asked: TestForm, done: TestForm): readonly string[] {
-  const parts = new Set(Object.keys(asked).map((path) => MAY_BE_ADDED.exec(path)?.[0]));
+  const itemOf = (path: string): string | undefined => ADDABLE_ITEM.exec(path)?.[0];
+  const oldItems = new Set(Object.keys(asked).map(itemOf));
   return Object.keys({ ...asked, ...done }).filter((path) => {
-    const [was, is] = [asked[path], done[path]];
-    const part = MAY_BE_ADDED.exec(path)?.[0];
-    if (was === is || (part !== undefined && !parts.has(part))) return false;
-    return !STRONGER.some(([paths, isStronger]) => paths.test(path) && isStronger(was, is));
+    const [before, after] = [asked[path], done[path]];
+    const item = itemOf(path);
+    const isInNewItem = item !== undefined && !oldItems.has(item);
+    if (before === after || isInNewItem) return false;
+    return !HARMLESS_EDITS.some(([paths, isHarmless]) => paths.test(path) && isHarmless(before, after));
   });
 }
 
-function phraseOf(path: string, was: Value, is: Value): string {
-  if (is === undefined) return `${path} is gone`;
-  if (was === undefined) return `${path}${typeof is === 'string' ? '' : `: ${is}`} is new`;
-  return typeof is === 'string' || typeof was === 'string' ? `${path} has changed` : `${path} is ${is} (was ${was})`;
+/** A string is a digest, so it is not shown. */
+function phraseOf(path: string, before: Value, after: Value): string {
+  if (after === undefined) return `${path} is gone`;
+  if (before === undefined) return `${path}${typeof after === 'string' ? '' : `: ${after}`} is new`;
+  const isDigest = typeof after === 'string' || typeof before === 'string';
+  return isDigest ? `${path} has changed` : `${path} is ${after} (was ${before})`;
 }
 
 /** One phrase for each difference that may make the test weaker. */

@@ -34,8 +34,11 @@ export function headerLine({
   return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question, program, code, isGated });
 }
 
-/** Equal for all shards of a run, even if other jobs did them and their files are in other places. */
-export function questionOf(header: RunHeader): string {
+/**
+ * A key that is equal for two runs if they have the same kind, release and plan. So it is equal for all shards of a
+ * run, even if other jobs did them and their files are in other places.
+ */
+export function planKeyOf(header: RunHeader): string {
   return headerLine({
     ...header,
     job: null,

@@ -2,7 +2,7 @@
 
 import type { InputProblem } from '../../model/input.ts';
 import { isOfSameCode } from './identity.ts';
-import { questionOf, runLines } from './lines.ts';
+import { planKeyOf, runLines } from './lines.ts';
 import type { RunHeader, RunRecord, RunUnit } from './record.ts';
 
 export interface NamedRecord {
@@ -32,7 +32,7 @@ export function joined(parts: readonly NamedRecord[]): Joined {
         `this part is of finality ${releaseOf(header)}, and ${first.path} of ${releaseOf(whole)}`,
         'run all parts with one release: releases differ in what they judge',
       );
-    if (questionOf(header) !== questionOf(whole))
+    if (planKeyOf(header) !== planKeyOf(whole))
       return problem(`this is a part of another run than ${first.path}`, 'run all parts with the same options');
     if (header.kind === 'conformance' && !isOfSameCode(header, whole))
       return problem(

@@ -13,7 +13,7 @@ import {
   type RunRecord,
   runLines,
 } from '../../reports/index.ts';
-import type { Evidence } from '../../reports/policy/policy.ts';
+import type { PolicyEntry } from '../../reports/policy/policy.ts';
 import { objectionsToPart, objectionsToRun, type Terms } from '../../reports/policy/single-run.ts';
 import { InputError } from '../input-error.ts';
 import { jsonFrom } from '../inputs/documents.ts';
@@ -117,5 +117,5 @@ function termsFrom({ policy, baseline }: GateFiles): Terms | InputError {
 }
 
 /** An entry that names no folder may mean another program with the same command, unless the policy lies beside this test. */
-const evidenceForThisFolder = (policy: string): readonly Evidence[] =>
+const evidenceForThisFolder = (policy: string): readonly PolicyEntry[] =>
   jsonFrom(policy, policySchema).evidence.filter(({ facts }) => facts.folder !== undefined || isHere(policy));

@@ -8,10 +8,10 @@ import {
   type GivenRun,
   isExcused,
   isMerged,
-  isOfTheSame,
   isSameJob,
   type NamedRecord,
   type Since,
+  testsSameSubject,
 } from '../../reports/index.ts';
 import type { Code } from '../../reports/run/identity.ts';
 import { comparedPaths, otherFilesOf, since } from '../fingerprints/asked-files.ts';
@@ -81,7 +81,7 @@ export class GivenRuns {
       /** A job that begins with `rm -rf .finality` leaves what earlier ones kept in the system's folder for temporary files. */
       if (isAbsolute(path) && !isSameJob(record.header.job, this.job)) return [];
       const contradicts =
-        record.end?.conclusion !== 'held' && this.named.some((run) => isOfTheSame(record, run.record));
+        record.end?.conclusion !== 'held' && this.named.some((run) => testsSameSubject(record, run.record));
       const objects = contradicts || record.header.kind === 'command' || !path.startsWith(RUNS);
       return objects ? [this.compared({ path, record })] : [];
     });

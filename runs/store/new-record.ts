@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { RunHeader } from '../../reports/index.ts';
 /** Not by way of its index, which loads every report. */
-import { questionOf } from '../../reports/run/lines.ts';
+import { planKeyOf } from '../../reports/run/lines.ts';
 import { makeFolder } from '../files.ts';
 import { EVENTS, RUNS, RUNS_ELSEWHERE, RUNS_OF_THIS_USER } from './run-folders.ts';
 
@@ -16,7 +16,7 @@ export interface NewRecord {
 /** Named after what was asked. The parts of a whole are called like it, with a number. */
 export function nameOf(header: RunHeader): string {
   const { kind, shard } = header;
-  const digest = actDigest(JSON.parse(questionOf(header))).slice('sha256:'.length, 'sha256:'.length + 10);
+  const digest = actDigest(JSON.parse(planKeyOf(header))).slice('sha256:'.length, 'sha256:'.length + 10);
   return `${kind}-${digest}${shard === null ? '' : `.${shard.index}-of-${shard.of}`}`;
 }
 

@@ -8,7 +8,7 @@ import {
   isSameJob,
   jobText,
   type Named,
-  questionOf,
+  planKeyOf,
   type RunHeader,
   RunReader,
   type RunRecord,
@@ -132,7 +132,7 @@ function recordsLike(header: RunHeader): readonly string[] {
 }
 
 const isSameRun = (a: RunHeader, b: RunHeader): boolean =>
-  questionOf(a) === questionOf(b) && JSON.stringify(a.shard) === JSON.stringify(b.shard);
+  planKeyOf(a) === planKeyOf(b) && JSON.stringify(a.shard) === JSON.stringify(b.shard);
 
 function readEnd(path: string) {
   const read = readRun(path);
