@@ -1,6 +1,6 @@
 /**
- * A RUN: what one command was asked, did and found, as data. Its file is NDJSON (written by `lines.ts`, read by
- * `reader.ts`). Reports, gates and comparisons are made from it later, without running anything again.
+ * The record of a run: what one command was asked, did and found, as data. Its file is NDJSON, which `lines.ts` writes
+ * and `reader.ts` reads. Reports and the CI gate's decision are made from records, without running anything again.
  */
 
 import type { TestForm } from '../../properties/results/test-form.ts';
@@ -42,22 +42,29 @@ export interface RunHeader {
   readonly job: Job | null;
   /** The working directory, relative to the root of the repository. Absent at the root and outside of a repository. */
   readonly folder?: string | undefined;
-  /** The document or the sink's own file, as the command named it. Findings point to it. Null if there is none. */
+  /** The file that the run is about, such as a document or the tested program. CI annotations point to this file. */
   readonly artifact: string | null;
   /**
-   * All files that the command named and that can change: of the sink, the document, the trace, a scenario, a draft.
+   * All files that the command named and that can change: the tested program, a document, a trace, a scenario, a draft.
    */
   readonly files: readonly AskedFile[];
-  /** The files and folders that stand for a tested program: those that its command or `sources` names. Absent for a model or a log. */
+  /** The files and folders of the tested program, as its command or `--sources` names them. A model has none. */
   readonly program?: readonly string[] | undefined;
+  /** Whether `files` identify what was tested. They do not identify a service behind a URL, for example. */
   readonly build: Build;
-  /** Absent without git, if the record is not stored, and before version 5. */
+  /**
+   * The git commit at which the run began, and the uncommitted changes. This is absent without git, if the record is
+   * not stored, and before version 5.
+   */
   readonly code?: Code | undefined;
   /** A CI gate was to follow, so a failure may not have ended its job. */
   readonly isGated?: true | undefined;
   /** Everything that the result depends on, as JSON: equal plans give equal results. */
   readonly plan: unknown;
-  /** Absent if no file describes the test, and in the records of earlier releases. */
+  /**
+   * The file that describes the test, flattened to one value for each path, so that the CI gate can notice an edit.
+   * This is absent if no file describes the test, and in the records of earlier releases.
+   */
   readonly test?: TestForm | undefined;
   /** Null if the run is not a shard. */
   readonly shard: Shard | null;
@@ -80,7 +87,7 @@ export interface RunEnd {
 export interface RunRecord {
   readonly header: RunHeader;
   readonly units: readonly RunUnit[];
-  /** What was run: draft, seed and number of runs; or sink, suite and requirements. */
+  /** The facts of the run, such as its seed and its number of schedules, or the tested program and the suite. */
   readonly about: readonly Named[];
   readonly checks: readonly Check[];
   /** Null if the run was killed or is still going on. */
@@ -114,9 +121,12 @@ export function subjectOf({ header, about }: RunRecord): string {
   return [header.kind, header.folder, named].filter(Boolean).join(' ');
 }
 
-/** The checks of a run. A run that never ended gets one more check, which is required and was not judged. */
+/** Early releases said in words alone what is now a field. This restores those fields in a check of such a release. */
+const upgraded = (check: Check, release: string): Check => withErrorMarked(withMarks(check, release), release);
+
+/** The checks of a run. A shard, and a run that never ended, get one more check, so that neither can seem to pass. */
 export function checksOfRun({ header, checks: stored, end }: RunRecord): readonly Check[] {
-  const checks = stored.map((check) => withErrorMarked(withMarks(check, header.release), header.release));
+  const checks = stored.map((check) => upgraded(check, header.release));
   if (end !== null && end.conclusion !== 'part') return checks;
   const why =
     end === null ? 'the run has no end: it was killed, or is still going on' : 'one shard: merge it with the others';
