@@ -1,4 +1,7 @@
-/** The failures of a run by their cause: the worst harm first, each with the simplest schedule that shows it. */
+/**
+ * Groups the failures of a run by their cause, since one bug usually fails many checks. The cause with the worst harm
+ * comes first, and its example is the failure that is easiest to read.
+ */
 import type { Check, Evidence } from '../check.ts';
 import { type Explanation, explain } from './explain.ts';
 import { countedChecks, outcomeOf } from './tally.ts';
@@ -15,7 +18,7 @@ export interface Cause {
   readonly others: readonly Failure[];
 }
 
-/** Whether it is in a cause. The schedule that catches a mutation is no failure, also if its check is not green. */
+/** Whether a check belongs to a cause. The evidence of a mutation shows a planted bug, which needs no explanation. */
 export const isExplained = (check: Check): boolean =>
   outcomeOf(check) === 'failed' && check.shows.length > 0 && check.suite !== 'mutations';
 
@@ -27,7 +30,7 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
       (a, b) =>
         a.explanation.rank - b.explanation.rank ||
         vagueness(a) - vagueness(b) ||
-        effortOf(a) - effortOf(b) ||
+        stepsToRead(a) - stepsToRead(b) ||
         indirectness(a) - indirectness(b),
     );
   const causes: { readonly example: Failure; readonly others: Failure[] }[] = [];
@@ -39,41 +42,54 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
   return causes;
 }
 
-/** Of a program's failures with one harm, those that show why come first. */
+/** Among a program's failures with the same harm, a failure with a reason code comes before one without. */
 const vagueness = ({ check, explanation }: Failure): number =>
   Number((check.suite === 'cases' || check.suite === 'schedules') && explanation.code === undefined);
 
-/** The steps to read. A schedule whose beginning is missing, or that has no steps, comes after all others. */
-const effortOf = ({ evidence, explanation: { steps } }: Failure): number =>
+/** A schedule whose beginning is missing, or that has no steps, comes after all others. */
+const stepsToRead = ({ evidence, explanation: { steps } }: Failure): number =>
   steps.length === 0 || (evidence.timeline?.omitted ?? 0) > 0 ? Number.MAX_SAFE_INTEGER : steps.length;
 
 /** Of equally short schedules, take the one of the property that the harm is about. */
 const indirectness = ({ evidence, explanation }: Failure): number => Number(explanation.rules[0] !== evidence.label);
 
-/**
- * A failure has the cause of the example if it gets the same advice, or if it breaks the rule that this advice follows
- * from. In the second case, advice that rests on something else that was seen marks a cause of its own.
- */
-export function isSameCause(example: Failure, { evidence, explanation: b }: Failure): boolean {
-  const a = example.explanation;
-  /** A search for effects gives one id to all rules that one schedule breaks. */
-  if (evidence.finding !== undefined && evidence.id !== null && evidence.id === example.evidence.id) return true;
-  if (evidence.finding !== undefined && a.harm !== b.harm) return false;
-  if (partingOf(evidence) !== undefined && partingOf(evidence) === partingOf(example.evidence)) return true;
-  /** All exceptions get the same advice. */
-  if (a.code === b.code && a.code?.endsWith('/throws') === true) return a.harm === b.harm;
-  if (a.cause === null) return a.harm === b.harm;
-  if (a.cause === b.cause && a.fix === b.fix) return true;
-  /** One reason may have other facts in another case, and a case may have its own fix for it. */
-  if (a.code !== undefined && a.code === b.code && (a.fix === b.fix || a.roots.some((rule) => b.roots.includes(rule))))
-    return true;
-  /** A wrong balance is what any other bug of the same hook comes to. */
-  const isSymptom = b.code === undefined || b.code === 'hooks/wrong-balance';
-  return (a.code === undefined || isSymptom) && a.roots.some((rule) => b.rules.includes(rule));
+/** Whether the fix for the example is likely to repair this failure too. The first test that can tell decides. */
+export function isSameCause(example: Failure, failure: Failure): boolean {
+  const [known, other] = [example.explanation, failure.explanation];
+  const hasSameHarm = known.harm === other.harm;
+  if (failure.evidence.finding !== undefined) {
+    /** A search gives one id to the findings of all rules that one schedule breaks. */
+    if (failure.evidence.id !== null && failure.evidence.id === example.evidence.id) return true;
+    if (!hasSameHarm) return false;
+  }
+  const wrongStep = firstWrongStep(failure.evidence);
+  if (wrongStep !== undefined && wrongStep === firstWrongStep(example.evidence)) return true;
+  /** All exceptions get the same advice, so only their harms, which quote them, tell them apart. */
+  const areBothExceptions = known.code === other.code && known.code?.endsWith('/throws') === true;
+  if (areBothExceptions || known.cause === null) return hasSameHarm;
+  const hasSameAdvice = known.cause === other.cause && known.fix === other.fix;
+  return hasSameAdvice || hasSameReason(known, other) || isSymptomOf(known, other);
 }
 
-/** The step at which a changed draft leaves the right one, whichever party takes it. */
-function partingOf({ timeline }: Evidence): string | undefined {
+/** One reason code may come with other facts in another case, which changes the wording of the advice. */
+function hasSameReason(known: Explanation, other: Explanation): boolean {
+  if (known.code === undefined || known.code !== other.code) return false;
+  return known.fix === other.fix || known.roots.some((rule) => other.roots.includes(rule));
+}
+
+/** Whether the other failure also breaks a rule that the known advice follows from, and shows no mistake of its own. */
+function isSymptomOf(known: Explanation, other: Explanation): boolean {
+  /** In a test of a vendor's payment hooks, almost every bug ends in a wrong balance, so that code tells nothing. */
+  const hasOwnReason = other.code !== undefined && other.code !== 'hooks/wrong-balance';
+  if (known.code !== undefined && hasOwnReason) return false;
+  return known.roots.some((rule) => other.rules.includes(rule));
+}
+
+/**
+ * The step at which a faulty draft first behaves otherwise than a correct draft under the same schedule. The key leaves
+ * the party out, because all parties of a role have the same bug.
+ */
+function firstWrongStep({ timeline }: Evidence): string | undefined {
   if (timeline?.parting === undefined) return undefined;
   const { draft, event, instead } = timeline.parting;
   return JSON.stringify([draft, timeline.events[event]?.text, instead?.text]);
@@ -85,7 +101,10 @@ export function inCauseOrder(checks: readonly Check[]): readonly Check[] {
   return [...new Set([...failed, ...checks])];
 }
 
-/** The failed checks that only show the bug of another check again, each with that check. A clause sums up the cases that break it. */
+/**
+ * Maps each failed check that only shows a bug again to the check that is the example of that bug. A failed clause is
+ * such a repeat too, because it only sums up the cases that break it.
+ */
 export function repeatedFailures(checks: readonly Check[]): ReadonlyMap<Check, Check> {
   const causes = causesOf(checks);
   const pairs = causes.flatMap(({ example, others }) => {

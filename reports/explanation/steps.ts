@@ -1,8 +1,9 @@
-/** The steps of a failure, and the few of them that did the harm. */
+/** Lists the steps of a failure, and picks the few of them that a reader needs to see how the harm came about. */
 
 import { type Step, timelineSteps } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
 
+/** Evidence without a timeline, as in older records, has only the plain lines of its `schedule`. */
 export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
   if (timeline === undefined || timeline.events.length === 0)
     return schedule.map(({ text, from, to, isWrong }, index) => {
@@ -20,72 +21,107 @@ export function stepsOf({ timeline, schedule }: Evidence): readonly Step[] {
   return timelineSteps(timeline);
 }
 
-const WEIGHTS: Readonly<Partial<Record<Step['kind'], number>>> = {
-  effect: 3,
-  timer: 3,
-  log: 2,
-  restart: 1,
-};
+interface Limits {
+  /** The sizes of the picked steps may add up to this. */
+  readonly room: number;
+  readonly sizeOf: (step: Step) => number;
+  /** The steps that the reason of the failure names as its evidence. */
+  readonly cited: readonly Step[];
+  /** So many essential steps are picked even if they do not fit into the room. */
+  readonly maxEssential?: number | undefined;
+}
 
-/** Among several composites, a child is named with its own. */
-const compositeOf = (step: Step | undefined): string | undefined => step?.from.split(' in ')[1];
+/** Only a case with many rounds has more essential steps. */
+const MAX_ESSENTIAL = 12;
 
-/** By the distance from the step that completes the violation. */
-const NEAR: readonly number[] = [8, 8, 3, 1];
-
-const FAULTS: readonly Step['kind'][] = ['crash', 'fault', 'outage'];
-/** Steps of this weight are shown also if they do not fit, up to a number that only a case with many rounds exceeds. */
-const NEEDED = 50;
-const MAX_NEEDED = 12;
-
-/**
- * In order: the marked steps, those that a reason names (`needed`), and the faults before the violation. What is left of
- * `room` goes to what leads up to it: the steps right before it, effects, and what names the party that it is about. What
- * comes later is only a consequence. Of equal steps the last one is taken, unless each is an effect or a crash.
- */
+/** Picks the heaviest steps that fit, and returns them in the order in which they happened. */
 export function keySteps(
   steps: readonly Step[],
-  room: number,
-  sizeOf: (step: Step) => number,
-  needed: readonly Step[] = [],
-  maxNeeded = MAX_NEEDED,
+  { room, sizeOf, cited, maxEssential = MAX_ESSENTIAL }: Limits,
 ): readonly Step[] {
   if (steps.reduce((sum, step) => sum + sizeOf(step), 0) <= room) return steps;
-  const marked = steps.filter(({ isMarked }) => isMarked);
-  const mentions = (party: string, among: readonly Step[]): number =>
-    among.filter(({ text }) => ` ${text} `.includes(` ${party} `) || text.startsWith(`${party}: `)).length;
-  const acts = (party: string): number => marked.filter(({ from }) => from === party).length;
-  const [subject = marked.at(-1)?.from] = [...new Set(steps.map(({ from }) => from))]
-    .filter((party) => mentions(party, marked) > 0)
-    .sort((a, b) => mentions(b, marked) - mentions(a, marked) || acts(a) - acts(b));
-  const end = marked.at(-1)?.number ?? steps.length;
-  const lastOf = new Map(steps.slice(0, end).map(({ text, number }) => [text, number]));
-  const composite = compositeOf(marked.at(-1));
-  const isElsewhere = (step: Step): boolean =>
-    composite !== undefined && (compositeOf(step) ?? composite) !== composite;
-  const weight = (step: Step): number => {
-    if (step.isMarked) return 100;
-    /** A trace tells one crash to each composite. */
-    if (step.kind === 'crash' && steps[step.number - 2]?.text === step.text) return -1;
-    if (needed.includes(step)) return NEEDED + 1;
-    const { isReal } = step;
-    const isTold = needed.some(({ text }) => text === step.text);
-    if (!isReal && (isTold || (lastOf.get(step.text) ?? step.number) !== step.number)) return -1;
-    if (isElsewhere(step)) return 0;
-    if (step.number <= end && FAULTS.includes(step.kind)) return NEEDED;
-    const isAbout = subject !== undefined && mentions(subject, [step]) > 0;
-    if (step.number > end) return isReal && step.kind === 'effect' ? 3 + Number(isAbout) : end + 1 - step.number;
-    return (WEIGHTS[step.kind] ?? 0) + (isAbout ? 3 : 0) + (NEAR[end - step.number] ?? 0);
-  };
-  let left = room;
-  return steps
-    .map((step) => ({ step, weight: weight(step) }))
-    .filter(({ weight }) => weight >= 0)
-    .sort((a, b) => b.weight - a.weight || Math.abs(a.step.number - end) - Math.abs(b.step.number - end))
-    .filter(({ step, weight }, place) => {
-      left -= sizeOf(step);
-      return place === 0 || left >= 0 || (weight >= NEEDED && place < maxNeeded);
-    })
-    .map(({ step }) => step)
-    .sort((a, b) => a.number - b.number);
+  const violation = steps.findLast(({ isMarked }) => isMarked)?.number ?? steps.length;
+  const weightOf = weigherOf(steps, cited, violation);
+  const distance = ({ number }: Step): number => Math.abs(number - violation);
+  const heaviestFirst = steps
+    .map((step) => ({ step, weight: weightOf(step) }))
+    .filter(({ weight }) => weight !== WEIGHT.neverShown)
+    .sort((a, b) => b.weight - a.weight || distance(a.step) - distance(b.step));
+  const picked: Step[] = [];
+  let used = 0;
+  for (const [place, { step, weight }] of heaviestFirst.entries()) {
+    used += sizeOf(step);
+    const isEssential = weight >= WEIGHT.essential && place < maxEssential;
+    if (place === 0 || used <= room || isEssential) picked.push(step);
+  }
+  return picked.sort((a, b) => a.number - b.number);
 }
+
+/** Marked steps, cited steps and the faults before the violation are essential. All other steps weigh far less. */
+const WEIGHT = { marked: 100, cited: 51, essential: 50, laterEffect: 3, filler: 0, neverShown: -1 };
+
+/** An ordinary step before the violation weighs the sum of these three. */
+const WEIGHT_OF_KIND: Readonly<Partial<Record<Step['kind'], number>>> = { effect: 3, timer: 3, log: 2, restart: 1 };
+const WEIGHT_OF_NAMING_SUBJECT = 3;
+const WEIGHT_BY_DISTANCE: readonly number[] = [8, 8, 3, 1];
+
+const FAULTS: readonly Step['kind'][] = ['crash', 'fault', 'outage'];
+
+/** `violation` is the number of the step that completes the violation. Steps are numbered from 1. */
+function weigherOf(steps: readonly Step[], cited: readonly Step[], violation: number): (step: Step) => number {
+  const marked = steps.filter(({ isMarked }) => isMarked);
+  const subject = subjectOf(steps, marked);
+  const failedComposite = compositeOf(marked.at(-1));
+  const lastWithText = new Map(steps.slice(0, violation).map(({ text, number }) => [text, number]));
+
+  /** A trace with several composites reports one crash once for each of them. */
+  function isEchoOfCrash({ kind, number, text }: Step): boolean {
+    const previous = steps[number - 2];
+    return kind === 'crash' && previous?.text === text;
+  }
+
+  /** Of steps with the same text, one is enough. An effect or a crash (`isReal`) counts each time that it happens. */
+  function isRedundant({ isReal, number, text }: Step): boolean {
+    const isLastWithText = (lastWithText.get(text) ?? number) === number;
+    return !isReal && (!isLastWithText || cited.some((other) => other.text === text));
+  }
+
+  const isOfOtherComposite = (step: Step): boolean =>
+    failedComposite !== undefined && (compositeOf(step) ?? failedComposite) !== failedComposite;
+
+  return (step) => {
+    if (step.isMarked) return WEIGHT.marked;
+    if (isEchoOfCrash(step)) return WEIGHT.neverShown;
+    if (cited.includes(step)) return WEIGHT.cited;
+    if (isRedundant(step)) return WEIGHT.neverShown;
+    if (isOfOtherComposite(step)) return WEIGHT.filler;
+    const namesSubject = subject !== undefined && mentions(step, subject);
+    if (step.number > violation) {
+      /** What follows the violation is only a consequence. */
+      if (step.isReal && step.kind === 'effect') return WEIGHT.laterEffect + Number(namesSubject);
+      return step.number === violation + 1 ? WEIGHT.filler : WEIGHT.neverShown;
+    }
+    if (FAULTS.includes(step.kind)) return WEIGHT.essential;
+    const ofDistance = WEIGHT_BY_DISTANCE[violation - step.number] ?? 0;
+    return (WEIGHT_OF_KIND[step.kind] ?? 0) + (namesSubject ? WEIGHT_OF_NAMING_SUBJECT : 0) + ofDistance;
+  };
+}
+
+/**
+ * The subject of a violation is the party that the marked steps mention most often. In a tie it is the party that acts
+ * least in them: `coordinator sends COMMIT to pay` is about `pay`.
+ */
+function subjectOf(steps: readonly Step[], marked: readonly Step[]): string | undefined {
+  const timesMentioned = (party: string): number => marked.filter((step) => mentions(step, party)).length;
+  const timesActing = (party: string): number => marked.filter(({ from }) => from === party).length;
+  const [mostMentioned] = [...new Set(steps.map(({ from }) => from))]
+    .filter((party) => timesMentioned(party) > 0)
+    .sort((a, b) => timesMentioned(b) - timesMentioned(a) || timesActing(a) - timesActing(b));
+  return mostMentioned ?? marked.at(-1)?.from;
+}
+
+const mentions = ({ text }: Step, party: string): boolean =>
+  ` ${text} `.includes(` ${party} `) || text.startsWith(`${party}: `);
+
+/** If a run has several composites (transactions), a party is named with its own, as in `pay in order-1`. */
+const compositeOf = (step: Step | undefined): string | undefined => step?.from.split(' in ')[1];

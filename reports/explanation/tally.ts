@@ -1,4 +1,4 @@
-/** One count for every format: failed, passed, skipped, not judged, errors. */
+/** Counts the checks of a run in the same way for every format: failed, passed, skipped, not judged, errors. */
 import { counted, grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
 

@@ -1,6 +1,7 @@
 /**
- * The causes of a hook's violation that follow from its circumstances: which interruption it needs, as a control run has shown, and
- * what went wrong then. The first row that fits is taken.
+ * Causes and fixes for a vendor's hooks (reserve, post, release, lookup, reverse), chosen by the circumstances of the
+ * failure. One symptom, such as a wrong balance, has another cause after a race than after a lost reply. The harness
+ * names a circumstance only if the same calls go well without it. The first row that fits is taken.
  */
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
@@ -11,14 +12,27 @@ type When = { readonly [Name in keyof Facts]?: readonly NonNullable<Facts[Name]>
 type NameOf<Code> = Code extends `hooks/${infer Name}` ? Name : never;
 
 interface CauseRow {
+  /** The symptoms: reason codes without their prefix `hooks/`. One of them must have been seen. */
   readonly codes: readonly NameOf<ReasonCode>[];
+  /**
+   * Each fact that is named here must have one of the listed values.
+   *
+   * - `after`: what the failure needs, such as a fault, a repeat or a concurrent call.
+   * - `at`: whether the fault hit a request to the payment `provider`, or to the vendor's own `store`.
+   * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
+   * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
+   * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
+   */
   readonly when: When;
+  /** In the cause and the fix, `{hook}` and the like stand for those facts. */
   readonly cause: string;
   readonly fix: string;
 }
 
 const UNINTERRUPTED = ['plain call', 'repeat', 'late reserve', 'release without reservation'] as const;
+/** A concurrent call: the same call again, another hook for the same payment (key), or a call for another payment. */
 const RIVALS = ['concurrent copy', 'rival of its key', 'rival of another key'] as const;
+/** After these faults, the request has had no effect by the time that the hook returns. */
 const WITHOUT_EFFECT = ['lost request', 'late request', 'error'] as const;
 const FAULTS = [...WITHOUT_EFFECT, 'lost reply'] as const;
 const FAULTS_AND_KILLS = [...FAULTS, 'kill'] as const;
