@@ -72,5 +72,5 @@ export const checkSchema = z.strictObject({
 });
 export type Check = Plain<typeof checkSchema>;
 
-/** The failure that a check is left out for answers in its place, so a policy still finds the check. */
+/** A check that was skipped because another one failed (`followsFrom`) still counts as present for a policy. */
 export const isAsked = ({ required, followsFrom }: Check): boolean => required || followsFrom !== undefined;

@@ -7,6 +7,7 @@ import type {
   CampaignResult,
   CorpusResult,
   LintResult,
+  MainResult,
   MutantResult,
   MutationTableResult,
   ReplayResult,
@@ -43,28 +44,14 @@ export function checksOf(report: Report): readonly Check[] {
 
 function newChecksOf(report: Report): readonly Check[] {
   switch (report.kind) {
-    case 'main': {
-      const { lint, campaign, mutants, fastCheck, proofs = [], defect } = report.result;
-      return [
-        ...orNothing(
-          'lint',
-          'documents',
-          'no document was judged',
-          lint.flatMap((each) => lintChecks(each, each.expected)),
-        ),
-        ...campaignChecks(campaign),
-        ...orNothing('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
-        /** Scripts read the count of checks, so a proof or a search of fast-check counts only where it fails. */
-        ...[...planChecks(fastCheck), ...proofs.flatMap(proofChecks)].filter(({ verdict }) => verdict !== 'held'),
-        ...(defect?.run === null ? [runCheck('AMB-03', defect)] : []),
-      ];
-    }
+    case 'main':
+      return mainChecks(report.result);
     case 'campaign':
       return campaignChecks(report.result);
     case 'lint':
       return lintChecks(report.result, 'accepted');
     case 'mutations':
-      return tableChecks(report.result);
+      return mutationTableChecks(report.result);
     case 'trace':
       return traceChecks(report.result);
     case 'replay':
@@ -79,17 +66,35 @@ function newChecksOf(report: Report): readonly Check[] {
       return matrixChecks(report.result);
     case 'proof':
       return [
-        ...orNothing(
+        ...atLeastOneRequired(
           'properties',
           report.result.draft,
           'the draft claims nothing that can be proved',
           proofChecks(report.result),
         ),
-        ...uncheckedChecks(report.result),
+        ...deadHandlerChecks(report.result),
       ];
     case 'findings':
       return findingsChecks(report.result);
   }
+}
+
+/** The id of the worst defect that we know in the text of the Internet-Draft. */
+const WORST_DEFECT = 'AMB-03';
+
+/** `finality main` lints documents, simulates, plants bugs, proves, and lets the model checker find that defect. */
+function mainChecks({ lint, campaign, mutants, fastCheck, proofs = [], defect }: MainResult): readonly Check[] {
+  const ofDocuments = lint.flatMap((each) => lintChecks(each, each.expected));
+  const ofSearchesAndProofs = [...planChecks(fastCheck), ...proofs.flatMap(proofChecks)];
+  const hasMissedDefect = defect !== undefined && defect.run === null;
+  return [
+    ...atLeastOneRequired('lint', 'documents', 'no document was judged', ofDocuments),
+    ...campaignChecks(campaign),
+    ...atLeastOneRequired('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
+    /** Users' scripts read the number of checks, so the following ones appear only if they do not hold. */
+    ...ofSearchesAndProofs.filter(({ verdict }) => verdict !== 'held'),
+    ...(hasMissedDefect ? [runCheck(WORST_DEFECT, defect)] : []),
+  ];
 }
 
 /** A document is refused for MUST findings, not for SHOULD findings. */
@@ -107,14 +112,14 @@ function lintChecks(result: LintResult, expected: 'accepted' | 'refused'): reado
   const name = `${result.file} is ${expected}`;
   const shows = verdict === 'violated' ? musts.map((finding) => evidenceOfFinding(result, finding)) : [];
   const common = { suite: 'lint', subject: 'documents' } as const;
-  const unwise = result.findings
+  const recommendations = result.findings
     .filter(({ level }) => level === 'SHOULD')
     .map((finding): Check => {
       const place = `${result.file}${finding.pointer === '' ? '' : ` at ${finding.pointer}`}`;
       const found = { name: `${finding.rule} in ${place}`, verdict: 'violated', why: finding.message } as const;
       return { ...common, ...found, required: false, shows: [evidenceOfFinding(result, finding)] };
     });
-  return [{ ...common, name, required: true, verdict, why, shows }, ...unwise];
+  return [{ ...common, name, required: true, verdict, why, shows }, ...recommendations];
 }
 
 function campaignChecks(campaign: CampaignResult): readonly Check[] {
@@ -139,7 +144,7 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
       shows: failures.filter(({ property }) => property === result.property).map(evidenceOfFailure),
     }),
   );
-  const neverStruck = (campaign.faults ?? [])
+  const faultsNeverInjected = (campaign.faults ?? [])
     .filter(({ required, count }) => required && count === 0)
     .map(
       ({ name }): Check => ({
@@ -154,12 +159,13 @@ function campaignChecks(campaign: CampaignResult): readonly Check[] {
     );
   const judged = [
     ...campaign.corpus.map((each) => corpusCheck(each, draft)),
-    ...orNothing('properties', draft, 'no required property was judged', checks),
-    ...neverStruck,
+    ...atLeastOneRequired('properties', draft, 'no required property was judged', checks),
+    ...faultsNeverInjected,
   ];
   return runs < requested ? [...judged, interrupted] : judged;
 }
 
+/** The corpus holds schedules that once violated a property. A simulation replays them first, as regression tests. */
 function corpusCheck({ id, property, failure }: CorpusResult, subject: string): Check {
   return {
     suite: 'replay',
@@ -180,27 +186,30 @@ function mutantCheck(mutant: MutantResult): Check {
   return { suite: 'mutations', subject: draft, name, required: true, ...mutantVerdict(mutant), shows };
 }
 
-function tableChecks({ rows }: MutationTableResult): readonly Check[] {
+/** A mutation is a planted bug. Each of its `kills` is a property or lint rule that is expected to catch it. */
+function mutationTableChecks({ rows }: MutationTableResult): readonly Check[] {
   const checks = rows.flatMap((row) =>
     row.kills.map((kill): Check => {
       return {
         suite: 'mutations',
         subject: row.draft ?? row.judgedBy,
         name: `${row.mutation} is caught by ${kill.by}`,
+        /** `acceptedDifference` explains why this check need not catch the mutation after all. */
         required: kill.acceptedDifference === null,
         ...killVerdict(kill, row),
         shows: kill.failure === null ? [] : [evidenceOfFailure(kill.failure)],
       };
     }),
   );
-  return orNothing('mutations', 'mutations', 'no mutation was tried', checks);
+  return atLeastOneRequired('mutations', 'mutations', 'no mutation was tried', checks);
 }
 
-/** The lines to add to the trace, if only they are missing for a verdict. */
-function lacking({ lacks }: TraceProperty): string {
+/** Names the lines that the trace would need for a verdict on this property. */
+function missingLinesText({ lacks }: TraceProperty): string {
   return lacks.length === 0 ? '' : `; a verdict needs ${lacks.join('; and ')}`;
 }
 
+/** A trace may have thousands of composites. The result lists some of them, and only counts the verdicts of `others`. */
 function traceChecks({ file, options, composites, others, unknownNames = [] }: TraceResult): readonly Check[] {
   const checks = composites.flatMap(({ composite, properties, violations }) =>
     properties.map((result): Check => {
@@ -212,7 +221,7 @@ function traceChecks({ file, options, composites, others, unknownNames = [] }: T
         name: `${result.property} of ${composite}`,
         required: result.required,
         verdict: result.verdict,
-        why: `${propertyWhy(result, 1, 'place')}${lacking(result)}${where}`,
+        why: `${propertyWhy(result, 1, 'place')}${missingLinesText(result)}${where}`,
         shows: found === undefined ? [] : [evidenceOfTrace({ file, options }, composite, found)],
       };
     }),
@@ -226,7 +235,8 @@ function traceChecks({ file, options, composites, others, unknownNames = [] }: T
     const why = `line ${line}: ${says}`;
     return { suite: 'trace', subject: file, name: `${kind} ${name}`, required, verdict: 'not judged', why, shows: [] };
   });
-  return [...orNothing('trace', file, 'no required property was judged', [...checks, ...counts]), ...names];
+  const ofProperties = atLeastOneRequired('trace', file, 'no required property was judged', [...checks, ...counts]);
+  return [...ofProperties, ...names];
 }
 
 /**
@@ -273,14 +283,18 @@ function verificationChecks(result: VerificationResult): readonly Check[] {
     shows: [],
   };
   return [
-    ...orNothing('properties', draft, 'no required property was judged', checks),
+    ...atLeastOneRequired('properties', draft, 'no required property was judged', checks),
     whole,
-    ...uncheckedChecks(result),
+    ...deadHandlerChecks(result),
   ];
 }
 
-/** A handler that can never be triggered was not checked, so the run is inconclusive. Without one there is no such check. */
-function uncheckedChecks({ draft, unchecked = [] }: Pick<VerificationResult, 'draft' | 'unchecked'>): readonly Check[] {
+/**
+ * A mistake in a user's model can leave an event handler that nothing triggers. Such a handler was not checked, so it
+ * makes the run inconclusive.
+ */
+function deadHandlerChecks(result: Pick<VerificationResult, 'draft' | 'unchecked'>): readonly Check[] {
+  const { draft, unchecked = [] } = result;
   if (unchecked.length === 0) return [];
   const name = 'every handler can be triggered';
   return [
@@ -296,8 +310,13 @@ function uncheckedChecks({ draft, unchecked = [] }: Pick<VerificationResult, 'dr
   ];
 }
 
-/** The list itself; if it has no required check, with an additional check that was not exercised. */
-function orNothing(suite: Check['suite'], subject: string, why: string, checks: readonly Check[]): readonly Check[] {
+/** A list without a required check must not pass, so it gets one that says `why` nothing was exercised. */
+function atLeastOneRequired(
+  suite: Check['suite'],
+  subject: string,
+  why: string,
+  checks: readonly Check[],
+): readonly Check[] {
   if (checks.some(({ required }) => required)) return checks;
   const nothing: Check = {
     suite,

@@ -1,6 +1,6 @@
 /**
- * The checks of a conformance result: one per clause and one per case. A case that could not run never counts as
- * passed.
+ * Turns the result of `finality test` into checks: one for each clause, one for each case, and one for the search over
+ * random schedules. A case that could not run never counts as passed.
  */
 import type {
   CaseResult,
@@ -15,16 +15,19 @@ import { evidenceOfCase, evidenceOfFound } from './evidence.ts';
 
 const LEVELS: readonly ConformanceLevel[] = ['MUST', 'SHOULD', 'MAY'];
 
-export function conformanceChecks(result: ConformanceResult): readonly Check[] {
-  const subject = result.sink?.name ?? result.target;
-  const check = (
-    suite: 'clauses' | 'cases' | 'schedules',
-    name: string,
-    verdict: CheckVerdict,
-    counts: boolean,
-    why: string,
-    shows: readonly Evidence[],
-  ): Check => ({
+/** A test at the level SHOULD requires the clauses of the levels MUST and SHOULD. */
+const isBinding = (clauseLevel: ConformanceLevel, testLevel: ConformanceLevel): boolean =>
+  LEVELS.indexOf(clauseLevel) <= LEVELS.indexOf(testLevel);
+
+/** What a clause, a case or the search has come to, in the verdicts of a test. */
+interface Tested extends Pick<Check, 'suite' | 'name' | 'why' | 'shows'> {
+  readonly verdict: CheckVerdict;
+  /** If this is false, a failure is reported, but does not fail the run. */
+  readonly counts: boolean;
+}
+
+function checkOf(subject: string, { suite, name, verdict, counts, why, shows }: Tested): Check {
+  return {
     suite,
     subject,
     name,
@@ -33,38 +36,36 @@ export function conformanceChecks(result: ConformanceResult): readonly Check[] {
     why,
     shows,
     ...('followsFrom' in verdict && verdict.followsFrom !== undefined ? { followsFrom: verdict.followsFrom } : {}),
+    /** `fault` says who is to blame. If it is only a limit of the run, such as its time, there is no error. */
     ...(verdict.verdict === 'could not run' && verdict.fault !== 'limit' ? { errorOf: verdict.fault } : {}),
-  });
-  const checks = [
-    ...result.clauses.map((clause) =>
-      check(
-        'clauses',
-        clause.clause,
-        clause.verdict,
-        LEVELS.indexOf(clause.level) <= LEVELS.indexOf(result.level),
-        clauseWhy(clause, result),
-        clauseShows(clause, result),
-      ),
-    ),
-    ...result.cases.map((each) =>
-      check('cases', each.id, each.verdict, countsAt(each, result), caseWhy(each), caseShows(each, result)),
-    ),
-    ...(result.random === null
-      ? []
-      : [
-          {
-            ...check(
-              'schedules',
-              'random schedules',
-              randomVerdict(result.random),
-              result.random.found.length === 0 || result.random.found.some(({ isKnown }) => isKnown !== true),
-              randomWhy(result.random),
-              result.random.found.map((each) => evidenceOfFound(each, result)),
-            ),
-            ...foundByCase(result.random),
-          },
-        ]),
-  ];
+  };
+}
+
+export function conformanceChecks(result: ConformanceResult): readonly Check[] {
+  /** `sink` is the name that the tested program gives itself, whatever its role is. */
+  const subject = result.sink?.name ?? result.target;
+  const ofClauses = result.clauses.map((clause) =>
+    checkOf(subject, {
+      suite: 'clauses',
+      name: clause.clause,
+      verdict: clause.verdict,
+      counts: isBinding(clause.level, result.level),
+      why: clauseWhy(clause, result),
+      shows: clauseShows(clause, result),
+    }),
+  );
+  const ofCases = result.cases.map((each) =>
+    checkOf(subject, {
+      suite: 'cases',
+      name: each.id,
+      verdict: each.verdict,
+      counts: countsAt(each, result),
+      why: caseWhy(each),
+      shows: caseShows(each, result),
+    }),
+  );
+  const ofSearch = result.random === null ? [] : [randomSearchCheck(subject, result.random, result)];
+  const checks = [...ofClauses, ...ofCases, ...ofSearch];
   if (checks.some(({ required }) => required)) return checks;
   const why = result.cases.length === 0 ? 'no case was run' : 'no case applied';
   return [
@@ -88,14 +89,27 @@ function caseShows(each: CaseResult, result: ConformanceResult): readonly Eviden
     : [];
 }
 
-/** A search that finds only what a case has found is left out for that failure, so a policy still finds the check. */
-function foundByCase({ found, stuck }: RandomResult): Pick<Check, 'followsFrom'> {
+/**
+ * A failure of the search `isKnown` if a case has broken the same rule. If the search finds only such failures, its
+ * check is not required, so that one bug needs only one entry in a baseline. The check then has `followsFrom`, so that
+ * a policy of the CI gate does not take it for a check that was dropped.
+ */
+function randomSearchCheck(subject: string, random: RandomResult, result: ConformanceResult): Check {
+  const { found, stuck: earlyEnd } = random;
   const [first] = found;
-  return first !== undefined && stuck === null && found.every(({ isKnown }) => isKnown === true)
-    ? { followsFrom: first.label }
-    : {};
+  const onlyRepeatsCases = first !== undefined && found.every(({ isKnown }) => isKnown === true);
+  const check = checkOf(subject, {
+    suite: 'schedules',
+    name: 'random schedules',
+    verdict: randomVerdict(random),
+    counts: !onlyRepeatsCases,
+    why: randomWhy(random),
+    shows: found.map((each) => evidenceOfFound(each, result)),
+  });
+  return onlyRepeatsCases && earlyEnd === null ? { ...check, followsFrom: first.label } : check;
 }
 
+/** `stuck` says why the search could not go on, for example because the program did not start again. */
 function randomVerdict({ found, stuck, runs, requested }: RandomResult): CheckVerdict {
   if (found.length > 0) return { verdict: 'failed' };
   if (stuck !== null) return { verdict: 'could not run', ...stuck };
@@ -103,20 +117,19 @@ function randomVerdict({ found, stuck, runs, requested }: RandomResult): CheckVe
   return { verdict: 'passed' };
 }
 
-function randomWhy({ found, stuck, runs, requested, kept, seed }: RandomResult): string {
+function randomWhy({ found, stuck, runs, requested, kept: savedSchedules, seed }: RandomResult): string {
   const [first] = found;
   if (first !== undefined) {
     const { label, seen, rule } = first;
     return seen.find((line) => line.startsWith(`${label}: `)) ?? `${label}: ${seen[0] ?? rule}`;
   }
-  if (stuck === null && runs < requested) return `${runs} of ${requested} were run: give it more time`;
-  return stuck === null
-    ? `${kept === 0 ? '' : `${kept} of a corpus and `}${runs} of seed ${seed} break nothing`
-    : stuckWhy(stuck);
+  if (stuck !== null) return couldNotRunWhy(stuck);
+  if (runs < requested) return `${runs} of ${requested} were run: give it more time`;
+  return `${savedSchedules === 0 ? '' : `${savedSchedules} of a corpus and `}${runs} of seed ${seed} break nothing`;
 }
 
-/** A limit of the run says nothing about the sink. */
-const stuckWhy = ({ fault, why }: { readonly fault: Fault; readonly why: string }): string =>
+/** A limit of the run says nothing about the tested program. */
+const couldNotRunWhy = ({ fault, why }: { readonly fault: Fault; readonly why: string }): string =>
   fault === 'limit' ? `not judged: ${why}` : `could not run, by fault of the ${fault}: ${why}`;
 
 function asProperty({ verdict }: CheckVerdict): PropertyVerdict {
@@ -137,7 +150,7 @@ export function countsAt({ verdict, failed, violated }: CaseResult, { clauses, l
   if (verdict.verdict !== 'failed' || violated.length > 0) return true;
   return failed.some(({ clause }) => {
     const found = clauses.find((each) => each.clause === clause);
-    return found === undefined || LEVELS.indexOf(found.level) <= LEVELS.indexOf(level);
+    return found === undefined || isBinding(found.level, level);
   });
 }
 
@@ -155,7 +168,7 @@ export function clauseWhy({ clause, verdict, cases, rule }: ClauseResult, result
     case 'not applicable':
       return verdict.why;
     case 'could not run':
-      return stuckWhy(verdict);
+      return couldNotRunWhy(verdict);
   }
 }
 
@@ -171,6 +184,6 @@ function caseWhy({ verdict, failed, violated, title, warning }: CaseResult): str
     case 'not applicable':
       return verdict.why;
     case 'could not run':
-      return stuckWhy(verdict);
+      return couldNotRunWhy(verdict);
   }
 }

@@ -1,4 +1,7 @@
-/** The evidence for failed checks, from every kind of result. */
+/**
+ * Each command describes a counterexample in its own way. This file converts all of them into `Evidence`, the one form
+ * that reports show, and adds the command that repeats the failure.
+ */
 import type { Finding } from '../properties/lint/finding.ts';
 import type {
   CaseResult,
@@ -12,6 +15,7 @@ import { counted, grouped, oneLine } from './characters.ts';
 import type { Evidence } from './check.ts';
 import { regressionTest } from './regression-test.ts';
 
+/** The evidence of a schedule in which a model violates a property. */
 export function evidenceOfFailure(failure: FailureSummary): Evidence {
   const { id, property, rule, clauses, draft, scenario, run, seen, schedule, replay, timeline } = failure;
   const value = `${draft}, scenario ${scenario}${run === null ? '' : `, run ${grouped(run)}`}`;
@@ -33,7 +37,7 @@ export function evidenceOfFailure(failure: FailureSummary): Evidence {
 /** A result that is about one file. */
 type OfFile = { readonly file: string; readonly options?: string | undefined };
 
-/** As a shell reads them, for the member `options` of a result. A flag that is true has no value. */
+/** Writes flags as a shell reads them, for the field `options` of a result. A flag that is true has no value. */
 export function withOptions(flags: Readonly<Record<string, string | boolean | undefined>>): { options?: string } {
   const words = Object.entries(flags).flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
@@ -45,6 +49,7 @@ export function withOptions(flags: Readonly<Record<string, string | boolean | un
 export const commandWith = (command: string, options: string | undefined): string =>
   options === undefined ? command : `${command} ${options}`;
 
+/** The evidence of a complaint of the linter about a document. */
 export function evidenceOfFinding({ file, options }: OfFile, finding: Finding): Evidence {
   const { rule, clauses, pointer, message, remedy } = finding;
   return {
@@ -95,7 +100,7 @@ export function evidenceOfReplay(result: ReplayResult): Evidence {
   };
 }
 
-/** For one clause, or for the case as a whole if `clause` is null. */
+/** The evidence of a failed case of a test: for one clause, or for the case as a whole if `clause` is null. */
 export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string | null, rule: string): Evidence {
   const { id, failed, violated, schedule, hint, warning, timeline, messages, finding } = each;
   const broken = failed.filter((one) => clause === null || one.clause === clause);
@@ -115,24 +120,26 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
     schedule,
     fix: hint,
     file: null,
-    replay:
-      finding === undefined
-        ? (regressionTest(tested, { cases: [id] }) ??
-          `${testCommand(tested)}${tested.role === 'effects' ? '' : ` --case ${id}`}`)
-        : replayCommand(finding.id, tested),
-    ...(finding === undefined ? {} : { finding: findingOf(finding) }),
-    /** The case as a whole has them, and its clauses do not repeat them. */
+    replay: finding === undefined ? caseCommand(id, tested) : replayCommand(finding.id, tested),
+    ...(finding === undefined ? {} : { finding: findingWithNotes(finding) }),
+    /** Timeline and messages are large, so only the case as a whole has them. */
     ...(timeline === undefined || clause !== null ? {} : { timeline }),
     ...(messages === undefined || clause !== null ? {} : { messages }),
   };
 }
 
-function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evidence['finding']> {
-  const { harm, cause, faults, schedules, reproduced, others, passes, reactions } = finding;
+/** A test that was started from code is repeated by code. `test effects` cannot select one case, so all of it runs. */
+function caseCommand(id: string, tested: Tested): string {
+  const selection = tested.role === 'effects' ? '' : ` --case ${id}`;
+  return regressionTest(tested, { cases: [id] }) ?? `${testCommand(tested)}${selection}`;
+}
+
+/** A finding is a failure whose harm and cause a search has worked out. Its other details become labelled notes. */
+function findingWithNotes(finding: NonNullable<CaseResult['finding']>): NonNullable<Evidence['finding']> {
+  const { harm, cause, faults, schedules, reproduced, reactions, passes: nearestPass, others: otherCauses } = finding;
   const [failed, played] = reproduced;
   const flaky = failed < played ? `; it failed in ${failed} of ${played} runs, so it depends on timing` : '';
-  const more =
-    schedules < 2 ? '' : `; ${counted(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
+  /** `test party` compares a program with its model. `reactions` says what each of them did at the last event. */
   if (reactions !== undefined) {
     const sides = [
       { label: 'Model', text: reactions.model },
@@ -140,10 +147,12 @@ function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evi
     ];
     return { harm, cause, notes: sides };
   }
+  const more =
+    schedules < 2 ? '' : `; ${counted(schedules - 1, 'more schedule does', 'more schedules do')} the same harm`;
   const notes = [
     { label: 'Faults', text: `${faults}${flaky}${more}` },
-    ...(passes === undefined ? [] : [{ label: 'Passes', text: passes }]),
-    ...others.map((each) => ({
+    ...(nearestPass === undefined ? [] : [{ label: 'Passes', text: nearestPass }]),
+    ...otherCauses.map((each) => ({
       label: 'Also',
       text: `${each.faults}: ${each.harm === undefined ? '' : `${each.harm}: `}${each.cause}${each.fix === '' ? '' : `. Fix: ${each.fix}`}`,
     })),
@@ -151,6 +160,7 @@ function findingOf(finding: NonNullable<CaseResult['finding']>): NonNullable<Evi
   return { harm, cause, notes };
 }
 
+/** The evidence of a schedule that the random search of a test has found and shrunk. */
 export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evidence {
   const { id, label, rule, seen, schedule, fix, isReproduced, run } = found;
   const steps = (found.faults ?? []).map(({ at, fault }) => ({ at, fault }));
@@ -176,16 +186,21 @@ export function evidenceOfFound(found: FoundScheduleResult, tested: Tested): Evi
 
 type Tested = Pick<ConformanceResult, 'role' | 'target' | 'options' | 'party' | 'inCode'>;
 
-/** Of a failure that a search has saved. `finality replay` takes none of the options that a target may need. */
+/** `finality check --system` compares a log file with a model, and only its result counts the `lines` that it read. */
+const isCheckOfLogFile = ({ party }: Tested): boolean => party?.lines !== undefined;
+
+/** The command for a failure that a search has saved. `finality replay` takes no option that a target may need. */
 export function replayCommand(id: string, tested: Tested): string {
-  if (tested.party?.lines !== undefined) return testCommand(tested);
+  if (isCheckOfLogFile(tested)) return testCommand(tested);
   return tested.options === undefined
     ? `finality replay ${id}`
     : `${testCommand(tested)} --schedule .finality/failures/${id}.json`;
 }
 
-export function testCommand({ role, target, options, party }: Tested): string {
-  const command = party?.lines === undefined ? `finality test ${role}` : 'finality check';
+/** The command that runs the whole test again. */
+export function testCommand(tested: Tested): string {
+  const { role, target, options, party } = tested;
+  const command = isCheckOfLogFile(tested) ? 'finality check' : `finality test ${role}`;
   const model = withOptions({ system: party?.system, as: party?.role }).options;
   const targets = (party?.logs ?? [target]).map(quoted).join(' ');
   return commandWith(commandWith(`${command} ${targets}`, model), options);

@@ -54,7 +54,7 @@ export function unitFrom3({ key, value }: RunUnit): RunUnit {
 /**
  * Version 4 calls the name of the tested sink `identity`, and keeps apart, under `learnt`, what later cases must know
  * about the sink: its `capabilities`, and how its effects are observed (`sight`). `isPlain` is new; it says that the
- * sink must be given only ordinary acts.
+ * sink must be given only acts whose JSON is easy to canonicalize.
  */
 function notesFrom3({ sink, capabilities, sight, ...notes }: Members): Members {
   return { notes: { identity: sink, ...notes }, learnt: { capabilities, sight, isPlain: false } };
