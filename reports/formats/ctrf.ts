@@ -1,7 +1,9 @@
 /**
- * CTRF, the Common Test Report Format (ctrf.io). Its readers treat only `failed` as an error, so every required check
- * that does not hold is `failed`; `rawStatus` has the exact verdict. The tests are those of the one count; the
- * verdicts on clauses are in `extra`.
+ * A run in CTRF, the Common Test Report Format (ctrf.io). Its readers treat only `failed` as an error, so every
+ * required check that does not hold is `failed`; `rawStatus` has the exact verdict.
+ *
+ * The check of a clause only sums up the cases that test the clause. So that a bug is not counted twice, those checks
+ * (`summedClauses`) are listed under `extra`, and only the others (`countedChecks`) are tests.
  */
 import type { Check } from '../check.ts';
 import { countedChecks, inCauseOrder, summedClauses } from '../explanation/index.ts';

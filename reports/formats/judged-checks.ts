@@ -9,7 +9,7 @@ import { checksOfRun, type RunEnd, type RunRecord } from '../run/record.ts';
 
 const BADNESS: Readonly<Record<Conclusion, number>> = { held: 0, inconclusive: 1, violated: 2 };
 
-/** Some checks are always required. */
+/** The returned list always has at least one required check. */
 export function judgedChecks(run: RunRecord): readonly Check[] {
   const checks = checksOfRun(run);
   const common = { suite: 'run', subject: 'run', required: true, shows: [] } as const;
@@ -25,19 +25,22 @@ export function judgedChecks(run: RunRecord): readonly Check[] {
   return [...checks, { ...common, name: 'something was judged', verdict: 'not exercised', why }];
 }
 
-/** For a shard nothing, because it already has a check that says it is one. */
+/** The end of a shard makes nothing worse, because `checksOfRun` has given the shard a check that is not judged. */
 function conclusionOfEnd({ conclusion, exitCode }: RunEnd): Conclusion {
   if (conclusion === 'part') return 'held';
   return conclusion === 'held' && exitCode !== 0 ? 'inconclusive' : conclusion;
 }
 
-/** Checks that do not hold, worst first, so that a limit never hides a violation behind an unjudged check. */
+/** The required checks that do not hold. Violations come first, so that a report of limited size never hides one. */
 export function worstFirst(checks: readonly Check[]): readonly Check[] {
   return checks
     .filter(({ required, verdict }) => required && verdict !== 'held')
     .toSorted((a, b) => Number(b.verdict === 'violated') - Number(a.verdict === 'violated'));
 }
 
-/** The same of the one count, in the order of the causes. */
+/**
+ * The checks that a report lists as not passed. Unlike `worstFirst`, this leaves out the clauses that only sum up
+ * cases, and keeps the failures of one cause together.
+ */
 export const openChecks = (checks: readonly Check[]): readonly Check[] =>
   worstFirst(inCauseOrder(countedChecks(checks)));

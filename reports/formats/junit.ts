@@ -1,8 +1,10 @@
 /**
- * JUnit XML as Jenkins and GitLab read it. A violation is a failure. A required check that could not be judged is an
- * error, never a pass. Optional checks that do not hold are reported as skipped. Jenkins shows the message and GitLab
- * the text, so both contain the reason. Only cases have times, if the envelope has them. The test cases are
- * those of the one count, failures first and in the terminal's order; the verdicts on clauses are properties.
+ * A run as JUnit XML, as Jenkins and GitLab read it. A violation is a failure. A required check that could not be
+ * judged is an error, never a pass. Optional checks that do not hold are reported as skipped. Jenkins shows the message
+ * and GitLab the text, so both contain the reason. Failures come first, in the same order as in the terminal.
+ *
+ * The check of a clause only sums up the cases that test the clause. So that a bug is not counted twice, those checks
+ * (`summedClauses`) become `<property>` elements, and only the others (`countedChecks`) become `<testcase>` elements.
  */
 import { xmlCharacters } from '../characters.ts';
 import { type Check, SUITES } from '../check.ts';
