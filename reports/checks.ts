@@ -82,18 +82,20 @@ function newChecksOf(report: Report): readonly Check[] {
 /** The id of the worst defect that we know in the text of the Internet-Draft. */
 const WORST_DEFECT = 'AMB-03';
 
-/** `finality main` lints documents, simulates, plants bugs, proves, and lets the model checker find that defect. */
+/**
+ * `finality main` lints documents, simulates, plants bugs and proves. It also lets the model checker find that defect,
+ * and `defect.run` is null if the search has missed it.
+ */
 function mainChecks({ lint, campaign, mutants, fastCheck, proofs = [], defect }: MainResult): readonly Check[] {
   const ofDocuments = lint.flatMap((each) => lintChecks(each, each.expected));
   const ofSearchesAndProofs = [...planChecks(fastCheck), ...proofs.flatMap(proofChecks)];
-  const hasMissedDefect = defect !== undefined && defect.run === null;
   return [
     ...atLeastOneRequired('lint', 'documents', 'no document was judged', ofDocuments),
     ...campaignChecks(campaign),
     ...atLeastOneRequired('mutations', campaign.draft, 'no mutation was tried', mutants.map(mutantCheck)),
     /** Users' scripts read the number of checks, so the following ones appear only if they do not hold. */
     ...ofSearchesAndProofs.filter(({ verdict }) => verdict !== 'held'),
-    ...(hasMissedDefect ? [runCheck(WORST_DEFECT, defect)] : []),
+    ...(defect?.run === null ? [runCheck(WORST_DEFECT, defect)] : []),
   ];
 }
 
