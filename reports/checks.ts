@@ -211,7 +211,7 @@ function missingLinesText({ lacks }: TraceProperty): string {
   return lacks.length === 0 ? '' : `; a verdict needs ${lacks.join('; and ')}`;
 }
 
-/** A trace may have thousands of composites. The result lists some of them, and only counts the verdicts of `others`. */
+/** A trace may have thousands of composites. The result lists some, and only counts the verdicts of the `others`. */
 function traceChecks({ file, options, composites, others, unknownNames = [] }: TraceResult): readonly Check[] {
   const checks = composites.flatMap(({ composite, properties, violations }) =>
     properties.map((result): Check => {

@@ -125,7 +125,7 @@ export function testsSameSubject(a: RunRecord, b: RunRecord): boolean {
 const hasFact = (record: RunRecord, name: string, value: string | number): boolean =>
   factsOf(record).some((fact) => fact.name === name && hasValue(fact, String(value)));
 
-/** A run has several scenarios only if it uses the default list, and a later release may add to the end of that list. */
+/** Only the default list has several scenarios, and a later release may add to the end of that list. */
 function hasValue({ name, value }: Named, asked: string): boolean {
   const asksForDefaultScenarios = name === 'scenarios' && asked.includes(', ');
   return String(value) === asked || (asksForDefaultScenarios && String(value).startsWith(`${asked}, `));
