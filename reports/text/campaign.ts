@@ -1,4 +1,7 @@
-/** A campaign as text: what was run, the verdict on every property, the situations that came up, and the failures. */
+/**
+ * Prints the result of `finality sim`, a campaign of seeded runs: what was run, the verdict on every property, how
+ * often each noteworthy situation (a witness) came up, and the failures.
+ */
 import { CUT_BY_WITHIN } from '../../properties/results/campaign-result.ts';
 import type { CampaignResult, PropertyResult, WitnessCount } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
@@ -12,13 +15,30 @@ import { indented } from './layout.ts';
 export function campaignText(result: CampaignResult, paint: Paint, isVerbose = false): string {
   const checks = checksOf({ kind: 'campaign', result });
   const excused = excusedLines(checks, () => null, paint, isVerbose);
-  const cut = result.witnesses.find(({ id }) => id === CUT_BY_WITHIN)?.count ?? 0;
-  const beside = cut === 0 ? undefined : `${counted(cut, 'run was', 'runs were')} cut by within`;
+  const cutRuns = countOfCutRuns(result);
+  const beside = cutRuns === 0 ? undefined : `${counted(cutRuns, 'run was', 'runs were')} cut by within`;
   return framed(
     { checks, facts: campaignFacts(result), excused, details: campaignLines(result, paint), beside },
     paint,
     isVerbose,
   );
+}
+
+/** A user's model may bound its states by a condition called `within`. A run is cut where it would leave that bound. */
+const countOfCutRuns = ({ witnesses }: CampaignResult): number =>
+  witnesses.find(({ id }) => id === CUT_BY_WITHIN)?.count ?? 0;
+
+/** A violation beyond `within` only warns. The witness `cut-by-within: PROPERTY` counts the runs that end in one. */
+function violationsBeyondBound({ witnesses }: CampaignResult): readonly Fact[] {
+  return witnesses
+    .filter(({ id, count }) => id.startsWith(`${CUT_BY_WITHIN}: `) && count > 0)
+    .map(
+      ({ about, count }): Fact => [
+        'Warning',
+        `in ${counted(count, 'run')}, ${about}: finality verify shows the shortest`,
+        'always',
+      ],
+    );
 }
 
 export function campaignLines(result: CampaignResult, paint: Paint): readonly string[] {
@@ -36,26 +56,18 @@ export function campaignLines(result: CampaignResult, paint: Paint): readonly st
 export function campaignFacts(result: CampaignResult): readonly Fact[] {
   const { draft, composite, scenarios, seed, runs, distinct, events, corpus } = result;
   const failing = corpus.filter(({ failure }) => failure !== null).length;
-  const kept: Fact = ['Corpus', `${counted(corpus.length, 'schedule')} that failed once, ${failing} of them again`];
+  const corpusText = `${counted(corpus.length, 'schedule')} that failed once, ${failing} of them again`;
   return [
     ['Subject', `${composite}, with the rules of ${draft}`],
     ['Runs', `${grouped(runs)} (${grouped(distinct)} distinct) of seed ${seed}, ${counted(events, 'event')}`],
-    ...(corpus.length === 0 ? [] : [kept]),
+    ...(corpus.length === 0 ? [] : [['Corpus', corpusText] as const]),
     ['Scenarios', scenarios.join(', ')],
     ...unclaimedFacts(result.properties),
-    ...result.witnesses
-      .filter(({ id, count }) => id.startsWith(`${CUT_BY_WITHIN}: `) && count > 0)
-      .map(
-        ({ about, count }): Fact => [
-          'Warning',
-          `in ${counted(count, 'run')}, ${about}: finality verify shows the shortest`,
-          'always',
-        ],
-      ),
+    ...violationsBeyondBound(result),
   ];
 }
 
-/** A violation that does not count is no failure, and must be seen all the same. */
+/** The violation of a property that is not required is no failure, but the user must still see it. */
 export function unclaimedFacts(
   properties: readonly Pick<PropertyResult, 'property' | 'required' | 'verdict'>[],
 ): Fact[] {
@@ -67,8 +79,11 @@ export function verdictCell(verdict: PropertyResult['verdict'], paint: Paint): C
   return { text: verdictText(verdict), brush: verdictBrush(verdict, paint) };
 }
 
-/** If the draft states its claims, a property that judges none of them is left out. */
-const isLeftOut = ({ required, verdict, unjudged }: PropertyResult): boolean =>
+/**
+ * A draft file may list the guarantees that it claims, and the properties of all other guarantees are then not run.
+ * Such a property is not judged, although it has no run with a doubtful outcome (`unjudged`).
+ */
+const isNotClaimed = ({ required, verdict, unjudged }: PropertyResult): boolean =>
   !required && verdict === 'not judged' && unjudged === 0;
 
 /** The columns for violations and doubtful cases appear only if there are any. */
@@ -85,7 +100,7 @@ export function propertyTable(properties: readonly PropertyResult[], paint: Pain
   ];
   const rows = properties.map((each): readonly Cell[] => [
     each.property,
-    isLeftOut(each) ? 'not claimed' : verdictCell(each.verdict, paint),
+    isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, paint),
     each.required ? 'yes' : 'no',
     grouped(each.exercised),
     ...(violations ? [each.violations === 0 ? '' : grouped(each.violations)] : []),

@@ -19,7 +19,7 @@ export function timeText(ms: number, { at, clock }: Clock): string {
   return `${isSameDay ? '' : `${dateText(ms)} `}${time.join(':')}`;
 }
 
-/** `2026-12-21`, by the calendar of Gregory (days since 1970 to year, month and day). */
+/** `2026-12-21`. The constants are those of the usual days-to-civil algorithm, whose eras have 400 years. */
 export function dateText(ms: number): string {
   const days = Math.floor(ms / DAY) + 719_468;
   const era = Math.floor(days / 146_097);

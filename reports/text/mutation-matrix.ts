@@ -1,6 +1,9 @@
 /**
- * The matrix of a draft as text: one row per mutation, one column per property, with the length of the shortest
- * schedule; then what each rule and property is needed for.
+ * Prints the result of `finality mutate`, which plants bugs (mutations) in a model. The matrix has a row for each
+ * mutation and a column for each property, and a cell has the length of the shortest schedule that violates the
+ * property. Further sections say which mutations nothing has caught, and what each rule and property is needed for.
+ *
+ * In the result, a `Fall` is one check that fails because of a mutation, and `by` is the name of that check.
  */
 import type { Fall, MatrixRow, MutationMatrixResult, Necessity } from '../../properties/results/matrix-result.ts';
 import { counted, oneLine } from '../characters.ts';
@@ -10,61 +13,42 @@ import { indented, labelled, packed } from './layout.ts';
 
 /** Headings are written vertically, so longer property names are cut. */
 const TALLEST = 8;
+const WIDTH = 110;
+
+const OUTCOMES = ['killed', 'survived', 'equivalent', 'not judged', 'did nothing'] as const;
+
+/** The other mutations are caught by test vectors or by the linter, which need no schedule. */
+const needsSchedule = ({ judgedBy }: MatrixRow): boolean => judgedBy === 'explorer' || judgedBy === 'simulator';
+const hasTakenEffect = ({ outcome }: MatrixRow): boolean => outcome !== 'did nothing';
+/** No property fails, and `why` says what has noticed the mutation instead. */
+const isKilledWithoutViolation = ({ outcome, why }: MatrixRow): boolean => outcome === 'killed' && why !== null;
 
 export function mutationMatrixText(result: MutationMatrixResult, paint: Paint): string {
   const { draft, properties, rows, controls, necessity } = result;
-  const bySchedule = rows.filter(({ judgedBy }) => judgedBy === 'explorer' || judgedBy === 'simulator');
-  const bySight = rows.filter((row) => !bySchedule.includes(row));
-  const outcomes = (['killed', 'survived', 'equivalent', 'not judged', 'did nothing'] as const)
-    .map((outcome) => [rows.filter((row) => row.outcome === outcome).length, outcome] as const)
-    .filter(([count]) => count > 0);
-  const silenced = rows.filter(({ outcome, why }) => outcome === 'killed' && why !== null);
-  const silent = controls.filter(({ verdict }) => verdict === 'held');
-  const loud = controls.filter(({ verdict }) => verdict !== 'held');
+  const withOutcome = (wanted: MatrixRow['outcome']) => rows.filter(({ outcome }) => outcome === wanted);
+  const inMatrix = rows.filter((row) => needsSchedule(row) && hasTakenEffect(row));
+  const caughtWithoutSchedule = rows.filter((row) => !needsSchedule(row) && row.falls.length > 0);
+  const killedWithoutViolation = rows.filter(isKilledWithoutViolation).map((row) => `${row.mutation}: ${row.why}`);
+  const excuses = rows.filter((row) => hasTakenEffect(row) && !isKilledWithoutViolation(row)).flatMap(excuseLines);
+  const withoutEffect = withOutcome('did nothing').map(({ mutation }) => mutation);
+  const counts = OUTCOMES.flatMap((outcome) => {
+    const count = withOutcome(outcome).length;
+    return count === 0 ? [] : `${count} ${outcome}`;
+  });
+  const passedControls = controls.filter(({ verdict }) => verdict === 'held').length;
   return [
     `${paint.bold(`Mutations of ${oneLine(draft)}`)} ${paint.dim('(registry steps of the shortest schedule; ~ a search that was shrunk; x no steps to count)')}`,
-    ...indented(
-      grid(
-        bySchedule.filter(({ outcome }) => outcome !== 'did nothing'),
-        properties,
-        paint,
-      ),
-    ),
-    ...section('Judged without a schedule', bySight.filter(({ falls }) => falls.length > 0).map(seen), paint),
-    ...section('SURVIVED', rows.filter(({ outcome }) => outcome === 'survived').map(survivor), paint),
-    ...section(
-      'Noticed, though nothing falls',
-      silenced.map(({ mutation, why }) => `${mutation}: ${why}`),
-      paint,
-    ),
-    ...section(
-      'Equivalent, and why',
-      rows.filter((row) => row.outcome !== 'did nothing' && !silenced.includes(row)).flatMap(argument),
-      paint,
-    ),
-    ...section(
-      'Did nothing: no run takes a transition that it changes',
-      packed(
-        rows.filter(({ outcome }) => outcome === 'did nothing').map(({ mutation }) => mutation),
-        ', ',
-        110,
-      ),
-      paint,
-    ),
-    ...section('Not whole', rows.flatMap(unseen), paint),
-    ...section(
-      'Correct schedules',
-      [
-        ...(silent.length === 0 ? [] : [`flagged by no property: ${silent.map(({ control }) => control).join(', ')}`]),
-        ...loud.map(({ control, schedule, verdict, flagged }) =>
-          oneLine(`${control} ${verdict === 'violated' ? `FLAGGED by ${flagged.join(', ')}` : verdict}: ${schedule}`),
-        ),
-      ],
-      paint,
-    ),
+    ...indented(grid(inMatrix, properties, paint)),
+    ...section('Judged without a schedule', caughtWithoutSchedule.map(failedChecksLine), paint),
+    ...section('SURVIVED', withOutcome('survived').map(survivorLine), paint),
+    ...section('Noticed, though nothing falls', killedWithoutViolation, paint),
+    ...section('Equivalent, and why', excuses, paint),
+    ...section('Did nothing: no run takes a transition that it changes', packed(withoutEffect, ', ', WIDTH), paint),
+    ...section('Not whole', rows.flatMap(incompleteSearchLines), paint),
+    ...section('Correct schedules', controlLines(controls), paint),
     ...(necessity === null ? [] : necessityLines(necessity, paint)),
     '',
-    `${outcomes.map(([count, outcome]) => `${count} ${outcome}`).join(', ')}; ${silent.length} of ${counted(controls.length, 'control')} silent`,
+    `${counts.join(', ')}; ${passedControls} of ${counted(controls.length, 'control')} silent`,
   ].join('\n');
 }
 
@@ -80,72 +64,92 @@ function grid(rows: readonly MatrixRow[], properties: readonly string[], paint: 
     ...upright.map((id) => id.padStart(height)[line]?.trim() ?? ''),
     '',
   ]);
-  const cells = rows.map(({ mutation, title, judgedBy, falls }) => [
-    mutation,
-    ...properties.map((id) =>
-      placed(
-        falls.find(({ by }) => by === id),
-        judgedBy,
-      ),
-    ),
-    title,
-  ]);
+  const cells = rows.map((row) => [row.mutation, ...properties.map((id) => cellOf(row, id)), row.title]);
   const columns = ['', ...properties, ''].map((_, index) => ({
     title: '',
     align: index === 0 || index > properties.length ? ('left' as const) : ('right' as const),
   }));
+  /** The vertical heading replaces the table's own line of titles. */
   return table(columns, [...heading, ...cells], paint).slice(1);
 }
 
-function placed(fall: Fall | undefined, judgedBy: MatrixRow['judgedBy']): string {
-  if (fall === undefined) return '';
-  return fall.steps === null ? 'x' : `${judgedBy === 'simulator' ? '~' : ''}${fall.steps}`;
+/** The model checker finds the shortest schedule. The simulator may miss it, so its number gets a `~`. */
+function cellOf({ falls, judgedBy }: MatrixRow, property: string): string {
+  const violation = falls.find(({ by }) => by === property);
+  if (violation === undefined) return '';
+  return violation.steps === null ? 'x' : `${judgedBy === 'simulator' ? '~' : ''}${violation.steps}`;
 }
 
-const seen = ({ mutation, judgedBy, falls, title }: MatrixRow): string =>
+const failedChecksLine = ({ mutation, judgedBy, falls, title }: MatrixRow): string =>
   oneLine(`${mutation} ${falls.map(({ by }) => by).join(', ')} (${judgedBy}): ${title}`);
 
-function survivor({ mutation, title, missed }: MatrixRow): string {
-  const silent = missed.filter(({ reason }) => reason === null).map(({ by }) => by);
+/** `missed` has the checks that were expected to catch the mutation and did not. A `reason` excuses such a check. */
+function survivorLine({ mutation, title, missed }: MatrixRow): string {
+  const unexcused = missed.filter(({ reason }) => reason === null).map(({ by }) => by);
   return oneLine(
-    `${mutation} ${title}: ${silent.length === 0 ? 'nothing falls that does not fall as soon without it' : `${silent.join(', ')} should fall`}`,
+    `${mutation} ${title}: ${unexcused.length === 0 ? 'nothing falls that does not fall as soon without it' : `${unexcused.join(', ')} should fall`}`,
   );
 }
 
-function argument({ mutation, why, missed }: MatrixRow): readonly string[] {
-  const listed = missed.flatMap(({ by, reason }) => (reason === null ? [] : [`${mutation}, ${by}: ${reason}`]));
-  return [...(why === null ? [] : [`${mutation}: ${why}`]), ...listed].map(oneLine);
+/** Says why the mutation changes no behaviour (it is equivalent), and why single checks need not catch it. */
+function excuseLines({ mutation, why, missed }: MatrixRow): readonly string[] {
+  const ofChecks = missed.flatMap(({ by, reason }) => (reason === null ? [] : [`${mutation}, ${by}: ${reason}`]));
+  return [...(why === null ? [] : [`${mutation}: ${why}`]), ...ofChecks].map(oneLine);
 }
 
-function unseen({ mutation, bounded, outcome }: MatrixRow): readonly string[] {
-  if (bounded !== null) return [oneLine(`${mutation}: ${bounded}`)];
+function incompleteSearchLines({ mutation, bounded: whyIncomplete, outcome }: MatrixRow): readonly string[] {
+  if (whyIncomplete !== null) return [oneLine(`${mutation}: ${whyIncomplete}`)];
   return outcome === 'not judged' ? [`${mutation}: the rule was never put to use`] : [];
 }
 
+/** A control is a correct but unusual schedule. A property that flags it gives false alarms. */
+function controlLines(controls: MutationMatrixResult['controls']): readonly string[] {
+  const passed = controls.filter(({ verdict }) => verdict === 'held').map(({ control }) => control);
+  const others = controls.filter(({ verdict }) => verdict !== 'held');
+  return [
+    ...(passed.length === 0 ? [] : [`flagged by no property: ${passed.join(', ')}`]),
+    ...others.map(({ control, schedule, verdict, flagged }) =>
+      oneLine(`${control} ${verdict === 'violated' ? `FLAGGED by ${flagged.join(', ')}` : verdict}: ${schedule}`),
+    ),
+  ];
+}
+
+const violationText = ({ by, steps }: Fall): string => (steps === null ? by : `${by} ${steps}`);
+
+/**
+ * A rule of the protocol is needed if a property fails without it. A property is needed if it alone catches some
+ * mutation. For that question the liveness property T2 is ignored, and `*` says that T2 fails too (`neverCloses`).
+ */
 function necessityLines({ rules, unremoved, properties }: Necessity, paint: Paint): readonly string[] {
-  const needless = rules.filter(({ falls }) => falls.length === 0).map(({ rule }) => rule);
-  const alone = properties.filter((each) => each.alone.length > 0);
-  const never = properties.filter((each) => each.alone.length === 0).map(({ property }) => property);
-  const columns = [{ title: 'rule' }, { title: 'without it' }, { title: 'falls' }];
-  const cells = rules.map(({ rule, removedBy, falls }) => [
+  const needlessRules = rules.filter(({ falls }) => falls.length === 0).map(({ rule }) => rule);
+  const needlessProperties = properties.filter(({ alone }) => alone.length === 0).map(({ property }) => property);
+  const ruleColumns = [{ title: 'rule' }, { title: 'without it' }, { title: 'falls' }];
+  const ruleRows = rules.map(({ rule, removedBy, falls }) => [
     rule,
     removedBy.join(' '),
-    falls.map(({ by, steps }) => (steps === null ? by : `${by} ${steps}`)).join(', '),
+    falls.map(violationText).join(', '),
   ]);
-  const notices = alone.map((each) => [
-    each.property,
-    each.alone.map(({ mutation, neverCloses }) => `${mutation}${neverCloses ? '*' : ''}`).join(' '),
-  ]);
+  const propertyRows = properties
+    .filter(({ alone }) => alone.length > 0)
+    .map(({ property, alone }) => [
+      property,
+      alone.map(({ mutation, neverCloses }) => `${mutation}${neverCloses ? '*' : ''}`).join(' '),
+    ]);
   return [
-    ...section('What each rule is needed for', table(columns, cells, paint), paint),
+    ...section('What each rule is needed for', table(ruleColumns, ruleRows, paint), paint),
     ...section(
       'What only one property notices (* and T2: the composite never closes)',
-      table([{ title: 'property' }, { title: 'alone' }], notices, paint),
+      table([{ title: 'property' }, { title: 'alone' }], propertyRows, paint),
       paint,
     ),
     '',
-    ...labelled('rules that nothing needs', 36, packed(needless.length === 0 ? ['none'] : needless, ', ', 76)),
-    ...labelled('rules that no mutation removes', 36, packed(unremoved, ', ', 76)),
-    ...labelled('properties that kill nothing alone', 36, packed(never.length === 0 ? ['none'] : never, ', ', 76)),
+    ...listLines('rules that nothing needs', needlessRules.length === 0 ? ['none'] : needlessRules),
+    ...listLines('rules that no mutation removes', unremoved),
+    ...listLines('properties that kill nothing alone', needlessProperties.length === 0 ? ['none'] : needlessProperties),
   ];
 }
+
+const LIST_WIDTHS = { label: 36, names: 76 };
+
+const listLines = (label: string, names: readonly string[]): readonly string[] =>
+  labelled(label, LIST_WIDTHS.label, packed(names, ', ', LIST_WIDTHS.names));

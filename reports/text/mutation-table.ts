@@ -1,4 +1,8 @@
-/** The mutation table as text: for each mutation and each expected check, whether it noticed, and in how many steps. */
+/**
+ * Prints the result of `finality mutate --simulate`. A mutation is a bug that is planted in the model. The registry,
+ * which is our catalogue of mutations, says which checks must catch each one, and in how many steps. The table has a
+ * row for each such expectation (a `kill`), and shows what the simulator found beside what the registry expects.
+ */
 import type { KillResult, MutationRowResult, MutationTableResult } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
@@ -16,19 +20,21 @@ const COLUMNS: readonly Column[] = [
   { title: 'must be caught by' },
   { title: 'outcome' },
   { title: 'verdict' },
+  /** The length of the shortest failing schedule that was found, and the length that the registry expects. */
   { title: 'steps', align: 'right' },
   { title: 'registry', align: 'right' },
+  /** The number of the first simulated run in which the check failed. */
   { title: 'first run', align: 'right' },
 ];
 
+/** A check may miss a mutation that the registry expects it to catch, if `acceptedDifference` explains why. */
+const isExcusedMiss = ({ outcome, acceptedDifference }: KillResult): boolean =>
+  outcome !== 'killed' && acceptedDifference !== null;
+
 export function mutationTableText(result: MutationTableResult, paint: Paint): string {
   const { composite, seed, scenarios, limit, rows } = result;
-  const accepted = rows.flatMap((row) =>
-    row.kills.flatMap(({ by, outcome, acceptedDifference }) =>
-      acceptedDifference === null || outcome === 'killed'
-        ? []
-        : [oneLine(`${row.mutation}, ${by}: ${acceptedDifference}`)],
-    ),
+  const excuses = rows.flatMap(({ mutation, kills }) =>
+    kills.filter(isExcusedMiss).map((kill) => oneLine(`${mutation}, ${kill.by}: ${kill.acceptedDifference}`)),
   );
   const lines = [
     `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as passed, a surviving one as violated)')}`,
@@ -42,7 +48,7 @@ export function mutationTableText(result: MutationTableResult, paint: Paint): st
         paint,
       ),
     ),
-    ...(accepted.length === 0 ? [] : ['', paint.bold('Accepted differences'), ...indented(accepted)]),
+    ...(excuses.length === 0 ? [] : ['', paint.bold('Accepted differences'), ...indented(excuses)]),
     '',
     ...conclusionLines(checksOf({ kind: 'mutations', result }), paint),
   ];
@@ -51,14 +57,13 @@ export function mutationTableText(result: MutationTableResult, paint: Paint): st
 
 function cells(row: MutationRowResult, kill: KillResult, index: number, paint: Paint): readonly Cell[] {
   const number = (value: number | null): string => (value === null ? '' : grouped(value));
-  const accepted = kill.acceptedDifference !== null && kill.outcome !== 'killed';
   return [
     index === 0 ? row.mutation : '',
     index === 0 ? row.title : '',
     index === 0 ? row.judgedBy : '',
     kill.by,
     kill.outcome,
-    accepted ? 'accepted' : verdictCell(killVerdict(kill, row).verdict, paint),
+    isExcusedMiss(kill) ? 'accepted' : verdictCell(killVerdict(kill, row).verdict, paint),
     number(kill.steps),
     number(kill.registrySteps),
     number(kill.run),

@@ -1,27 +1,36 @@
-/** The facts of `finality test party`, and of a party's log: what was compared with which model, and how much of the model. */
+/**
+ * The facts for a comparison of real behaviour with a user's model. `finality test party` runs a program in the place
+ * of one participant (a party) of the model, and `finality check --system` reads a log file instead.
+ */
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';
 import type { Fact } from './conclusion.ts';
 
 type Party = NonNullable<ConformanceResult['party']>;
 
-export function partyFacts({ target, sink, requirements }: ConformanceResult, party: Party): readonly Fact[] {
-  const { parties, tests, events, lines, search } = party;
-  if (lines !== undefined)
+/** Only the result for a log file counts the lines that were read. */
+export const isLogFile = (party: Party | undefined): boolean => party?.lines !== undefined;
+
+export function partyFacts(result: ConformanceResult, party: Party): readonly Fact[] {
+  const { target, sink: program, requirements: model } = result;
+  const { parties, tests, events, search } = party;
+  if (isLogFile(party))
     return [
       ['Log', `${target}: ${counted(events, 'event')} of ${parties.join(', ') || 'no party'} compared`],
-      ['Model', requirements],
+      ['Model', model],
     ];
-  const name = sink === null ? 'never answered' : `${sink.name} ${sink.version}`;
+  const name = program === null ? 'never answered' : `${program.name} ${program.version}`;
   const asEach = parties.length > 1 ? `, as each of its ${parties.length} parties` : '';
   const facts: readonly Fact[] = [
     ['Target', `${target} (${name})`],
-    ['Model', `${requirements}${asEach}${search === undefined ? '' : `; ${searchText(search)}`}`, 'always'],
+    ['Model', `${model}${asEach}${search === undefined ? '' : `; ${searchText(search)}`}`, 'always'],
   ];
+  /** The tests are derived from a search of the model's states. The replay of a saved failure has no such search. */
   if (search === undefined) return facts;
   const { bounds = [] } = search;
   const share = ([covered, total]: readonly [number, number], what: string): string =>
     `${grouped(covered)} of ${counted(total, what)}`;
+  /** A pair is two transitions of the model that follow each other. */
   const shares = [share(search.states, 'state'), share(search.transitions, 'transition'), share(search.pairs, 'pair')];
   return [
     ...facts,
@@ -31,7 +40,7 @@ export function partyFacts({ target, sink, requirements }: ConformanceResult, pa
   ];
 }
 
-/** For the last line of a report. */
+/** What the verdict does not cover. The last line of the report says this. */
 export function partyCaveats({ search }: Party, hasPassed: boolean): readonly string[] {
   if (search === undefined) return [];
   if (!search.isExhaustive) return ['the model was too large to cover'];

@@ -1,4 +1,4 @@
-/** A proof as text: what is proved, under which assumptions, and its invariant. */
+/** Prints the result of `finality prove`: what is proved, under which assumptions, and by which invariant. */
 import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
 import { counted } from '../characters.ts';
 import { checksOf } from '../checks.ts';
@@ -7,47 +7,27 @@ import { neverRanText, proofCaveat } from '../proof-checks.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, wrapped } from './layout.ts';
 
-const MEANINGS: Readonly<Record<string, string>> = { T1: 'T1 (Theorem 1)', T2: 'T2 (Theorem 2, closure)' };
-
-/** The verdicts whose remarks no other line of the report shows. */
-const REMARKED: readonly ProvedProperty['verdict'][] = ['proved', 'violated', 'left to verify'];
+const LONG_NAMES: Readonly<Record<string, string>> = { T1: 'T1 (Theorem 1)', T2: 'T2 (Theorem 2, closure)' };
 
 export function proofText(result: ProofResult, paint: Paint, isVerbose = false): string {
-  const { draft, subject, settings, assumptions, invariant, properties, seededRuns = 0, unreached = [] } = result;
-  const listed = (label: string, wanted: ProvedProperty['verdict']): readonly Fact[] => {
-    const ids = properties
-      .filter(({ verdict, exercised }) => verdict === wanted && exercised !== false)
-      .map(({ property }) => (Object.hasOwn(MEANINGS, property) ? MEANINGS[property] : property));
-    const caveat = wanted === 'proved' ? neverRanText(unreached) : undefined;
-    return ids.length === 0 ? [] : [[label, [ids.join(', '), caveat ?? []].flat().join('; ')]];
-  };
-  const remarked = properties.filter(({ verdict, remark }) => REMARKED.includes(verdict) && remark !== null);
+  const { draft, subject, assumptions, properties, seededRuns = 0, unreached = [] } = result;
   const facts: readonly Fact[] = [
     ['Subject', `the draft ${draft}, for ${subject}`],
-    ...settings.map(
-      ({ name, views }): Fact => ['Faults', `${name}, each any number of times (${counted(views, 'view')} checked)`],
-    ),
+    ...result.settings.map(faultsFact),
     ['Cross-check', seededRuns === 0 ? 'none' : `${counted(seededRuns, 'seeded run')} under the same faults`],
     ...(unreached.length === 0
       ? []
       : [['Never reached', `these changes of the draft: ${unreached.join(', ')}`] as const]),
     ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
     ...assumptions.map((text): Fact => ['Assumed', text]),
-    ...invariant.map(({ given, states }): Fact => ['Invariant', `${given}: ${states.join(', ')}`]),
-    ...listed('Proved', 'proved'),
-    ...[...new Set(remarked.map(({ remark }) => remark))].map(
-      (remark): Fact => [
-        'Note',
-        `${remarked
-          .filter((each) => each.remark === remark)
-          .map(({ property }) => property)
-          .join(', ')}: ${remark}`,
-      ],
-    ),
-    ...listed('Violated', 'violated'),
-    ...listed('Not proved', 'not proved'),
-    ...listed('Not claimed', 'not claimed'),
-    ...listed('Left to verify', 'left to verify'),
+    ...result.invariant.map(invariantFact),
+    ...listOf('Proved', 'proved', result),
+    ...remarkFacts(properties),
+    ...listOf('Violated', 'violated', result),
+    ...listOf('Not proved', 'not proved', result),
+    ...listOf('Not claimed', 'not claimed', result),
+    /** The prover does not attempt these properties, and `finality verify` can search them. */
+    ...listOf('Left to verify', 'left to verify', result),
   ];
   const details = [
     paint.bold('Properties'),
@@ -55,4 +35,40 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
   ];
   const checks = checksOf({ kind: 'proof', result });
   return framed({ checks, facts, hasAllFacts: true, details, beside: proofCaveat(result) }, paint, isVerbose);
+}
+
+/**
+ * The proof has an inductive invariant for each set of faults. The invariant is a set of views, and a view is the state
+ * of one participant together with the state that all participants share.
+ */
+function faultsFact({ name, views }: ProofResult['settings'][number]): Fact {
+  return ['Faults', `${name}, each any number of times (${counted(views, 'view')} checked)`];
+}
+
+/** One line of the invariant's summary: under the condition `given`, a party can be only in these states. */
+function invariantFact({ given, states }: ProofResult['invariant'][number]): Fact {
+  return ['Invariant', `${given}: ${states.join(', ')}`];
+}
+
+/** Lists the properties that have this verdict, except those that hold only because their situation never arises. */
+function listOf(label: string, wanted: ProvedProperty['verdict'], result: ProofResult): readonly Fact[] {
+  const isVacuous = ({ exercised }: ProvedProperty): boolean => exercised === false;
+  const names = result.properties
+    .filter((each) => each.verdict === wanted && !isVacuous(each))
+    .map(({ property }) => (Object.hasOwn(LONG_NAMES, property) ? LONG_NAMES[property] : property));
+  if (names.length === 0) return [];
+  const caveat = wanted === 'proved' ? neverRanText(result.unreached ?? []) : undefined;
+  return [[label, caveat === undefined ? names.join(', ') : `${names.join(', ')}; ${caveat}`]];
+}
+
+/** No other line of the report shows the remarks on these verdicts. */
+const REMARKED: readonly ProvedProperty['verdict'][] = ['proved', 'violated', 'left to verify'];
+
+/** Properties with the same remark share one line. */
+function remarkFacts(properties: readonly ProvedProperty[]): readonly Fact[] {
+  const remarked = properties.filter(({ verdict, remark }) => REMARKED.includes(verdict) && remark !== null);
+  return [...new Set(remarked.map(({ remark }) => remark))].map((remark): Fact => {
+    const ids = remarked.filter((each) => each.remark === remark).map(({ property }) => property);
+    return ['Note', `${ids.join(', ')}: ${remark}`];
+  });
 }

@@ -1,4 +1,7 @@
-/** An exploration as text: its bounds and size, the verdict on every property, and the shortest schedules. */
+/**
+ * Prints the result of `finality verify`, the model checker: the bounds and size of its search, the verdict on every
+ * property, and the shortest failing schedules.
+ */
 import type { ExploredProperty, MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';
 import { checksOf } from '../checks.ts';
@@ -19,13 +22,7 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
     ...indented(coverageTable(result.coverage, paint)),
   ];
   const checks = checksOf({ kind: 'verification', result });
-  const limits = [
-    ...(result.closure === null ? ['whether it always closes was not judged'] : []),
-    ...(result.deadlock !== undefined && result.failures.length === 0 ? ['there is a deadlock'] : []),
-    ...(result.cutBy === undefined ? [] : [`some steps were cut by ${result.cutBy.join(' and ')}`]),
-    ...(result.beyondWithin ?? []).map(({ property }) => `one of those violates ${property}`),
-  ];
-  const beside = limits.join('; ') || undefined;
+  const beside = caveatsOf(result).join('; ') || undefined;
   const excuseOf = (id: string) => result.properties.find(({ property }) => property === id)?.excuse;
   const excused = excusedLines(checks, excuseOf, paint, isVerbose);
   return framed(
@@ -33,6 +30,17 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
     paint,
     isVerbose,
   );
+}
+
+/** What the verdict does not cover. Closure is the liveness property that every transaction ends. */
+function caveatsOf({ closure, deadlock, failures, cutBy, beyondWithin = [] }: VerificationResult): readonly string[] {
+  return [
+    ...(closure === null ? ['whether it always closes was not judged'] : []),
+    ...(deadlock !== undefined && failures.length === 0 ? ['there is a deadlock'] : []),
+    /** `cutBy` names the bounds of a user's model that kept the search from taking a step. "Those" are such steps. */
+    ...(cutBy === undefined ? [] : [`some steps were cut by ${cutBy.join(' and ')}`]),
+    ...beyondWithin.map(({ property }) => `one of those violates ${property}`),
+  ];
 }
 
 function factsOf(result: VerificationResult): readonly Fact[] {
@@ -55,15 +63,23 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
     ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
-    ...(result.beyondWithin ?? []).flatMap(({ property, schedule }): readonly Fact[] => [
-      ['Cut run', `this one violates ${property}:`],
-      ...schedule.map((step, index): Fact => ['Cut run', `${index + 1}. ${step}`]),
-    ]),
+    ...violationsBeyondBound(result),
     ...deadlockFacts(result),
   ];
 }
 
-/** A property with an excuse was judged by seeded runs, or is not required. */
+/**
+ * A user's model may bound its states by a condition called `within`. A property that is violated only in a state
+ * beyond that bound does not fail, but the run to that state is shown.
+ */
+function violationsBeyondBound({ beyondWithin = [] }: VerificationResult): readonly Fact[] {
+  return beyondWithin.flatMap(({ property, schedule }): readonly Fact[] => [
+    ['Cut run', `this one violates ${property}:`],
+    ...schedule.map((step, index): Fact => ['Cut run', `${index + 1}. ${step}`]),
+  ]);
+}
+
+/** A proved property is not searched. Nor is one with an `excuse`, which says why: it is not required, for example. */
 function proofFacts({ proved, properties }: VerificationResult): readonly Fact[] {
   if (proved === undefined) return [];
   const searched = properties.filter(({ property, excuse }) => excuse === null && !proved.includes(property));
@@ -82,15 +98,15 @@ function deadlockFacts({ deadlock, failures }: VerificationResult): readonly Fac
 function propertyTable(result: VerificationResult, paint: Paint): readonly string[] {
   const rows = result.properties.map((each): readonly Cell[] => [
     each.property,
-    isLeftOut(each) ? 'not claimed' : verdictCell(each.verdict, paint),
+    isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, paint),
     each.required ? 'yes' : 'no',
     remark(each, result),
   ]);
   return table([{ title: 'property' }, { title: 'verdict' }, { title: 'required' }, { title: 'remark' }], rows, paint);
 }
 
-/** If the draft states its claims, a property that judges none of them is left out. */
-const isLeftOut = ({ required, verdict, excuse }: ExploredProperty): boolean =>
+/** A draft file may list the guarantees that it claims, and the properties of all other guarantees are then not run. */
+const isNotClaimed = ({ required, verdict, excuse }: ExploredProperty): boolean =>
   !required && verdict === 'not judged' && excuse?.startsWith('not claimed:') === true;
 
 function remark(each: ExploredProperty, result: VerificationResult): string {
