@@ -1,11 +1,20 @@
-/** The button of a possible step: what sets it off, what follows in small print, and what it would break. */
+/**
+ * The button of a step that can happen next: what sets the step off, what follows in small print, and what the step
+ * would violate. A `NextStep` describes itself in four strings, for example:
+ *
+ *     step     deliver PREPARE to pay                     the model checker's name for the step
+ *     lead     is asked to prepare;                       what sets the step off
+ *     follows  reserves; answers PREPARED                 what the party then does, which may be nothing
+ *     text     pay: is asked to prepare; reserves; …      the party, `lead` and `follows` as one sentence
+ */
 import type { ExploredPlace, NextStep } from '../../../properties/results/exploration.ts';
 import { html, type Markup, type Part } from '../markup.ts';
 
 interface Look {
   readonly href: string;
+  /** The step begins the shortest path to a violation. */
   readonly isSuggested: boolean;
-  /** The author of a protocol has named its events and faults. */
+  /** The model is a user's protocol, so the user has chosen the names of its events and faults. */
   readonly hasAuthorsNames: boolean;
 }
 
@@ -17,16 +26,20 @@ export function stepButton(step: NextStep, place: ExploredPlace, { href, isSugge
   return html`<a class="button step${step.isMishap && ' fault'}${isSuggested && ' suggested'}" href="${href}">${fault}${lead}${smallPrint}${outlook}</a>`;
 }
 
-/** An author's name for a step leads. Ours is shown only to tell two steps apart that read alike. */
+/** Returns the label of the button, followed by its lines of small print. */
 function wordsOf(step: NextStep, all: readonly NextStep[], hasAuthorsNames: boolean): readonly string[] {
-  const does = step.follows === '' ? [step.lead] : [step.lead, step.follows];
-  if (step.lead === step.step) return does;
-  if (hasAuthorsNames && !step.isDelivery) return [step.step, does.join(' ')];
-  const isAmbiguous = all.some((other) => other.text === step.text && other.step !== step.step);
-  return isAmbiguous ? [...does, step.step] : does;
+  const { step: name, lead, follows, text, isDelivery: isArrivalOfMessage } = step;
+  const description = follows === '' ? [lead] : [lead, follows];
+  /** A step that has no visible effect is described by its name, which is not shown twice. */
+  if (lead === name) return description;
+  /** A name that the user has chosen is the best label. The name for the arrival of a message is generated. */
+  if (hasAuthorsNames && !isArrivalOfMessage) return [name, description.join(' ')];
+  /** A generated name is shown only to tell apart two steps that read alike. */
+  const isAmbiguous = all.some((other) => other.text === text && other.step !== name);
+  return isAmbiguous ? [...description, name] : description;
 }
 
-/** If the act can no longer end well, the heading of the page says so once. */
+/** Only the step that loses the last chance of a good end is marked. After that, the heading of the page says so. */
 function consequence({ violates, goodEnd }: NextStep, canEndWell: boolean, isSuggested: boolean): Part {
   if (violates.length > 0) return html` <b class="violated">✗ violates ${violates.join(', ')}</b>`;
   if (goodEnd === 'lost' && canEndWell) return html` <b class="open">no good end after it</b>`;

@@ -1,20 +1,21 @@
-/** The calls of a timeline: which events answer one, and from when to when each access to the log was open. */
+/** Pairs the calls in a timeline with their replies, so that a diagram can draw the way back and the time between. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { earlier } from '../../../properties/results/timeline-steps.ts';
 
 export interface Reply {
-  /** The party that made the call. */
+  /** The index of the party that made the call. */
   readonly to: number;
   readonly isLost: boolean;
 }
 
-/** Indexes of the event that began an access to the log, and of the one that learned its outcome. */
+/** One read or write of the decision log. `from` is the index of the call, and `to` is that of its answer. */
 export interface Access {
   readonly party: number;
   readonly from: number;
   readonly to: number;
 }
 
+/** Returns undefined unless the event at `index` answers a call of another party. That call is the event's `cause`. */
 export function replyOf({ events }: Timeline, index: number): Reply | undefined {
   const event = events[index];
   const call = events[earlier(index, event?.cause) ?? -1];
@@ -22,12 +23,23 @@ export function replyOf({ events }: Timeline, index: number): Reply | undefined 
   return { to: call.party, isLost: event.reply === 'lost' };
 }
 
-/** In the order of their ends. The answer follows from the call itself, or from what the call did at the log. */
+/**
+ * Lists the accesses in the order of their ends. An access ends at an event that the caller has `with` the log. From
+ * there, one or two causes lead back to the call, depending on whether the log has an event of its own:
+ *
+ *     caller: calls the log  <-  caller: gets the answer
+ *     caller: calls the log  <-  log: writes COMMIT  <-  caller: gets the answer
+ *
+ * A call is an event of the kind `log` that has no `with` yet. An access that is a single event is not listed.
+ */
 export function accessesOf({ events, parties }: Timeline): readonly Access[] {
-  return events.flatMap(({ party, cause, with: other }, to): readonly Access[] => {
-    if (parties[other ?? -1]?.role !== 'log') return [];
-    const before = earlier(to, cause) ?? -1;
-    const from = events[before]?.party === other ? (earlier(before, events[before]?.cause) ?? -1) : before;
+  return events.flatMap(({ party, cause, with: logParty }, to): readonly Access[] => {
+    if (parties[logParty ?? -1]?.role !== 'log') return [];
+    const causeOfAnswer = earlier(to, cause) ?? -1;
+    const from =
+      events[causeOfAnswer]?.party === logParty
+        ? (earlier(causeOfAnswer, events[causeOfAnswer]?.cause) ?? -1)
+        : causeOfAnswer;
     const call = events[from];
     return call?.party === party && call.kind === 'log' && call.with === undefined ? [{ party, from, to }] : [];
   });

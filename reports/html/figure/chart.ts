@@ -1,6 +1,6 @@
 /**
- * The statechart of one party along the way that it took: each state that it was in, what led to the next one, and which
- * other ways there were.
+ * Lists the path of one party through its statechart: each state that it was in, the event that led to the next state,
+ * and the transitions that it did not take.
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { earlier } from '../../../properties/results/timeline-steps.ts';
@@ -8,17 +8,18 @@ import { grouped } from '../../characters.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 import { whenOf } from './line.ts';
 
+/** One visit of the party to a state. */
 interface Stay {
   readonly state: string;
-  /** What led to it. */
+  /** The event that led to the state, and the index of that event. */
   readonly event: TimelineEvent;
   readonly index: number;
 }
 
-/** More of them are a loop, of which the end tells enough. */
+/** A longer path is usually a loop, so its end tells enough. */
 const MOST_STATES = 16;
 
-/** Nothing if it is not known in which states the party was. */
+/** Returns nothing unless the timeline shows that the party has changed its state. */
 export function chartOf(timeline: Timeline, party: number): Part {
   const { parties, charts, events, witnesses, parting } = timeline;
   const stays = events.flatMap((event, index): readonly Stay[] =>
@@ -32,19 +33,20 @@ export function chartOf(timeline: Timeline, party: number): Part {
 ${stays.length > shown.length && html`<p class="hint">Without the first ${grouped(stays.length - shown.length)} changes.</p>`}<ol>${shown.map(
     ({ state, event, index }, place): Markup => {
       const next = shown[place + 1]?.state;
-      const right = shown[place + 1]?.index === parting?.event ? parting?.instead?.state : undefined;
-      const others = exits.filter(({ from, to }) => from === state && to !== next && to !== right);
+      /** `parting` is the event at which this draft goes wrong. A correct draft would go to `instead.state` there. */
+      const correctState = shown[place + 1]?.index === parting?.event ? parting?.instead?.state : undefined;
+      const notTaken = exits.filter(({ from, to }) => from === state && to !== next && to !== correctState);
       return html`<li class="stay${witnesses.includes(index) && ' witness'}">${
         place > 0 && html`<p class="by">${reasonOf(timeline, index)} <small>${whenOf(timeline, event)}</small></p>`
       }<b>${state}</b>${
-        (right !== undefined || others.length > 0) &&
-        html`<ul aria-label="Other ways">${right !== undefined && html`<li><strong>right would be → ${right}</strong></li>`}${others.map(({ to, by }) => html`<li>${by} <span>→ ${to}</span></li>`)}</ul>`
+        (correctState !== undefined || notTaken.length > 0) &&
+        html`<ul aria-label="Other ways">${correctState !== undefined && html`<li><strong>right would be → ${correctState}</strong></li>`}${notTaken.map(({ to, by }) => html`<li>${by} <span>→ ${to}</span></li>`)}</ul>`
       }</li>`;
     },
   )}</ol></details>`;
 }
 
-/** What the party saw, if that is why, and what it then did. */
+/** The text of the event. If an event of the same party has caused it, the text of that cause comes first. */
 function reasonOf({ events }: Timeline, index: number): string {
   const event = events[index];
   const cause = events[earlier(index, event?.cause) ?? -1];
@@ -55,7 +57,7 @@ function reasonOf({ events }: Timeline, index: number): string {
 interface Exit {
   readonly from: string;
   readonly to: string;
-  /** The events that lead there, without what the party then does. */
+  /** The events that trigger the transition. In the chart, their labels have the form `event / actions`. */
   readonly by: string;
 }
 

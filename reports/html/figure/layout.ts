@@ -1,6 +1,11 @@
 /**
- * Where everything of a space-time diagram is: time flows downwards, an event a row, a party a lane. Only the events that
- * are shown have a row, and an arrow leads around those that are not.
+ * Computes the layout of a space-time diagram. Each party has a vertical lane, each shown event has a row, and time
+ * flows downwards. There are three kinds of connections:
+ *
+ * - An `Arrow` leads from an event down to an event of another party that it has caused, such as the arrival of a
+ *   message. If the direct cause is not shown, the arrow begins at the nearest shown cause.
+ * - An `Exchange` is a horizontal arrow within one row: a reply, or an event that involves a second party (its `with`).
+ * - A `Bar` spans the rows during which a call is open.
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { earlier } from '../../../properties/results/timeline-steps.ts';
@@ -39,7 +44,12 @@ export interface Bar {
 /** An arrow within one row, between the event's lane and another one. */
 export interface Exchange {
   readonly lane: number;
-  /** `answer` comes from that lane; `reply`, `lost` and `call` go to it. */
+  /**
+   * - `call`: the party calls the other lane.
+   * - `answer`: the party gets the result of its own request from the other lane, as when it reads the log.
+   * - `reply`: the party replies to a call that came from the other lane.
+   * - `lost`: the party sends a message or a reply that never arrives.
+   */
   readonly kind: 'answer' | 'reply' | 'lost' | 'call';
 }
 
@@ -55,7 +65,7 @@ export interface Layout {
   readonly exchanges: ReadonlyMap<number, Exchange>;
 }
 
-/** `shown`: indexes of events, in order. `hidden`: parties that did none of them, and that get no lane for taking part. */
+/** `shown` has the indexes of the events to draw, in order. A party in `hidden` gets no lane, even as a `with`. */
 export function layoutOf(
   timeline: Timeline,
   shown: readonly number[],
@@ -72,42 +82,54 @@ export function layoutOf(
   });
   const arrows: Arrow[] = [];
   const exchanges = new Map<number, Exchange>();
-  const arrived = new Set<string>();
+  const drawnArrivals = new Set<string>();
   for (const [row, index] of shown.entries()) {
     const event = events[index];
     if (event === undefined) continue;
-    const between: (number | undefined)[] = [];
+
+    // Follow the causes back to the nearest event that is shown. That event is the origin of the arrow.
+    const skippedParties: (number | undefined)[] = [];
     let cause = earlier(index, event.cause);
     /** The message may have arrived with an earlier event of the same party, which is not shown. */
     let { message } = event;
     while (cause !== undefined && !rowOf.has(cause)) {
       if (events[cause]?.party === event.party) message = events[cause]?.message ?? message;
-      between.push(events[cause]?.party);
+      skippedParties.push(events[cause]?.party);
       cause = earlier(cause, events[cause]?.cause);
     }
     const origin = cause === undefined ? undefined : events[cause];
     const reply = replyOf(timeline, index);
-    /** A call that has an effect and then an answer arrives once. */
-    const hasArrived = origin?.until !== undefined || (reply !== undefined && arrived.has(`${cause} ${event.party}`));
-    arrived.add(`${cause} ${event.party}`);
-    if (cause !== undefined && origin !== undefined && origin.party !== event.party && !hasArrived) {
-      const isIndirect = between.some((party) => party !== event.party && party !== origin.party);
+    /**
+     * A call gets one arrow at most. It gets none if it is drawn as a bar, because it has an `until`. Its reply gets
+     * none if an earlier event of the same party, such as the effect of the call, has received the arrow.
+     */
+    const isAlreadyDrawn =
+      origin?.until !== undefined || (reply !== undefined && drawnArrivals.has(`${cause} ${event.party}`));
+    drawnArrivals.add(`${cause} ${event.party}`);
+    if (cause !== undefined && origin !== undefined && origin.party !== event.party && !isAlreadyDrawn) {
+      const isIndirect = skippedParties.some((party) => party !== event.party && party !== origin.party);
       arrows.push({ from: placeOf(cause), to: placeOf(index), isIndirect, ...(message && { message }) });
     }
-    const other = reply?.to ?? (origin?.party === event.with ? undefined : event.with);
-    const lane = other === event.party ? undefined : laneOf.get(other ?? -1);
+
+    // An exchange connects to the caller of a reply, or else to the party `with`, unless the arrow comes from there.
+    const secondParty = reply?.to ?? (origin?.party === event.with ? undefined : event.with);
+    const lane = secondParty === event.party ? undefined : laneOf.get(secondParty ?? -1);
     if (lane === undefined) continue;
-    const isSent = event.kind === 'message' && event.cause === undefined;
-    const isCall = isSent || timeline.parties[other ?? -1]?.role === 'provider';
+    /** A message that arrives has its sending as its cause. So a message event without a cause is one that is sent. */
+    const isUnpromptedSend = event.kind === 'message' && event.cause === undefined;
+    const isCall = isUnpromptedSend || timeline.parties[secondParty ?? -1]?.role === 'provider';
     if (reply !== undefined) exchanges.set(row, { lane, kind: reply.isLost ? 'lost' : 'reply' });
     else exchanges.set(row, { lane, kind: event.isLost === true ? 'lost' : isCall ? 'call' : 'answer' });
   }
+
+  // A call that has an `until` keeps the called party busy up to the event with that index.
   const calls = events.flatMap(({ with: party = -1, until: to = 0 }, from) => (to > from ? [{ party, from, to }] : []));
   const bars = [...accessesOf(timeline), ...calls].flatMap(({ party, from, to }): readonly Bar[] => {
     const [lane, end] = [laneOf.get(party), rowOf.get(to)];
     if (lane === undefined || end === undefined) return [];
     let first = end;
     while ((shown[first - 1] ?? -1) >= from) first--;
+    /** The event of a row is drawn in the middle of the row, at 0.5. */
     return [{ lane, from: shown[first] === from ? first + 0.5 : first, to: end + 0.5 }];
   });
   return { lanes, rows: shown, arrows, outages: outagesOf(timeline, shown, laneOf), bars, exchanges };

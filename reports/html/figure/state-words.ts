@@ -1,7 +1,10 @@
-/** The states and events of the built-in machines in words. A protocol of one's own keeps its author's names. */
+/**
+ * Rewrites the names of states and events in the built-in state machines as plain words, for example `READ.unknown` as
+ * `no answer from the log`. A user's protocol keeps the names that the user has chosen.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 
-/** Inner states. An empty text: the outer state says it all. */
+/** The words for nested states. An empty string means that the name of the outer state says enough. */
 const INNER = new Map([
   ['waiting', ''],
   ['settled', ''],
@@ -9,6 +12,7 @@ const INNER = new Map([
   ['casing', 'writing to the log'],
 ]);
 
+/** The first pattern that matches the name of an event is replaced by its words. */
 const EVENTS: readonly (readonly [RegExp, string])[] = [
   [/^READ\.unknown$/, 'no answer from the log'],
   [/^READ\./, 'reads '],
@@ -17,10 +21,12 @@ const EVENTS: readonly (readonly [RegExp, string])[] = [
   [/^CAS\.refused/, 'its write is refused:'],
   [/^(?:CAS|WRITE)\./, 'a write of '],
   [/^TIMER\./, 'timer '],
+  /** A fold is a condition on all participants, such as that all have voted yes. Its name needs no prefix. */
   [/^FOLD\./, ''],
 ];
 
-const OWN_ROLES = ['coordinator', 'participant'];
+/** No built-in chart has these roles: the built-in coordinator consists of `head` and `leg`, and talks to a `child`. */
+const ROLES_OF_USER_PROTOCOLS = ['coordinator', 'participant'];
 
 const spaced = (text: string): string => text.replaceAll(/[._]/g, ' ');
 
@@ -38,11 +44,12 @@ function eventWords(label: string): string {
   return spaced(event.replace(pattern, words)).replace(/:$/, '');
 }
 
-/** Without charts the states come from a trace or a target, and stay as they were given. */
+/** A timeline without charts comes from a trace or a real program, whose names for states are kept. */
 export function withStateWords(timeline: Timeline): Timeline {
   const { events, charts, parting } = timeline;
-  if (charts.length === 0 || charts.some(({ role }) => OWN_ROLES.includes(role))) return timeline;
-  const right = parting?.instead;
+  if (charts.length === 0 || charts.some(({ role }) => ROLES_OF_USER_PROTOCOLS.includes(role))) return timeline;
+  /** `parting.instead` is what a correct draft does at the event where this draft goes wrong. It names a state too. */
+  const correctStep = parting?.instead;
   return {
     ...timeline,
     events: events.map((event) =>
@@ -55,8 +62,8 @@ export function withStateWords(timeline: Timeline): Timeline {
       states: states.map(stateWords),
       arrows: arrows.map((arrow) => ({ ...arrow, labels: arrow.labels.map(eventWords) })),
     })),
-    ...(parting !== undefined && right?.state !== undefined
-      ? { parting: { ...parting, instead: { ...right, state: stateWords(right.state) } } }
+    ...(parting !== undefined && correctStep?.state !== undefined
+      ? { parting: { ...parting, instead: { ...correctStep, state: stateWords(correctStep.state) } } }
       : {}),
   };
 }

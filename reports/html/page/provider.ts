@@ -1,10 +1,19 @@
-/** What a sink asked of its provider, read from the messages of a case: as a lane of the diagram, and as a table. */
+/**
+ * Shows the calls that a tested sink has made to its provider (the bank), as a lane of the diagram and as a table.
+ *
+ * In a test, the harness plays the provider. The calls are read from the JSON-RPC messages of the failed case, in which
+ * `<` marks a line from the sink, `>` marks a line to it, and the methods of the provider begin with `world.`:
+ *
+ *     < {"id":7,"method":"world.post","params":{"childId":"pay","idempotencyKey":"k1",…}}
+ *     > {"id":7,"result":{"accepted":true,"providerReference":"p-1"}}
+ */
 import * as z from 'zod';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { counted } from '../../characters.ts';
 import { html, name, type Part } from '../markup.ts';
 
 interface ProviderCall {
+  /** The method without its prefix, such as `reserve`, `post` or `release`. */
   readonly verb: string;
   readonly child: string | undefined;
   readonly key: string | undefined;
@@ -32,14 +41,20 @@ const messageSchema = z.object({
 });
 type Message = z.infer<typeof messageSchema>;
 
-const CALLS = /^< .*"method":"world\./gm;
+const FROM_SINK = '<';
+const TO_SINK = '>';
+const PROVIDER_PREFIX = 'world.';
+/** This also matches a call whose line was cut. */
+const CALL_LINES = /^< .*"method":"world\./gm;
+/** The messages begin with this if the earliest ones were left out. */
+const OMISSION = '…';
 const REFUSED = 'refused';
 const MAX_ROWS = 40;
 
 /** A message that was cut for its length is no JSON any more, and is left out. */
 function messageOf(line: string): Message | undefined {
   try {
-    return messageSchema.safeParse(JSON.parse(line.slice(2))).data;
+    return messageSchema.safeParse(JSON.parse(line.slice(`${FROM_SINK} `.length))).data;
   } catch {
     return undefined;
   }
@@ -53,61 +68,64 @@ function answerOf({ result = {}, error }: Message): string {
 }
 
 function providerCalls(messages = ''): readonly ProviderCall[] {
-  if (!messages.includes('"world.')) return [];
+  if (!messages.includes(`"${PROVIDER_PREFIX}`)) return [];
   const calls: ProviderCall[] = [];
-  const open = new Map<unknown, ProviderCall>();
-  const children = new Map<string | undefined, string>();
+  const unanswered = new Map<unknown, ProviderCall>();
+  /** A later call may name only the handle (the permission) of its child. */
+  const childOfHandle = new Map<string | undefined, string>();
   for (const line of messages.split('\n')) {
     const message = messageOf(line);
     if (message === undefined) continue;
     const { id, method, params: { childId, handleId, idempotencyKey, act } = {} } = message;
-    if (line.startsWith('>') && method === undefined) {
-      const call = open.get(id);
+    if (line.startsWith(TO_SINK) && method === undefined) {
+      const call = unanswered.get(id);
       if (call !== undefined) call.answer = answerOf(message);
-      open.delete(id);
-    } else if (line.startsWith('<') && method !== undefined) {
+      unanswered.delete(id);
+    } else if (line.startsWith(FROM_SINK) && method !== undefined) {
       /** A sink that was started again uses its ids anew. */
-      open.delete(id);
-      if (!method.startsWith('world.')) continue;
-      if (childId !== undefined && handleId !== undefined) children.set(handleId, childId);
+      unanswered.delete(id);
+      if (!method.startsWith(PROVIDER_PREFIX)) continue;
+      if (childId !== undefined && handleId !== undefined) childOfHandle.set(handleId, childId);
       const call = {
-        verb: method.slice('world.'.length),
-        child: childId ?? children.get(handleId),
+        verb: method.slice(PROVIDER_PREFIX.length),
+        child: childId ?? childOfHandle.get(handleId),
         key: idempotencyKey,
         amount: act && `${act.parameters.amount} ${act.parameters.currency ?? ''}`.trim(),
         answer: 'no answer',
       };
       calls.push(call);
-      open.set(id, call);
+      unanswered.set(id, call);
     }
   }
   return calls;
 }
 
 /**
- * Messages and events share no id. An event gets a key and an amount only if the calls leave no doubt: all have one
- * key, or there are as many keys as events.
+ * Adds the provider to the timeline as a last party, and connects each event that a call has caused to that party.
+ * Messages and events share no id, so an event gets the amount and the key of its call only if there is no doubt which
+ * call that is: all calls have one key, or there are as many keys as events.
  */
-export function withProvider(timeline: Timeline, messages: string | undefined): Timeline {
+export function withProvider(timeline: Timeline, messages = ''): Timeline {
   const calls = providerCalls(messages);
   if (calls.length === 0) return timeline;
   const { parties } = timeline;
-  /** Neither are earlier messages left out, nor is a call cut for its length. */
-  const isWhole =
-    timeline.omitted === 0 && !messages?.startsWith('…') && calls.length === messages?.match(CALLS)?.length;
+  const provider = parties.length;
+  const isNothingOmitted = timeline.omitted === 0 && !messages.startsWith(OMISSION);
+  const hasAllCalls = isNothingOmitted && calls.length === messages.match(CALL_LINES)?.length;
   const changed = new Map<TimelineEvent, TimelineEvent>();
-  for (const [party, { name: child }] of parties.entries())
+  for (const [party, { name: partyName }] of parties.entries())
     for (const verb of new Set(calls.map((call) => call.verb))) {
-      const own = calls.filter((call) => call.verb === verb && call.answer !== REFUSED);
-      const named = own.filter((call) => call.child === child.split(' in ', 1)[0]);
-      const byKey = [...new Map(named.map((call) => [call.key, call])).values()];
-      const events = timeline.events.filter((event) => event.party === party && event.providerCall === verb);
+      /** Among several transactions, a party is called `pay in order-1`, and its calls name only `pay`. */
+      const [child] = partyName.split(' in ', 1);
+      const own = calls.filter((call) => call.child === child && call.verb === verb && call.answer !== REFUSED);
       /** Without a call, the provider has ended the reservation by itself. */
-      if (named.length === 0) continue;
+      if (own.length === 0) continue;
+      const byKey = [...new Map(own.map((call) => [call.key, call])).values()];
+      const events = timeline.events.filter((event) => event.party === party && event.providerCall === verb);
       for (const [index, event] of events.entries()) {
         const call = byKey.length === 1 ? byKey[0] : byKey.length === events.length ? byKey[index] : undefined;
-        const values = isWhole ? [call?.amount, call?.key && `key ${call.key}`].filter(Boolean) : [];
-        changed.set(event, { ...event, with: parties.length, text: [event.text, ...values].join(', ') });
+        const values = hasAllCalls ? [call?.amount, call?.key && `key ${call.key}`].filter(Boolean) : [];
+        changed.set(event, { ...event, with: provider, text: [event.text, ...values].join(', ') });
       }
     }
   if (changed.size === 0) return timeline;
@@ -118,12 +136,12 @@ export function withProvider(timeline: Timeline, messages: string | undefined): 
   };
 }
 
-/** Also the calls that had no effect, which the diagram does not have. */
+/** The table also has the calls that had no effect. It starts unfolded if the sink has posted under several keys. */
 export function providerTable(messages: string | undefined): Part {
   const calls = providerCalls(messages);
   if (calls.length === 0) return undefined;
-  const posts = new Set(calls.flatMap(({ verb, key }) => (verb === 'post' ? [key] : [])));
-  return html`<details class="provider"${posts.size > 1 && { markup: ' open' }}><summary>${counted(calls.length, 'call')} to the provider${
+  const keysOfPosts = new Set(calls.flatMap(({ verb, key }) => (verb === 'post' ? [key] : [])));
+  return html`<details class="provider"${keysOfPosts.size > 1 && { markup: ' open' }}><summary>${counted(calls.length, 'call')} to the provider${
     calls.length > MAX_ROWS && `; these are the first ${MAX_ROWS}`
   }</summary><table><thead><tr><th>call</th><th>amount</th><th>idempotency key</th><th>answer</th></tr></thead><tbody>${calls
     .slice(0, MAX_ROWS)

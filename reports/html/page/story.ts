@@ -1,4 +1,4 @@
-/** The explanation of a failure: its steps, cause and fix, what would be right, and since when it was bound to happen. */
+/** Shows the explanation of a failure as HTML: its key steps, the cause, the fix, and the point of no return. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { Explanation } from '../../explanation/index.ts';
@@ -9,7 +9,7 @@ const MAX_SEEN = 3;
 /** A diagram of so many steps is read as quickly as a selection of them. */
 const SHORT = 14;
 
-/** `isDrawn`: the diagram follows. A short one tells the steps, so their list is folded. */
+/** `isDrawn` says that a diagram follows. A short diagram shows the steps well enough, so their list is then folded. */
 export function story(explanation: Explanation, timeline: Timeline | undefined, isDrawn = false): Markup {
   const { steps, keySteps, cause, fix, seen, notes, replay } = explanation;
   const list =
@@ -39,21 +39,26 @@ function seenLines(seen: readonly string[]): Part {
   return [lines, more.length > 0 && html`<details><summary>${more.length} more</summary>${more}</details>`];
 }
 
-/** It depends on the draft: the step itself may be right, and only what this draft makes of it wrong. */
+/**
+ * The point of no return is the event after which every schedule ends in a violation. That event need not be the bug.
+ * The bug is at `parting`, the first event at which a correct draft does something else. If the point of no return
+ * comes earlier, the correct draft takes the same step without harm, and the note says so.
+ */
 function noReturnNote(timeline: Timeline): Part {
   const { noReturn, parting, events } = timeline;
   if (noReturn === undefined) return undefined;
+  /** `unknown` is a sentence that says why no such event was found. */
   if ('unknown' in noReturn) return noReturn.unknown;
-  const last = events[noReturn.event];
-  if (last === undefined) return undefined;
-  const { instead } = noReturn;
+  const fatalEvent = events[noReturn.event];
+  if (fatalEvent === undefined) return undefined;
+  const { instead: safeSteps } = noReturn;
   const number = stepNumbers(timeline).get(noReturn.event);
-  const isStillRight = parting !== undefined && noReturn.event < parting.event;
-  return html`<details><summary>after ${number === undefined ? lineOf(timeline, last) : `step ${number}`} every schedule of this draft ends badly${
-    isStillRight && html`; under the draft ${name(parting.draft)} that step does no harm`
+  const isBeforeBug = parting !== undefined && noReturn.event < parting.event;
+  return html`<details><summary>after ${number === undefined ? lineOf(timeline, fatalEvent) : `step ${number}`} every schedule of this draft ends badly${
+    isBeforeBug && html`; under the draft ${name(parting.draft)} that step does no harm`
   }</summary>${
-    instead.length > 0
-      ? html`<p>It could still have ended well if one of these had happened first:</p><ul>${instead.map((step) => html`<li>${step}</li>`)}</ul>`
+    safeSteps.length > 0
+      ? html`<p>It could still have ended well if one of these had happened first:</p><ul>${safeSteps.map((step) => html`<li>${step}</li>`)}</ul>`
       : html`<p>No other step was possible.</p>`
   }</details>`;
 }

@@ -1,11 +1,16 @@
-/** How much was tried: a verdict is worth as much as that. */
+/**
+ * One sentence on how much a run has tried, so that a reader can judge what its verdict is worth:
+ * "Tried: 2,000 runs; among them 7 crashes of a child, 1 lost message."
+ */
 import { counted } from '../../characters.ts';
 import { DEPTH_FACT, PLANNED } from '../../run/about.ts';
-import type { RunRecord } from '../../run/record.ts';
+import type { Named, RunRecord } from '../../run/record.ts';
 import { html, type Part } from '../markup.ts';
 
-/** Facts of a run that say how much it tried, as a word for one of them and for several. */
-const AMOUNTS: typeof MISHAPS = {
+/** Maps the name of a fact that is a count to the noun for what it counts. */
+type Nouns = Readonly<Record<string, readonly [one: string, many: string]>>;
+
+const AMOUNTS: Nouns = {
   runs: ['run', 'runs'],
   'distinct schedules': ['different schedule', 'different schedules'],
   states: ['state', 'states'],
@@ -18,7 +23,7 @@ const AMOUNTS: typeof MISHAPS = {
   mutations: ['mutation', 'mutations'],
   settings: ['setting', 'settings'],
 };
-export const MISHAPS: Readonly<Record<string, readonly [one: string, many: string]>> = {
+export const FAULT_COUNTS: Nouns = {
   'seen: coordinator crashed': ['crash of the coordinator', 'crashes of the coordinator'],
   'seen: child crashed': ['crash of a child', 'crashes of a child'],
   'seen: log outage': ['outage of the log', 'outages of the log'],
@@ -27,18 +32,26 @@ export const MISHAPS: Readonly<Record<string, readonly [one: string, many: strin
 };
 
 export function tried(about: RunRecord['about']): Part {
-  const amounts = (words: typeof MISHAPS) =>
-    about.flatMap(({ name, value }) => {
-      const word = words[name];
-      return word === undefined || typeof value !== 'number' || value === 0 ? [] : [counted(value, ...word)];
-    });
-  /** A search for faults plays many schedules for each of its few cases, so the schedules say how much it tried. */
-  const levels = about.filter(({ name }) => name.startsWith(DEPTH_FACT) && !name.endsWith(PLANNED));
-  const schedules = levels.reduce((sum, { value }) => sum + Number(value), 0);
-  const all = levels.length > 0 ? [`${counted(schedules, 'schedule')} with faults`] : amounts(AMOUNTS);
-  const mishaps = amounts(MISHAPS);
+  /** `test effects` plays many schedules for each of its few cases, so the schedules say how much it has tried. */
+  const byDepth = about.filter(isPlayedAtDepth);
+  const schedules = byDepth.reduce((sum, { value }) => sum + Number(value), 0);
+  const amounts = byDepth.length > 0 ? [`${counted(schedules, 'schedule')} with faults`] : countsIn(about, AMOUNTS);
+  const faults = countsIn(about, FAULT_COUNTS);
   return (
-    all.length > 0 &&
-    html`<p class="tried"><b>Tried:</b> ${all.join(', ')}${mishaps.length > 0 && `; among them ${mishaps.join(', ')}`}.</p>`
+    amounts.length > 0 &&
+    html`<p class="tried"><b>Tried:</b> ${amounts.join(', ')}${faults.length > 0 && `; among them ${faults.join(', ')}`}.</p>`
   );
+}
+
+/**
+ * The fact `schedules of depth 2` counts the played schedules that have two faults. If more were planned, the run also
+ * has the fact `schedules of depth 2, planned`, which must not be added.
+ */
+const isPlayedAtDepth = ({ name }: Named): boolean => name.startsWith(DEPTH_FACT) && !name.endsWith(PLANNED);
+
+function countsIn(about: RunRecord['about'], nouns: Nouns): readonly string[] {
+  return about.flatMap(({ name, value }) => {
+    const noun = nouns[name];
+    return noun === undefined || typeof value !== 'number' || value === 0 ? [] : [counted(value, ...noun)];
+  });
 }

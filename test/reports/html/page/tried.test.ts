@@ -1,15 +1,15 @@
 /** What a run tried is told by facts that the simulator counts, so their names have to agree. */
 import { expect, test } from 'vitest';
 import { html } from '../../../../reports/html/markup.ts';
-import { MISHAPS, tried } from '../../../../reports/html/page/tried.ts';
+import { FAULT_COUNTS, tried } from '../../../../reports/html/page/tried.ts';
 import { WITNESSES } from '../../../../sims/systems/composite/witnesses.ts';
 
-test('every mishap that a page names is one that the simulator counts', () => {
+test('every fault that a page names is one that the simulator counts', () => {
   const counted = WITNESSES.map(({ id }) => `seen: ${id}`);
-  expect(Object.keys(MISHAPS).filter((name) => !counted.includes(name))).toEqual([]);
+  expect(Object.keys(FAULT_COUNTS).filter((name) => !counted.includes(name))).toEqual([]);
 });
 
-test('a page says how much was tried, and which mishaps came up', () => {
+test('a page says how much was tried, and which faults came up', () => {
   const about = [
     { name: 'runs', value: 2000 },
     { name: 'seen: child crashed', value: 7 },
