@@ -56,6 +56,7 @@ const MOST_FAULTS_WITHOUT_SAMPLING = 2;
 
 function whyNotAllPlanned({ faults }: Level, { isPruned }: SearchResult): string {
   if (faults > MOST_FAULTS_WITHOUT_SAMPLING) return 'sampled; --runs raises that';
+  /** Without pruning, a schedule is left out only because it was dealt to another shard of the run. */
   return isPruned ? 'pruned; --all runs them all' : 'dealt out';
 }
 
