@@ -5,8 +5,8 @@
 import { Bench } from 'tinybench';
 import { REFERENCE } from '../model/composite/draft.ts';
 import { PROPERTIES } from '../properties/registry.ts';
+import { MAIN_SCENARIOS, SCENARIOS } from '../sims/composite/built-in-scenarios.ts';
 import { CompiledDraft } from '../sims/composite/compiled-draft.ts';
-import { MAIN_SCENARIOS, SCENARIOS } from '../sims/composite/scenario.ts';
 import { SeededChoices } from '../sims/run/choices.ts';
 import { Simulator } from '../sims/systems/composite/simulated/simulator.ts';
 import { strictAct } from '../test/sims/act-fixture.ts';

@@ -3,7 +3,7 @@
  *
  * A monitor is a pure reducer over observations. It keeps one small state for the composite as a whole and one for each
  * child, and a step sees only the whole and the child that the observation is about. So a monitor cannot tell children
- * apart, its states can be numbered like those of the machines (`compiled-monitor.ts`), and the same object judges a
+ * apart, its states can be numbered like those of the machines (`compiled/`), and the same object judges a
  * simulated run, an exhaustive search, a vendor's process and a recorded log. States are plain JSON values.
  */
 

@@ -15,13 +15,16 @@ import { ALL_PROPERTIES } from '../properties/registry.ts';
 import type { Act } from '../sims/composite/act.ts';
 import { CompiledDraft as Compiled } from '../sims/composite/compiled-draft.ts';
 import type { Scenario } from '../sims/composite/scenario.ts';
-import type { CampaignPlan } from '../sims/run/campaign.ts';
-import * as failures from '../sims/run/failure.ts';
-import { readFailure as readFailureOf } from '../sims/run/failure-file.ts';
+import type { CampaignPlan } from '../sims/run/campaign/campaign.ts';
+import type { RunJobs } from '../sims/run/campaign/jobs.ts';
+import * as search from '../sims/run/campaign/search-campaign.ts';
+import type * as failures from '../sims/run/failures/failure.ts';
+import { readFailure as readFailureOf } from '../sims/run/failures/failure-file.ts';
+import * as replays from '../sims/run/failures/replay.ts';
 import * as runs from '../sims/run/run.ts';
-import type { RunJobs } from '../sims/run/run-jobs.ts';
-import * as search from '../sims/run/search.ts';
-import * as shrinking from '../sims/run/shrink.ts';
+import * as lengths from '../sims/run/shrinking/length.ts';
+import type { FoundFailure } from '../sims/run/shrinking/shortest-failures.ts';
+import * as shrinking from '../sims/run/shrinking/shrink.ts';
 import type { AnyScenario, System } from '../sims/system.ts';
 import { isRequired } from '../sims/systems/composite/required.ts';
 import { COMPOSITE, CompositeSystem } from '../sims/systems/composite/system.ts';
@@ -124,7 +127,7 @@ function systemOf<A, S extends AnyScenario>(given: System<A, S> | Compiled | Dra
 export type Run<A = Act, S extends AnyScenario = Scenario> = runs.Run<A, S>;
 
 /**
- * Performs the one run that a tape of choices describes.
+ * Performs the one run that a choice sequence describes.
  *
  * @deprecated Use `compositeSchedules(document).of({ scenario, tape }).play()` from `composite-finality/fast-check`.
  */
@@ -132,9 +135,9 @@ export function runTape<A = Act, S extends AnyScenario = Scenario>(
   system: System<A, S> | Compiled,
   act: A,
   scenario: S,
-  tape: runs.Start['tape'],
+  tape: runs.RunInput['tape'],
 ): Run<A, S> {
-  return runs.runTape(systemOf(system), act, scenario, tape);
+  return runs.runWithChoices(systemOf(system), act, scenario, tape);
 }
 
 /**
@@ -144,7 +147,7 @@ export function runTape<A = Act, S extends AnyScenario = Scenario>(
  */
 export function shrink<A = Act, S extends AnyScenario = Scenario>(
   system: System<A, S> | Compiled,
-  start: runs.Start<A, S>,
+  start: runs.RunInput<A, S>,
   property: properties.PropertyId,
   polish: boolean,
   budget?: number,
@@ -153,7 +156,7 @@ export function shrink<A = Act, S extends AnyScenario = Scenario>(
 }
 
 interface Searched<A, S extends AnyScenario> extends search.Searched {
-  readonly found: readonly search.FoundFailure<A, S>[];
+  readonly found: readonly FoundFailure<A, S>[];
 }
 
 /**
@@ -179,11 +182,11 @@ export function searchCampaign<A = Act, S extends AnyScenario = Scenario>(
  */
 export function judgeReplay(
   failure: Pick<failures.Failure, 'property' | 'recorded'>,
-  system: failures.ReplayRules | Pick<Draft, 'switches'>,
+  system: replays.ReplayRules | Pick<Draft, 'switches'>,
   run: Pick<Run, 'trace' | 'steps' | 'violations'>,
-): failures.Replayed {
-  if ('isRequired' in system) return failures.judgeReplay(failure, system, run);
-  return failures.judgeReplay(
+): replays.Replayed {
+  if ('isRequired' in system) return replays.checkReplay(failure, system, run);
+  return replays.checkReplay(
     failure,
     { properties: ALL_PROPERTIES, isRequired: (each) => isRequired(each, system) },
     run,
@@ -194,8 +197,8 @@ export function judgeReplay(
 export function lengthOf(
   cut: readonly Observation[],
   children: number | { readonly children: { readonly length: number } },
-): runs.Length {
-  return runs.lengthOf(cut, typeof children === 'number' ? children : children.children.length);
+): lengths.Length {
+  return lengths.lengthOf(cut, typeof children === 'number' ? children : children.children.length);
 }
 
 /**

@@ -4,16 +4,16 @@
  */
 
 import type { Observation } from '../model/observation.ts';
-import type { Effect } from '../properties/joint-monitor.ts';
+import type { Effect } from '../properties/compiled/effects.ts';
 import type { PartyNames } from '../properties/party-names.ts';
 import type { Judgement, Property } from '../properties/property.ts';
 import type { PropertySet } from '../properties/property-set.ts';
 import type { WitnessCount } from '../properties/results/result.ts';
 import type { Choices } from './run/choices.ts';
-import type { NoReturn } from './run/no-return.ts';
-import type { Recorder } from './run/recorder.ts';
-import type { Standing } from './run/standing.ts';
-import type { NamedDraft } from './run/trace-lines.ts';
+import type { Recorder } from './run/observations/recorder.ts';
+import type { NamedDraft } from './run/observations/trace-lines.ts';
+import type { NoReturn } from './run/timeline/no-return.ts';
+import type { PartyState } from './run/timeline/party-states.ts';
 
 export interface RunOutcome {
   /** `Simulation.violatedAt` has the places. */
@@ -124,7 +124,7 @@ export interface Simulation {
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   run(choices: Choices): RunOutcome;
   /** Where each party stands now, in one of the acts that run side by side. A narrator asks for it between two stimuli. */
-  standing(act: number): readonly Standing[];
+  standing(act: number): readonly PartyState[];
 }
 
 /** What may go wrong in a run, how often and for how long. The name is for people. */

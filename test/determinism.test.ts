@@ -5,10 +5,10 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { MAIN_SCENARIOS } from '../sims/composite/scenario.ts';
+import { MAIN_SCENARIOS } from '../sims/composite/built-in-scenarios.ts';
 import { SeededChoices } from '../sims/run/choices.ts';
-import { runTape } from '../sims/run/run.ts';
-import { traceLines } from '../sims/run/trace-lines.ts';
+import { traceLines } from '../sims/run/observations/trace-lines.ts';
+import { runWithChoices } from '../sims/run/run.ts';
 import { CompositeSystem } from '../sims/systems/composite/system.ts';
 import { COMMAND } from './command.ts';
 import { draftNamed, strictAct } from './sims/act-fixture.ts';
@@ -30,7 +30,7 @@ function traceOf(run: number): string {
   const choices = new SeededChoices(`${golden.seed}/${run}`);
   const simulator = system.simulation(strictAct(), scenario);
   simulator.run(choices);
-  const { trace } = runTape(system, strictAct(), scenario, choices.tape(simulator.sites));
+  const { trace } = runWithChoices(system, strictAct(), scenario, choices.tape(simulator.sites));
   return `${traceLines(draftNamed(golden.draft), trace).join('\n')}\n`;
 }
 

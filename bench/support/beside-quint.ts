@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { twoPhase } from '../../examples/systems/two-phase.ts';
 import { OPEN_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
-import { Campaign } from '../../sims/run/campaign.ts';
+import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import { systemOf } from '../../test/extras/own-models/engine/fixture.ts';
 import { secondsOfTimes } from '../../test/sims/model-checker/models/spin.ts';
 

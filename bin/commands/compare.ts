@@ -43,7 +43,7 @@ import { withoutNotices } from '../../runs/notices.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
 import type { JobRunner } from '../../runs/workers/jobs.ts';
-import { writtenIn } from '../../sims/run/plan.ts';
+import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { type Reporting, setOption, typed, withReporting, withWorkers } from '../options/shared-options.ts';
@@ -168,7 +168,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
         ...PROPERTIES.map(({ id }) => id),
         ...read.flatMap(({ open }) => Object.keys(open?.properties ?? {})),
       ],
-      drafts: drafts.map((draft) => ({ draft: draft.name, written: writtenIn(new CompositeSystem(draft)) })),
+      drafts: drafts.map((draft) => ({ draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)) })),
       plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
       stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed, generic }, rereadingOf(b, drafts[1])),
     };
@@ -184,7 +184,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
     properties: settings.flatMap(judgedIn).map(({ id }) => id),
     drafts: drafts.map((draft) => ({
       draft: draft.name,
-      written: writtenIn({ sent: draft.written ? draft : draft.name }),
+      written: draftDigestOf({ sent: draft.written ? draft : draft.name }),
     })),
     plan: classified('comparison', { settings }),
     test: formOf({ '--on': options.on === undefined ? 'the built-in examples' : (task ?? workflow) }),

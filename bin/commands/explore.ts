@@ -15,7 +15,7 @@ import { TASK_KIND } from '../../runs/kinds/delegated-task.ts';
 import { systemNamed } from '../../runs/kinds/engines.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { compositeExplorable } from '../../sims/systems/composite/model-checked/explorable.ts';
 import { ALLOWANCE_HELP } from '../options/exploration-options.ts';

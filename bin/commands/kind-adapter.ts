@@ -3,7 +3,7 @@
 import type { Pair } from '../../runs/authors/compared-scenes.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
-import type { Failure } from '../../sims/run/failure.ts';
+import type { Failure } from '../../sims/run/failures/failure.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { Output } from '../output/conclude.ts';
 import type { Exploration } from './explore/exploration.ts';

@@ -18,8 +18,8 @@ import { usageError } from '../../runs/input-error.ts';
 import { FAMILIES } from '../../runs/kinds/definitions.ts';
 import { ALL_LINT_RULES } from '../../runs/kinds/index.ts';
 import { ROLES } from '../../runs/roles.ts';
-import { MISHAPS, notSimulated } from '../../sims/composite/mishaps.ts';
-import { SCENARIOS } from '../../sims/composite/scenario.ts';
+import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { FAULTS, whyNotSimulated } from '../../sims/composite/faults.ts';
 import { formOf } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { WITNESSES } from '../../sims/systems/composite/witnesses.ts';
 import { DELEGATION_FAULT_CLASSES, DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
@@ -203,10 +203,10 @@ const CONTENTS: Listing = {
 };
 
 function faults() {
-  return MISHAPS.map((row) => ({
+  return FAULTS.map((row) => ({
     name: row.name,
     about: row.about,
-    sim: 'weight' in row ? weightOf(row.weight) : notSimulated(row),
+    sim: 'weight' in row ? weightOf(row.weight) : whyNotSimulated(row),
     verify: 'bound' in row ? formOf(row) : row.notExplored,
   }));
 }

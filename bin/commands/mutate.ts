@@ -20,8 +20,8 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import { workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
-import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
-import { writtenIn } from '../../sims/run/plan.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { elsewhere, idsFrom } from '../options/row-ids.ts';
@@ -165,7 +165,7 @@ async function mutate(options: MutateOptions): Promise<number> {
     known.set(more, made);
     return made;
   };
-  const asked = { draft: draft.name, written: writtenIn(new CompositeSystem(draft)), ids, mostStates };
+  const asked = { draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)), ids, mostStates };
   const run = new OpenRun(headerOf('matrix', filesOfOptions(options), asked), options);
   const started = performance.now();
   const { result, interrupted } = await withRunner(workers, async ({ runner, stop, show }) => {

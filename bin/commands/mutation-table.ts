@@ -9,9 +9,9 @@ import { FAMILY_DRAFTS } from '../../runs/kinds/index.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
 import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
-import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
-import { journaled } from '../../sims/run/block-journal.ts';
-import { inLanes } from '../../sims/run/lanes.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { journaled } from '../../sims/run/campaign/block-journal.ts';
+import { mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
 import { elsewhere, idsFrom } from '../options/row-ids.ts';
 import type { Reporting } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
@@ -45,7 +45,7 @@ export async function simulateMutations(options: SimulationOptions): Promise<num
     const runner = journaled(pool, run);
     const progress = (done: number, of: number) => show(`mutations: ${done} of ${of} judged`);
     // As many rows at once as keep every worker busy; a worker keeps few drafts compiled.
-    const judged = await inLanes(ids, { lanes: workers + 1, stop, progress }, (id) =>
+    const judged = await mapConcurrently(ids, { lanes: workers + 1, stop, progress }, (id) =>
       judgeMutation(runner, id, examples, { enough, limit, stop }),
     );
     return { judged, interrupted: stop() };

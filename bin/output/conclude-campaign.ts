@@ -7,9 +7,9 @@ import { runCampaign } from '../../runs/library/simulate.ts';
 import type { WorkerOptions } from '../../runs/library/work.ts';
 import { checkRelease, migratedCampaign, readPlanOf } from '../../runs/store/earlier-parts.ts';
 import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
-import { blockKey, readBlock } from '../../sims/run/block-journal.ts';
-import { blocksOf } from '../../sims/run/parts.ts';
-import type { ReadPlan } from '../../sims/run/plan.ts';
+import { blockKey, readBlock } from '../../sims/run/campaign/block-journal.ts';
+import { blocksOf } from '../../sims/run/campaign/parts.ts';
+import type { ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { type Output, runAndShow } from './conclude.ts';
 
 /** Blocks that were done elsewhere come to what they would have come to here. `source`: where they are from, as a person names it. */

@@ -12,11 +12,13 @@ import type {
   ComparisonResult,
   TellingSchedule,
 } from '../../properties/results/result.ts';
-import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
-import type { BlockResult } from '../../sims/run/campaign.ts';
-import { cutAt, runTape } from '../../sims/run/run.ts';
-import { runTimeline } from '../../sims/run/run-timeline.ts';
-import { failingOf, runsUntil, shortestOf } from '../../sims/run/search.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
+import { failingRunsOf } from '../../sims/run/campaign/block-result.ts';
+import { runUntilViolated } from '../../sims/run/campaign/run-blocks.ts';
+import { cutAt, runWithChoices } from '../../sims/run/run.ts';
+import { shortestFailureOf } from '../../sims/run/shrinking/shortest-failures.ts';
+import { runTimeline } from '../../sims/run/timeline/run-timeline.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { scenariosWithin } from '../../sims/systems/composite/proved/scenarios.ts';
 import { isRequired } from '../../sims/systems/composite/required.ts';
@@ -107,7 +109,7 @@ export class ComparedRuns {
   private resultOf(side: Side): Promise<BlockResult> {
     const { runner, drafts, plan, stop } = this;
     const ids = PROPERTIES.map(({ id }) => id);
-    this.results[side] ??= runsUntil(runner, new CompositeSystem(drafts[side]), plan, ids, RUNS, { stop });
+    this.results[side] ??= runUntilViolated(runner, new CompositeSystem(drafts[side]), plan, ids, RUNS, { stop });
     return this.results[side];
   }
 
@@ -117,13 +119,18 @@ export class ComparedRuns {
     side: Side,
   ): Promise<(Violation & { readonly isOfBoth: boolean }) | undefined> {
     /** Shrinking one run costs as much as all the runs, so only the first is shrunk. */
-    const failing = failingOf(await this.resultOf(side), id).slice(0, 1);
+    const failing = failingRunsOf(await this.resultOf(side), id).slice(0, 1);
     const system = new CompositeSystem(this.drafts[side]);
-    const found = await shortestOf(this.runner, system, this.plan, failing);
+    const found = await shortestFailureOf(this.runner, system, this.plan, failing);
     if (found === undefined) return undefined;
     const { act, scenario, tape } = found.failure;
-    const here = runTape(system, act, scenario, tape);
-    const there = runTape(new CompositeSystem(this.drafts[side === CHANGED ? BASELINE : CHANGED]), act, scenario, tape);
+    const here = runWithChoices(system, act, scenario, tape);
+    const there = runWithChoices(
+      new CompositeSystem(this.drafts[side === CHANGED ? BASELINE : CHANGED]),
+      act,
+      scenario,
+      tape,
+    );
     const violation = here.violations.find((each) => each.property === id);
     if (violation === undefined) throw new Error(`a run of ${system.name} violated ${id} once and not again`);
     const { rule, clauses } = property(id);
@@ -136,7 +143,7 @@ export class ComparedRuns {
 
 function verdictOf(id: PropertyId, draft: Draft, seen: BlockResult): ComparedVerdict {
   const about = { claimed: isRequired(property(id), draft), steps: null, upTo: null };
-  if (failingOf(seen, id).length > 0) return { ...about, verdict: 'violated', runs: null };
+  if (failingRunsOf(seen, id).length > 0) return { ...about, verdict: 'violated', runs: null };
   const exercised = seen.exercised[PROPERTIES.findIndex((each) => each.id === id)] ?? 0;
   return { ...about, verdict: exercised > 0 ? 'held' : 'not exercised', runs: seen.runs };
 }

@@ -19,7 +19,7 @@ import { divergenceOf } from '../../sims/model-checker/counterexamples/divergenc
 import type { Path } from '../../sims/model-checker/counterexamples/path.ts';
 import type { CheckedSystem } from '../../sims/model-checker/counterexamples/timeline.ts';
 import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';
-import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
+import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
 import type { SentDraft } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import type { JobRunner } from '../workers/jobs.ts';
@@ -28,7 +28,7 @@ import { sideBySide } from './side-by-side.ts';
 
 export type Pair<T> = readonly [T, T];
 
-export interface ComparisonOptions extends Lanes {
+export interface ComparisonOptions extends Concurrency {
   readonly children: number;
   /** Of composites: the faults of one search, in place of one search for each kind of fault. */
   readonly allowed?: CompositeBounds | undefined;
@@ -66,11 +66,11 @@ export async function searchBoth(
   runner: JobRunner,
   drafts: Pair<SentDraft>,
   settings: readonly NamedSetting[],
-  options: SceneOptions & Lanes,
+  options: SceneOptions & Concurrency,
 ): Promise<readonly Pair<Scene>[] | undefined> {
   const { mostStates, changes = [] } = options;
   const jobs = settings.flatMap((setting) => drafts.map((draft) => ({ draft, setting })));
-  const scenes = await inLanes(jobs, options, (job) =>
+  const scenes = await mapConcurrently(jobs, options, (job) =>
     runner.do({ kind: 'scene', ...job, mostStates, changes, skipsCovered: true }),
   );
   if (options.stop()) return undefined;

@@ -10,7 +10,7 @@ import { childOf, type Observation } from '../../model/observation.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty } from '../../properties/property-set.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { Recorder } from '../../sims/run/recorder.ts';
+import { Recorder } from '../../sims/run/observations/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
 import { FAMILIES } from '../kinds/definitions.ts';
 

@@ -11,7 +11,7 @@ import type { PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import type { FindingResult, FindingsResult } from '../../properties/results/findings.ts';
 import { scheduleLines } from '../../sims/model-checker/verification-result.ts';
-import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
+import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
 import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
@@ -68,9 +68,9 @@ const PRINTED_WITHOUT_SWITCH: readonly string[] = ['AMB-03', UNDECIDED.ambiguity
 const MOST_STATES = 2_000_000;
 
 /** Undefined if the search was stopped. */
-export async function findings(runner: JobRunner, options: Lanes): Promise<FindingsResult | undefined> {
+export async function findings(runner: JobRunner, options: Concurrency): Promise<FindingsResult | undefined> {
   const jobs = [...TRIALS.flatMap(jobsOf), ...NEIGHBOUR_JOBS];
-  const scenes = await inLanes(jobs, options, (job) => runner.do(job));
+  const scenes = await mapConcurrently(jobs, options, (job) => runner.do(job));
   if (scenes.length < jobs.length) return undefined;
   const tried = TRIALS.flatMap((trial, index) => {
     const [wrong, right] = scenes.slice(2 * index);

@@ -10,8 +10,8 @@ import { control, expectedVerdict } from '../../model/registry/index.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/property.ts';
 import { PROPERTIES, property } from '../../properties/registry.ts';
 import type { ControlResult, Fall, MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
-import { SCENARIOS } from '../../sims/composite/scenario.ts';
-import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
+import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { boundsOf, EXPLORED_MUTANTS, type ExploredMutant } from '../../sims/systems/composite/model-checked/mutants.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
@@ -27,7 +27,7 @@ import { acceptedDifference, COMPOSITE_IDS, type DraftWith, type Examples, judge
 /** Mutations, and the correct schedules that must pass. */
 export const MATRIX_IDS: readonly string[] = [...COMPOSITE_IDS, ...ALL_CONTROLS.map(({ id }) => id)];
 
-export interface MatrixOptions extends Lanes {
+export interface MatrixOptions extends Concurrency {
   /** Limit per mutation. */
   readonly mostStates: number;
 }
@@ -52,7 +52,7 @@ export async function mutationMatrix(
       ? byTable(runner, id, draftWith, examples, options.stop)
       : byExplorer(explored, mutant, draftWith);
   };
-  const done = await inLanes(
+  const done = await mapConcurrently(
     MATRIX_IDS.filter((id) => ids.includes(id)),
     options,
     judge,

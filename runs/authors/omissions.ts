@@ -17,11 +17,11 @@ import { MachineTable } from '../../model/machine/table.ts';
 import { whyEquivalent } from '../../model/registry/equivalent-omissions.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES } from '../../properties/registry.ts';
 import type { MatrixRow } from '../../properties/results/matrix-result.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { CompiledDraft } from '../../sims/composite/compiled-draft.ts';
-import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
-import type { CampaignPlan } from '../../sims/run/campaign.ts';
+import type { CampaignPlan } from '../../sims/run/campaign/campaign.ts';
+import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { inLanes, type Lanes } from '../../sims/run/lanes.ts';
 import type { SentDraft, Simulation } from '../../sims/system.ts';
 import { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 import { type CompositePlan, sent } from '../../sims/systems/composite/system.ts';
@@ -142,7 +142,7 @@ function occasionsIn({ plan, built, watch }: WatchedAct, { runs, repeated }: Cha
   );
 }
 
-interface OmissionOptions extends Lanes {
+interface OmissionOptions extends Concurrency {
   /** Selects the pieces to judge. */
   readonly only: (omission: string) => boolean;
 }
@@ -171,7 +171,7 @@ export async function omissionRows(
     });
   }
   const omissions = [...new Set(tried.flatMap(({ reached }) => [...reached.keys()]))];
-  return inLanes(omissions, options, async (omission) => {
+  return mapConcurrently(omissions, options, async (omission) => {
     const outcome = await judged(runner, omission, charts, tried);
     return rowOf({ mutation: `${OMIT}${omission}`, title: 'left out', judgedBy: 'simulator', ...outcome });
   });

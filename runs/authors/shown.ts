@@ -2,7 +2,7 @@
 
 import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
-import type { CampaignPlan } from '../../sims/run/campaign.ts';
+import type { CampaignPlan } from '../../sims/run/campaign/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
 import { Counters, type SentDraft, type Simulation, type System } from '../../sims/system.ts';
 

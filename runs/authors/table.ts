@@ -29,11 +29,13 @@ import { violationTimeline } from '../../properties/timeline.ts';
 import { judgeVectors } from '../../properties/vectors/index.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import type { Scenario } from '../../sims/composite/scenario.ts';
-import type { SearchOptions } from '../../sims/run/added-up.ts';
-import type { CampaignPlan } from '../../sims/run/campaign.ts';
-import { cutAt, runTape } from '../../sims/run/run.ts';
-import type { RunJobs } from '../../sims/run/run-jobs.ts';
-import { type FoundFailure, failingOf, isClean, runsUntil, shortestOf } from '../../sims/run/search.ts';
+import { failingRunsOf } from '../../sims/run/campaign/block-result.ts';
+import type { CampaignPlan } from '../../sims/run/campaign/campaign.ts';
+import type { RunJobs } from '../../sims/run/campaign/jobs.ts';
+import type { BlockOptions } from '../../sims/run/campaign/run-blocks.ts';
+import { runUntilViolated } from '../../sims/run/campaign/run-blocks.ts';
+import { cutAt, runsWithoutViolation, runWithChoices } from '../../sims/run/run.ts';
+import { type FoundFailure, shortestFailureOf } from '../../sims/run/shrinking/shortest-failures.ts';
 import type { System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { FAMILIES } from '../kinds/definitions.ts';
@@ -45,7 +47,7 @@ export interface JudgedMutation {
   readonly found: readonly FoundFailure[];
 }
 
-export interface TableOptions extends SearchOptions {
+export interface TableOptions extends BlockOptions {
   /** Number of failing runs per property that are shrunk before the shortest is kept. */
   readonly enough: number;
   /** A mutant that passes this many runs has survived. */
@@ -147,12 +149,12 @@ async function bySimulator(
 ): Promise<JudgedMutation> {
   const properties = caughtBy.map(({ by }) => by).filter(isPropertyId);
   if (properties.length !== caughtBy.length) throw new RangeError(`${id} expects no property of ours`);
-  const total = await runsUntil(runner, mutant, plan, properties, options.limit, options);
+  const total = await runUntilViolated(runner, mutant, plan, properties, options.limit, options);
   const found: FoundFailure[] = [];
   const kills: KillResult[] = [];
   for (const [index, by] of properties.entries()) {
-    const failing = failingOf(total, by).slice(0, options.enough);
-    const shortest = await shortestOf(runner, mutant, plan, failing);
+    const failing = failingRunsOf(total, by).slice(0, options.enough);
+    const shortest = await shortestFailureOf(runner, mutant, plan, failing);
     const isExercised = (total.exercised[mutant.properties.findIndex((each) => each.id === by)] ?? 0) > 0;
     if (shortest !== undefined) found.push(shortest);
     kills.push({
@@ -164,7 +166,7 @@ async function bySimulator(
       failure: shortest?.summary ?? null,
       acceptedDifference: acceptedDifference(id, by),
       cases: [],
-      cleanWithoutMutation: shortest !== undefined && isClean(original, shortest.failure),
+      cleanWithoutMutation: shortest !== undefined && runsWithoutViolation(original, shortest.failure),
     });
   }
   const alsoViolated = mutant.properties.flatMap((each, index) =>
@@ -188,7 +190,7 @@ export async function huntMutant(
   plan: CampaignPlan<Act, Scenario>,
   property: PropertyId,
   limit: number,
-  options: SearchOptions = {},
+  options: BlockOptions = {},
 ): Promise<{ readonly result: MutantResult; readonly found: readonly FoundFailure[] }> {
   const { id = mutant.name, title = '', atMost = Number.MAX_SAFE_INTEGER } = mutant.mutation ?? {};
   const systems = { mutant: new CompositeSystem(mutant), original: new CompositeSystem(original) };
@@ -210,7 +212,7 @@ export async function huntMutant(
 
 /** It shows the timers, which a schedule leaves out. It has no point of no return, since that takes a search. */
 function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, Scenario>): Timeline | undefined {
-  const run = runTape(system, failure.act, failure.scenario, failure.tape);
+  const run = runWithChoices(system, failure.act, failure.scenario, failure.tape);
   const violation = run.violations.find(({ property }) => property === failure.property);
   const { properties, judgement } = system;
   /** Of all that the last step violates, the first property marks the steps, so Theorem 1 does if it is among them. */

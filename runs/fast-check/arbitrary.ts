@@ -4,8 +4,8 @@
  */
 import fc from 'fast-check';
 import type * as z from 'zod';
-import { type Tape, tapeSchema } from '../../sims/run/choices.ts';
-import { lowerThan } from '../../sims/run/tape-shrinker.ts';
+import { type ChoiceSequence, choiceSequenceSchema } from '../../sims/run/choices.ts';
+import { lowerThan } from '../../sims/run/shrinking/delta-debugging.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import { type Players, Schedule } from './schedule.ts';
 
@@ -42,7 +42,13 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
   }
 
   /** The schedule of a scenario, by name or whole, and a tape: for fast-check's `examples`, or to play one that was stored as JSON. */
-  of({ scenario, tape }: { readonly scenario: string | Scenario; readonly tape: Tape }): Schedule<Id, Scenario> {
+  of({
+    scenario,
+    tape,
+  }: {
+    readonly scenario: string | Scenario;
+    readonly tape: ChoiceSequence;
+  }): Schedule<Id, Scenario> {
     const found =
       typeof scenario === 'string'
         ? this.#scenarios.find(({ name }) => name === scenario)
@@ -54,7 +60,7 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
     const sites = this.#players().sitesOf(found);
     const unknown = Object.keys(tape).find((site) => !sites.includes(site));
     if (unknown !== undefined) throw new RangeError(`the document has no site "${unknown}"; use ${sites.join(', ')}`);
-    return new Schedule(this.#players, found, tapeSchema.parse(tape));
+    return new Schedule(this.#players, found, choiceSequenceSchema.parse(tape));
   }
 
   generate(random: fc.Random): fc.Value<Schedule<Id, Scenario>> {
@@ -74,7 +80,7 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
 
   *#smaller({ scenario, tape }: Schedule<Id, Scenario>, first: number): Generator<fc.Value<Schedule<Id, Scenario>>> {
     const player = this.#players();
-    const candidate = (of: Scenario, smaller: Tape, pass: number): fc.Value<Schedule<Id, Scenario>> =>
+    const candidate = (of: Scenario, smaller: ChoiceSequence, pass: number): fc.Value<Schedule<Id, Scenario>> =>
       new fc.Value(new Schedule(this.#players, of, player.consumed(of, smaller)), pass);
     for (const simpler of player.simpler(scenario)) yield candidate(simpler as Scenario, tape, first);
     const sites = player.sitesOf(scenario);

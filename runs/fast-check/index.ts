@@ -18,7 +18,7 @@ import { onDemand } from '../library/on-demand.ts';
 import type { Schedules } from './arbitrary.ts';
 import { type ScheduleOptions, schedulesOf } from './tapes.ts';
 
-export type { Tape } from '../../sims/run/choices.ts';
+export type { ChoiceSequence as Tape } from '../../sims/run/choices.ts';
 export { sagaSchedules, systemSchedules } from './extras/schedules.ts';
 export { type HooksSchedule, hooksSchedules } from './hooks-schedules.ts';
 export { compositeModel, type Model, type ModelOptions, taskModel } from './models.ts';

@@ -2,7 +2,7 @@
 import type fc from 'fast-check';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { CompositePlanEntry } from '../../sims/systems/composite/plan-entries.ts';
 import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.ts';
 import { usageError } from '../input-error.ts';

@@ -1,6 +1,6 @@
 /** Plays tapes on one document under one draft. fast-check plays thousands of them, so the simulation of each scenario is built once. */
 
-import { SeededChoices, type Tape, TapeChoices } from '../../sims/run/choices.ts';
+import { type ChoiceSequence, ReplayedChoices, SeededChoices } from '../../sims/run/choices.ts';
 import { type Run, recordedRun } from '../../sims/run/run.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
 
@@ -19,7 +19,7 @@ export class Player {
   }
 
   /** The choices of one seeded run, as `finality sim` draws them. */
-  draw(scenario: AnyScenario, seed: string): Tape {
+  draw(scenario: AnyScenario, seed: string): ChoiceSequence {
     const simulation = this.simulation(scenario);
     const choices = new SeededChoices(seed);
     simulation.run(choices);
@@ -27,14 +27,14 @@ export class Player {
   }
 
   /** The part of a tape that its run reads. */
-  consumed(scenario: AnyScenario, tape: Tape): Tape {
+  consumed(scenario: AnyScenario, tape: ChoiceSequence): ChoiceSequence {
     const simulation = this.simulation(scenario);
-    const choices = new TapeChoices(tape, simulation.sites);
+    const choices = new ReplayedChoices(tape, simulation.sites);
     simulation.run(choices);
     return choices.consumed(simulation.sites);
   }
 
-  run(scenario: AnyScenario, tape: Tape): Run {
+  run(scenario: AnyScenario, tape: ChoiceSequence): Run {
     return recordedRun(this.system, { act: this.act, scenario, tape }, this.simulation(scenario));
   }
 

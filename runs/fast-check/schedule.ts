@@ -1,6 +1,6 @@
 /** A schedule as a value for fast-check, and the run that it gives. */
 import type { Observation } from '../../model/observation.ts';
-import type { Tape } from '../../sims/run/choices.ts';
+import type { ChoiceSequence } from '../../sims/run/choices.ts';
 import type { Run } from '../../sims/run/run.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import type { Input } from '../library/given.ts';
@@ -26,10 +26,10 @@ export class Schedule<Id extends string = string, Scenario extends AnyScenario =
   /** Which faults may strike, and how often. */
   readonly scenario: Scenario;
   /** One array of choices per site. 0 is the benign choice, and so is every choice past the end of an array. */
-  readonly tape: Tape;
+  readonly tape: ChoiceSequence;
   readonly #players: Players;
 
-  constructor(players: Players, scenario: Scenario, tape: Tape) {
+  constructor(players: Players, scenario: Scenario, tape: ChoiceSequence) {
     this.#players = players;
     this.scenario = scenario;
     this.tape = tape;

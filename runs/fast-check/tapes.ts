@@ -1,6 +1,6 @@
 /** Draws runs of any kind of model as tapes. */
 
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import { usageError } from '../input-error.ts';
 import { simulationInputFrom } from '../kinds/index.ts';

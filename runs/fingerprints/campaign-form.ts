@@ -4,7 +4,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
-import type { ReadPlan } from '../../sims/run/plan.ts';
+import type { ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { isDocumentName } from '../files.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
 import { formOfDraft } from './system-form.ts';

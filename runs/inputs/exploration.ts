@@ -1,7 +1,7 @@
 /** The act and the bounds of an exploration, from its options. */
 import type { Draft } from '../../model/composite/draft.ts';
 import { type Act, resized } from '../../sims/composite/act.ts';
-import { EXPLORED } from '../../sims/composite/mishaps.ts';
+import { MODEL_CHECKED_FAULTS } from '../../sims/composite/faults.ts';
 import { allowedFrom, boundFrom, formOf } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { EXIT } from '../exit.ts';
@@ -18,10 +18,10 @@ export interface ExplorationOptions extends ReadingOptions {
 
 /** `--allow` had an option for each of its names. They are still read, but no longer shown. */
 export const EARLIER: readonly {
-  readonly row: (typeof EXPLORED)[number];
+  readonly row: (typeof MODEL_CHECKED_FAULTS)[number];
   readonly flag: string;
   readonly option: string;
-}[] = EXPLORED.map((row) => {
+}[] = MODEL_CHECKED_FAULTS.map((row) => {
   const flag = `--${row.bound.limits.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   return { row, flag, option: row.bound.kind === 'switch' ? flag : `${flag} <value>` };
 });

@@ -3,7 +3,7 @@
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { SAVED_PATH_FORMAT, type SavedPath, savedPathSchema } from '../../sims/model-checker/explorer/saved-path.ts';
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
 import { isOfGenericEngine, unfitForWalk, type Walkable } from '../kinds/searches.ts';

@@ -1,6 +1,6 @@
 /** Builds a system again from what a record, a saved failure or a queued job says of it. */
 
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { SentDraft, System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';

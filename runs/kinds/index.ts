@@ -1,6 +1,6 @@
 /** Every kind of model. The README beside this file says what a new one needs. */
 
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import { GENERIC_ENGINE, OWN_KIND } from '../extras/own-models/kind.ts';
 import { SAGA_KIND } from '../extras/sagas/kind.ts';
 import { compositeKind } from './composite.ts';

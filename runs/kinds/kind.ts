@@ -4,7 +4,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { Finding } from '../../properties/lint/finding.ts';
 import type { Property } from '../../properties/property.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
-import type { SystemKind } from '../../sims/run/kind.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { FamilyExamples } from '../authors/family-examples.ts';
 import type { ReadingOptions } from '../inputs/composite-file.ts';

@@ -5,9 +5,10 @@ import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { PLAIN, recordedText, replayText } from '../../reports/index.ts';
 import { replaySavedPath } from '../../sims/model-checker/explorer/replay.ts';
-import { failureMembers, judgeReplay, replayResult } from '../../sims/run/failure.ts';
-import { runTape } from '../../sims/run/run.ts';
-import { traceLines } from '../../sims/run/trace-lines.ts';
+import { failureFields } from '../../sims/run/failures/failure.ts';
+import { checkReplay, replayResult } from '../../sims/run/failures/replay.ts';
+import { traceLines } from '../../sims/run/observations/trace-lines.ts';
+import { runWithChoices } from '../../sims/run/run.ts';
 import type { System } from '../../sims/system.ts';
 import { filesOfOptions } from '../fingerprints/asked-files.ts';
 import { InputError } from '../input-error.ts';
@@ -85,17 +86,17 @@ async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> 
   if (!read.ok) return read;
   const { failure } = read.value;
   const system = chosen(read.value.system);
-  const run = runTape(system, failure.act, failure.scenario, failure.tape);
+  const run = runWithChoices(system, failure.act, failure.scenario, failure.tape);
   return parsed({
     system,
-    result: replayResult(failure, system, run, judgeReplay(failure, system, run)),
+    result: replayResult(failure, system, run, checkReplay(failure, system, run)),
     trace: run.trace,
   });
 }
 
 /** A failure that cannot be played is shown as its file has it, unless it only needs its draft to be named. */
 function cannotReplay(path: string, problems: readonly InputProblem[], file: unknown): InputError {
-  const recorded = failureMembers.recorded.safeParse(Object(file).recorded);
+  const recorded = failureFields.recorded.safeParse(Object(file).recorded);
   const shown =
     recorded.success && problems[0]?.pointer !== '/draft' ? `\n\n${recordedText(recorded.data, PLAIN)}` : '';
   const error = new InputError(path, problems);

@@ -2,15 +2,16 @@
 
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
-import { journaled } from '../../sims/run/block-journal.ts';
-import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
+import { journaled } from '../../sims/run/campaign/block-journal.ts';
+import type { FailingRun } from '../../sims/run/campaign/block-result.ts';
+import { scenarioOf } from '../../sims/run/campaign/campaign.ts';
+import { CampaignPreview } from '../../sims/run/campaign/preview.ts';
+import { searchCampaign } from '../../sims/run/campaign/search-campaign.ts';
+import { draftDigestOf, type ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { FirstLook } from '../../sims/run/first-look.ts';
-import { systemInThread } from '../../sims/run/in-thread.ts';
-import { type ReadPlan, writtenIn } from '../../sims/run/plan.ts';
-import { runTape } from '../../sims/run/run.ts';
-import { searchCampaign } from '../../sims/run/search.ts';
-import { traceLines } from '../../sims/run/trace-lines.ts';
+import { traceLines } from '../../sims/run/observations/trace-lines.ts';
+import { runWithChoices } from '../../sims/run/run.ts';
+import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { shownName } from '../files.ts';
@@ -113,7 +114,7 @@ export function traceOfRun(input: Input, run: Count, options: TraceOptions = {})
   const choices = new SeededChoices(`${options.seed ?? SIMULATE_DEFAULTS.seed}/${index}`);
   const simulation = system.simulation(act, scenario);
   simulation.run(choices);
-  return traceLines(draftOf(system), runTape(system, act, scenario, choices.tape(simulation.sites)).trace);
+  return traceLines(draftOf(system), runWithChoices(system, act, scenario, choices.tape(simulation.sites)).trace);
 }
 
 /** The run of the fault plan in a file, and its verdict. A plan that did not happen as written is no pass. */
@@ -149,7 +150,7 @@ export function planFrom(asked: Given, options: PlanOptions): ReadPlan {
   const seed = freshSeed(String(options.seed ?? SIMULATE_DEFAULTS.seed));
   const { kind, system, act, scenarios } = subjectOf(asked, options);
   const corpus = options.corpus === undefined ? [] : corpusFrom(options.corpus, system);
-  const what = { kind, draft: system.name, written: writtenIn(system), act, scenarios: [...scenarios] };
+  const what = { kind, draft: system.name, written: draftDigestOf(system), act, scenarios: [...scenarios] };
   return { plan: { ...what, seed, runs, minimum, corpus, blockRuns: BLOCK_RUNS }, system };
 }
 
@@ -168,14 +169,14 @@ export async function runCampaign(
   const { shard } = run.header;
   const { onFirstFailure } = options;
   const started = performance.now();
-  const look = onFirstFailure === undefined ? undefined : new FirstLook(system, plan);
+  const preview = onFirstFailure === undefined ? undefined : new CampaignPreview(system, plan);
   const isOnDemand = options.workers === undefined || workers === 1;
   const pool = isOnDemand ? onDemandPool(workers, system, plan.runs / (shard?.of ?? 1)) : workers;
   let idle: string | undefined;
   const { result, found, interrupted } = await onWorkers(pool, options, ({ runner, stop, campaign, show }) => {
-    const failing = look && onFirstFailure && showingFirst(look, onFirstFailure);
+    const failing = preview && onFirstFailure && showingFirst(preview, onFirstFailure);
     /** Asked before the blocks, which may or may not use the same tables. */
-    idle = look?.withoutEffect(plan.runs);
+    idle = preview?.warningIfChangeHasNoEffect(plan.runs);
     return searchCampaign(journaled(runner, run), system, plan, plan.runs, plan.minimum, {
       corpus: plan.corpus,
       blockRuns: plan.blockRuns,
@@ -206,14 +207,14 @@ export async function runCampaign(
 
 /** Looks into the first runs, and then at what the blocks bring, until one counterexample is shown. */
 function showingFirst(
-  look: FirstLook<unknown, AnyScenario>,
+  preview: CampaignPreview<unknown, AnyScenario>,
   show: (text: string) => void,
 ): ((runs: readonly FailingRun[]) => void) | undefined {
-  let found = look.begin();
+  let found = preview.firstFailure();
   if (found !== undefined) return void show(earlyFailureText(found, PLAIN));
   return (runs) => {
     if (found !== undefined) return;
-    found = look.among(runs);
+    found = preview.firstFailureAmong(runs);
     if (found !== undefined) show(earlyFailureText(found, PLAIN));
   };
 }

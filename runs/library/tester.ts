@@ -4,7 +4,7 @@ import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { RunRecord } from '../../reports/index.ts';
-import type { Journal } from '../../sims/run/journal.ts';
+import type { Journal } from '../../sims/run/campaign/journal.ts';
 import type { CaseLog } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import type { Input } from './given.ts';

@@ -1,6 +1,6 @@
 /** Long work, on worker threads or in slices of this thread, that reports its progress and stops on a signal. */
 import { availableParallelism } from 'node:os';
-import type { Progress } from '../../sims/run/added-up.ts';
+import type { Progress } from '../../sims/run/campaign/run-blocks.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { workerPool } from '../workers/worker-pool.ts';

@@ -8,12 +8,13 @@ import type { Parsed } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
 import type { RunHeader, RunRecord, RunUnit } from '../../reports/index.ts';
 import { isLess } from '../../reports/policy/policy.ts';
-import { blockKey, blockValue, readBlock } from '../../sims/run/block-journal.ts';
-import { type FailingRun, scenarioOf } from '../../sims/run/campaign.ts';
-import type { SystemKind } from '../../sims/run/kind.ts';
-import { blocksOf } from '../../sims/run/parts.ts';
-import { type ReadPlan, writtenIn } from '../../sims/run/plan.ts';
-import { runTape } from '../../sims/run/run.ts';
+import { blockKey, blockValue, readBlock } from '../../sims/run/campaign/block-journal.ts';
+import type { FailingRun } from '../../sims/run/campaign/block-result.ts';
+import { scenarioOf } from '../../sims/run/campaign/campaign.ts';
+import { blocksOf } from '../../sims/run/campaign/parts.ts';
+import { draftDigestOf, type ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
+import { runWithChoices } from '../../sims/run/run.ts';
+import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { badInput } from '../input-error.ts';
 import { readAnyPlan } from '../kinds/engines.ts';
@@ -67,7 +68,7 @@ export function readPlanOf({ release, plan }: RunHeader, named: Named): Parsed<R
   if (release === VERSION || typeof written !== 'string' || typeof draft !== 'string' || kind === undefined)
     return readAnyPlan(plan, named);
   const system = named(draft, kind);
-  return system.ok ? readAnyPlan({ ...Object(plan), written: writtenIn(system.value) }, () => system) : system;
+  return system.ok ? readAnyPlan({ ...Object(plan), written: draftDigestOf(system.value) }, () => system) : system;
 }
 
 interface Campaign extends ReadPlan {
@@ -85,7 +86,7 @@ export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign:
   const unplayable = new Set<string>();
   /** A violation still counts if its tape no longer shows it; it only has no counterexample then. */
   const isPlayable = ({ run, property, tape }: FailingRun): boolean => {
-    const { violations } = runTape(system, plan.act, scenarioOf(plan, run), tape);
+    const { violations } = runWithChoices(system, plan.act, scenarioOf(plan, run), tape);
     return violations.some((each) => each.property === property) || !unplayable.add(property);
   };
   const units = blocksOf(plan).flatMap((part): readonly RunUnit[] => {

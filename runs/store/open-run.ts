@@ -24,7 +24,7 @@ import {
   unitLine,
 } from '../../reports/index.ts';
 import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
-import type { Journal } from '../../sims/run/journal.ts';
+import type { Journal } from '../../sims/run/campaign/journal.ts';
 import { makeFolder, readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';

@@ -4,9 +4,10 @@
 
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
 import { trusted } from '../../model/input.ts';
-import { type BlockResult, Campaign } from '../../sims/run/campaign.ts';
-import type { BlockJob, ShrinkJob } from '../../sims/run/run-jobs.ts';
-import { type Counterexample, shrink } from '../../sims/run/shrink.ts';
+import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
+import { Campaign } from '../../sims/run/campaign/campaign.ts';
+import type { BlockJob, ShrinkJob } from '../../sims/run/campaign/jobs.ts';
+import { type Counterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
 import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
 import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/controls.ts';
 import { exploreScene, type Scene, type SceneOptions, type SceneSetting } from '../authors/scenes.ts';

@@ -4,8 +4,8 @@
  */
 import { fileURLToPath } from 'node:url';
 import { MachineRefused } from '../../model/machine/table.ts';
-import type { BlockResult } from '../../sims/run/campaign.ts';
-import { systemInThread } from '../../sims/run/in-thread.ts';
+import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
+import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { System } from '../../sims/system.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { inThisThread, type Job, JobDoer, type JobResults, type JobRunner } from './jobs.ts';

@@ -19,33 +19,19 @@ import {
   type Verification,
 } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../model/outputs.ts';
-import { CompiledMonitor, type Letter } from '../../properties/compiled-monitor.ts';
-import { JointMonitor } from '../../properties/joint-monitor.ts';
+import { LOG_REPLIES, type Message, type Output } from '../../model/outputs.ts';
+import { CompiledMonitor } from '../../properties/compiled/compiled-monitor.ts';
+import { JointMonitor } from '../../properties/compiled/joint-monitor.ts';
+import type { Letter } from '../../properties/compiled/letter.ts';
 import { judgementFor, type Property } from '../../properties/property.ts';
-import { Letters } from '../run/letters.ts';
+import { Letters } from '../run/observations/letters.ts';
+import { accessIndex, CAS_ABORT, CAS_COMMIT } from './log-accesses.ts';
 import { MachineProgram, type Operation } from './machine-program.ts';
-
-export const READ = 0;
-export const CAS_COMMIT = 1;
-export const CAS_ABORT = 2;
-/** A CAS of COMMIT that carries the generation of EH_C. */
-export const CAS_COMMIT_GUARDED = 3;
-export const ACCESSES = [READ, CAS_COMMIT, CAS_ABORT, CAS_COMMIT_GUARDED] as const;
 
 /** Represents PREPARE on the wire; the child's event depends on the verdict at delivery. */
 export const PREPARE_MESSAGE = -1;
 /** The same, sent again. */
 export const PREPARE_RETRY = -2;
-
-export const accessIndex = (access: LogAccess): number =>
-  access.operation === 'read'
-    ? READ
-    : access.value === 'ABORT'
-      ? CAS_ABORT
-      : access.guarded === true
-        ? CAS_COMMIT_GUARDED
-        : CAS_COMMIT;
 
 export class CompiledDraft {
   readonly draft: Draft;
@@ -211,33 +197,6 @@ export class CompiledDraft {
   }
 }
 
-/** The observation of a party that gets a reply from the log. */
-export function answerBody(reply: LogReply, access: number): ObservationBody {
-  const operation = access === READ ? 'read' : 'cas';
-  const attempted = access === CAS_ABORT ? 'ABORT' : 'COMMIT';
-  switch (reply) {
-    case 'READ.EMPTY':
-      return { type: 'log.answered', operation, outcome: 'value', value: 'EMPTY' };
-    case 'READ.COMMIT':
-      return { type: 'log.answered', operation, outcome: 'value', value: 'COMMIT' };
-    case 'READ.ABORT':
-      return { type: 'log.answered', operation, outcome: 'value', value: 'ABORT' };
-    case 'CAS.won':
-      return { type: 'log.answered', operation, outcome: 'won', value: attempted };
-    case 'CAS.refused.COMMIT':
-      return { type: 'log.answered', operation, outcome: 'refused', value: 'COMMIT' };
-    case 'CAS.refused.ABORT':
-      return { type: 'log.answered', operation, outcome: 'refused', value: 'ABORT' };
-    case 'CAS.refused_no_value':
-      return { type: 'log.answered', operation, outcome: 'refused_no_value' };
-    case 'CAS.refused_handle':
-      return { type: 'log.answered', operation, outcome: 'refused_handle' };
-    case 'READ.unknown':
-    case 'CAS.unknown':
-      return { type: 'log.answered', operation, outcome: 'unknown' };
-  }
-}
-
 /** The observation of a child that a message reaches as this event, if there is one. */
 export function receivedBody(event: EventObject): ObservationBody | undefined {
   const { type, value, verification, presented } = event as EventObject & {
@@ -248,10 +207,4 @@ export function receivedBody(event: EventObject): ObservationBody | undefined {
   if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
   if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;
   return { type: 'prepare.received', truth: verification, ...(presented === 'bound' ? {} : { presented }) };
-}
-
-export function invokedBody(access: number): ObservationBody {
-  return access === READ
-    ? { type: 'log.invoked', operation: 'read' }
-    : { type: 'log.invoked', operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT' };
 }

@@ -5,7 +5,8 @@
 import { BOUNDS, type Role } from '../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../model/observation.ts';
 import { LOG_REPLIES } from '../../model/outputs.ts';
-import { ACCESSES, answerBody, type CompiledDraft, invokedBody, READ, receivedBody } from './compiled-draft.ts';
+import { type CompiledDraft, receivedBody } from './compiled-draft.ts';
+import { ACCESSES, answerBody, invokedBody, READ } from './log-accesses.ts';
 
 /** Name of the second coordinator, if there is one. */
 export const SECOND = 'coordinator-2';

@@ -2,9 +2,9 @@
 
 import type { Role } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import type { Letter } from '../../properties/compiled-monitor.ts';
+import type { Letter } from '../../properties/compiled/letter.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
-import type { Alphabet } from '../run/alphabet.ts';
+import type { Alphabet } from '../run/observations/alphabet.ts';
 import type { Heard, Observer, Said, Side, Speaker } from './observer.ts';
 
 interface Listening {

@@ -5,7 +5,7 @@ import type { Property } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { ExploredProperty, VerificationResult } from '../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
-import type { NamedDraft } from '../run/trace-lines.ts';
+import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
 import { type Path, pathOfSteps, pathToViolation } from './counterexamples/path.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';

@@ -3,9 +3,9 @@
  * simulator has steps of its own.
  */
 import { counting, type Slices } from '../model-checker/slices.ts';
-import type { CampaignPlan } from '../run/campaign.ts';
-import { type SamplePart, sampling } from '../run/sample.ts';
-import type { Counterexample } from '../run/shrink.ts';
+import type { CampaignPlan } from '../run/campaign/campaign.ts';
+import { type SamplePart, sampling } from '../run/campaign/sample.ts';
+import type { Counterexample } from '../run/shrinking/shrink.ts';
 import type { AnyScenario, System } from '../system.ts';
 import type { Refutation } from './refutation.ts';
 

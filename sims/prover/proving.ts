@@ -4,7 +4,7 @@ import type { Property } from '../../properties/property.ts';
 import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
 import type { Slices } from '../model-checker/slices.ts';
 import type { FoundTrace } from '../model-checker/verification-result.ts';
-import type { Failure } from '../run/failure.ts';
+import type { Failure } from '../run/failures/failure.ts';
 import { Attempt, idsOf, type ProofSetting, type Summary, type Unproved } from './attempt.ts';
 import type { CrossCheck, CrossChecked } from './cross-check.ts';
 import { type BoundedSearch, refuting } from './refutation.ts';

@@ -8,7 +8,7 @@ import { PLAIN_SEARCH } from '../model-checker/search/options.ts';
 import type { Slices } from '../model-checker/slices.ts';
 import { failuresOfClosure, findingShortestPaths } from '../model-checker/verification.ts';
 import { type FoundTrace, failureOf } from '../model-checker/verification-result.ts';
-import type { Failure } from '../run/failure.ts';
+import type { Failure } from '../run/failures/failure.ts';
 
 export interface BoundedSearch {
   /** Its bounds, as options of `finality verify`. */

@@ -1,39 +1,37 @@
 /**
- * Where a run's freedom comes from. `pick(site, n)` returns an integer in [0, n), and 0 is always the benign choice.
- * A site is a kind plus a party or link, without counters; each has its own sub-tape, so that deleting one choice does not
- * shift the others. A run is determined by (draft, scenario, tape): a seed only generates the tape.
+ * This file has the two sources of a run's choices: a seeded generator, and a recorded choice sequence. A run is a function of its
+ * draft, its act, its scenario and its choices, so a seed only serves to generate a choice sequence.
  */
 import seedrandom from 'seedrandom';
 import * as z from 'zod';
 
-/** Recorded choices per site name. Past the end of a sub-tape every choice is 0. */
-export type Tape = Readonly<Record<string, readonly number[]>>;
-
-/** A choice may be one of very many: which classes of faults a run has is drawn as one number. */
-export const tapeSchema = z.record(
-  z.string().max(300),
-  z
-    .array(
-      z
-        .int()
-        .min(0)
-        .max(2 ** 31 - 1),
-    )
-    .max(200_000),
-);
-
-/** Entries of a menu of faults; every weight of a site must fit below it, and entry 0 is benign. */
-export const MENU = 64;
-
 export interface Choices {
-  /** `site` is an index into the scenario's finite list of site names; `n` at least 1. */
-  pick(site: number, n: number): number;
+  /**
+   * Returns an integer from 0 to `count - 1`. The choice 0 never injects a fault. `point` is the index of a choice point among the
+   * names in `Simulation.sites`.
+   */
+  pick(point: number, count: number): number;
 }
 
-/** Draws from a generator and keeps what it drew, flat, so that a run costs no object per choice. */
+/**
+ * A choice sequence has the choices of one run, by the name of their choice point. Each point has a list of its own, so that deleting
+ * a choice at one point does not shift the choices at other points. Past the end of a list, every choice is 0.
+ */
+export type ChoiceSequence = Readonly<Record<string, readonly number[]>>;
+
+/** A choice can be this large because a run draws its whole set of fault classes as the bits of one choice. */
+const MAX_CHOICE = 2 ** 31 - 1;
+
+export const choiceSequenceSchema = z.record(z.string().max(300), z.array(z.int().min(0).max(MAX_CHOICE)).max(200_000));
+
+/** A fault is drawn as one of so many equally likely choices. A fault with the weight 4 has 4 of those choices. */
+export const TOTAL_WEIGHT = 64;
+
+/** Draws choices from a seed, and remembers them so that a failing run can be saved. */
 export class SeededChoices implements Choices {
   private random: () => number;
-  private sites = new Int32Array(1024);
+  /** The choice with the index `i` was `values[i]`, at the point `points[i]`. Typed arrays spare an object for each choice. */
+  private points = new Int32Array(1024);
   private values = new Int32Array(1024);
   private length = 0;
 
@@ -41,84 +39,85 @@ export class SeededChoices implements Choices {
     this.random = seedrandom.alea(seed);
   }
 
-  /** Starts over with another seed, keeping the buffers. */
+  /** Forgets all choices, and starts again from another seed. */
   reseed(seed: string): void {
     this.random = seedrandom.alea(seed);
     this.length = 0;
   }
 
-  pick(site: number, n: number): number {
-    const value = Math.floor(this.random() * n);
-    if (this.length === this.sites.length) {
-      this.sites = grow(this.sites);
-      this.values = grow(this.values);
+  pick(point: number, count: number): number {
+    const value = Math.floor(this.random() * count);
+    if (this.length === this.points.length) {
+      this.points = doubled(this.points);
+      this.values = doubled(this.values);
     }
-    this.sites[this.length] = site;
+    this.points[this.length] = point;
     this.values[this.length++] = value;
     return value;
   }
 
-  tape(siteNames: readonly string[]): Tape {
-    const tape: Record<string, number[]> = {};
-    for (let i = 0; i < this.length; i++) {
-      const name = siteNames[this.sites[i] as number] as string;
-      const entries = tape[name] ?? [];
-      tape[name] = entries;
-      entries.push(this.values[i] as number);
+  /** Returns the choices that were drawn since the last seed. */
+  tape(pointNames: readonly string[]): ChoiceSequence {
+    const sequence: Record<string, number[]> = {};
+    for (let index = 0; index < this.length; index++) {
+      const name = pointNames[this.points[index] as number] as string;
+      const choices = sequence[name] ?? [];
+      sequence[name] = choices;
+      choices.push(this.values[index] as number);
     }
-    return trimmed(tape);
+    return trimmed(sequence);
   }
 }
 
-function grow(array: Int32Array): Int32Array<ArrayBuffer> {
-  const grown = new Int32Array(array.length * 2);
-  grown.set(array);
-  return grown;
+function doubled(array: Int32Array): Int32Array<ArrayBuffer> {
+  const larger = new Int32Array(array.length * 2);
+  larger.set(array);
+  return larger;
 }
 
 const NO_CHOICES: readonly number[] = [];
 
-/** Reads a tape; a value is taken modulo n, so every list of naturals is a valid tape. */
-export class TapeChoices implements Choices {
-  private readonly tapes: readonly (readonly number[])[];
-  private readonly positions: Int32Array;
+/** Reads choices from a choice sequence. Each is taken modulo the number of alternatives, so any list of natural numbers is valid. */
+export class ReplayedChoices implements Choices {
+  private readonly choicesByPoint: readonly (readonly number[])[];
+  private readonly picksByPoint: Int32Array;
 
-  constructor(tape: Tape, siteNames: readonly string[]) {
-    this.tapes = siteNames.map((name) => tape[name] ?? NO_CHOICES);
-    this.positions = new Int32Array(siteNames.length);
+  constructor(sequence: ChoiceSequence, pointNames: readonly string[]) {
+    this.choicesByPoint = pointNames.map((name) => sequence[name] ?? NO_CHOICES);
+    this.picksByPoint = new Int32Array(pointNames.length);
   }
 
-  pick(site: number, n: number): number {
-    const position = this.positions[site] as number;
-    const values = this.tapes[site] ?? NO_CHOICES;
-    this.positions[site] = position + 1;
-    return position < values.length ? (values[position] as number) % n : 0;
+  pick(point: number, count: number): number {
+    const position = this.picksByPoint[point] as number;
+    const choices = this.choicesByPoint[point] ?? NO_CHOICES;
+    this.picksByPoint[point] = position + 1;
+    return position < choices.length ? (choices[position] as number) % count : 0;
   }
 
-  /** How many choices were asked for at a site, also past the end of its sub-tape. */
-  taken(site: number): number {
-    return this.positions[site] as number;
+  /** Returns how many choices the run has asked for at a point, including those past the end of the point's list. */
+  taken(point: number): number {
+    return this.picksByPoint[point] as number;
   }
 
-  /** What was read of each sub-tape; the rest never mattered. */
-  consumed(siteNames: readonly string[]): Tape {
+  /** Returns the part of the sequence that the run has read. The remainder had no influence on the run. */
+  consumed(pointNames: readonly string[]): ChoiceSequence {
     const read: [string, readonly number[]][] = [];
-    for (const [site, values] of this.tapes.entries())
-      if (values.length > 0 && this.positions[site] !== 0)
-        read.push([siteNames[site] as string, values.slice(0, this.positions[site])]);
+    for (const [point, choices] of this.choicesByPoint.entries())
+      if (choices.length > 0 && this.picksByPoint[point] !== 0)
+        read.push([pointNames[point] as string, choices.slice(0, this.picksByPoint[point])]);
     return trimmed(Object.fromEntries(read));
   }
 }
 
-/** The same tape without trailing zeros and empty sub-tapes, sites in code-unit order: one form for one schedule. */
-export function trimmed(tape: Tape): Tape {
-  const entries = Object.entries(tape)
-    .map(([site, values]): [string, readonly number[]] => {
-      let end = values.length;
-      while (end > 0 && values[end - 1] === 0) end--;
-      return [site, values.slice(0, end)];
+/** Returns the canonical form of a sequence, which has no trailing zeros and no empty lists, and whose points are sorted by name. */
+export function trimmed(sequence: ChoiceSequence): ChoiceSequence {
+  const entries = Object.entries(sequence)
+    .map(([point, choices]): [string, readonly number[]] => {
+      let end = choices.length;
+      while (end > 0 && choices[end - 1] === 0) end--;
+      return [point, choices.slice(0, end)];
     })
-    .filter(([, values]) => values.length > 0)
-    .sort(([a], [b]) => (a < b ? -1 : 1));
+    .filter(([, choices]) => choices.length > 0)
+    .sort(([one], [other]) => (one < other ? -1 : 1));
   return Object.fromEntries(entries);
 }

@@ -1,70 +1,71 @@
 /**
- * One run, whole: what it was (draft, act, scenario, tape), what it showed, and which properties it broke where.
- * The same four inputs give the same run on every machine.
+ * This file makes one run from a choice sequence, and records its observations, its steps and its violations. The same draft and the
+ * same input give the same run on every machine.
  */
-
 import type { Observation } from '../../model/observation.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
-import { registrySteps } from '../../properties/registry-steps.ts';
 import type { AnyScenario, RunOutcome, Simulation, System } from '../system.ts';
-import { type Tape, TapeChoices } from './choices.ts';
-import { Recorder, type RunStep } from './recorder.ts';
+import { type ChoiceSequence, ReplayedChoices } from './choices.ts';
+import { Recorder, type RunStep } from './observations/recorder.ts';
+
+/** Together with the draft, these three determine a run. */
+export interface RunInput<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
+  readonly act: Act;
+  readonly scenario: Scenario;
+  readonly tape: ChoiceSequence;
+}
 
 export interface Violation {
   readonly property: PropertyId;
-  /** `seq` of the observation that completed it. */
+  /** This is the `seq` of the observation that completed the violation. */
   readonly at: number;
 }
 
-/** What a run is made of, beside the draft. */
-export interface Start<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  readonly act: Act;
-  readonly scenario: Scenario;
-  readonly tape: Tape;
-}
-
-export interface Run<Act = unknown, Scenario extends AnyScenario = AnyScenario> extends Start<Act, Scenario> {
+/** A recording has all that a run has shown, whether its faults came from choices or from a fault plan. */
+export interface Recording {
   readonly trace: readonly Observation[];
   readonly steps: readonly RunStep[];
   readonly violations: readonly Violation[];
+  /** The run came to rest by itself, and was not cut off at its limit of events. */
   readonly quiet: boolean;
 }
 
-/** Replays a tape with everything recorded. */
-export function runTape<Act, Scenario extends AnyScenario>(
+export interface Run<Act = unknown, Scenario extends AnyScenario = AnyScenario>
+  extends RunInput<Act, Scenario>,
+    Recording {}
+
+export function runWithChoices<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   act: Act,
   scenario: Scenario,
-  tape: Tape,
+  tape: ChoiceSequence,
 ): Run<Act, Scenario> {
   return recordedRun(system, { act, scenario, tape }, system.simulation(act, scenario));
 }
 
-/** The same on a simulation at hand. */
+/** Makes a run on a simulation that the caller has already built. The result keeps only the choices that the run has read. */
 export function recordedRun<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  { act, scenario, tape }: Start<Act, Scenario>,
+  { act, scenario, tape }: RunInput<Act, Scenario>,
   simulation: Simulation,
 ): Run<Act, Scenario> {
-  const choices = new TapeChoices(tape, simulation.sites);
+  const choices = new ReplayedChoices(tape, simulation.sites);
   const recording = recordingOf(system, act, simulation, () => simulation.run(choices));
   return { act, scenario, tape: choices.consumed(simulation.sites), ...recording };
 }
 
-/** What a run has shown, wherever its choices came from. */
-export type Recording = Pick<Run, 'trace' | 'steps' | 'violations' | 'quiet'>;
-
+/** Attaches a recorder to the simulation while `makeRun` runs that simulation once. */
 export function recordingOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   act: Act,
   simulation: Simulation,
-  run: () => RunOutcome,
+  makeRun: () => RunOutcome,
 ): Recording {
   const recorder = new Recorder();
   simulation.recorder = recorder;
   simulation.narrator = recorder;
-  const outcome = run();
+  const outcome = makeRun();
   simulation.recorder = undefined;
   simulation.narrator = undefined;
   return {
@@ -75,7 +76,7 @@ export function recordingOf<Act, Scenario extends AnyScenario>(
   };
 }
 
-/** Of the last run of this simulation. */
+/** `outcome` must be that of the simulation's latest run, because a simulation forgets where its earlier runs failed. */
 export function violationsOf(
   system: Pick<System, 'properties'>,
   simulation: Simulation,
@@ -83,38 +84,13 @@ export function violationsOf(
 ): readonly Violation[] {
   if (outcome.violated === NO_PROPERTIES) return [];
   return system.properties.flatMap(({ id }, index): readonly Violation[] =>
-    !hasProperty(outcome.violated, index) ? [] : [{ property: id, at: simulation.violatedAt[index] as number }],
+    hasProperty(outcome.violated, index) ? [{ property: id, at: simulation.violatedAt[index] as number }] : [],
   );
 }
 
-/** The observations up to and with the one that completed the violation. */
+/** Returns the trace up to and including the observation that completed the violation. */
 export function cutAt(run: Pick<Run, 'trace'>, violation: Violation): readonly Observation[] {
   return run.trace.slice(0, violation.at + 1);
-}
-
-/** Length of a schedule: registry steps, faults, children. Smaller is better, in this order. */
-export interface Length {
-  readonly steps: number;
-  readonly faults: number;
-  readonly children: number;
-}
-
-const FAULTS: ReadonlySet<string> = new Set(['crashed', 'log.down', 'fault']);
-
-/** `cut`: the observations up to the violation. */
-export function lengthOf(cut: readonly Observation[], children: number): Length {
-  return {
-    steps: registrySteps(cut).length,
-    faults: cut.filter(
-      ({ type, step }) => FAULTS.has(type) || (type === 'stepped' && (step === 'fault' || step === 'crash')),
-    ).length,
-    children,
-  };
-}
-
-/** Negative when `a` is shorter. */
-export function compareLengths(a: Length, b: Length): number {
-  return a.steps - b.steps || a.faults - b.faults || a.children - b.children;
 }
 
 /** Whether a run violates no property that is required of its draft. */
@@ -122,8 +98,16 @@ export function violatesNothing(
   system: Pick<System, 'properties' | 'isRequired'>,
   { violations }: Pick<Run, 'violations'>,
 ): boolean {
-  return violations.every((each) => {
-    const found = system.properties.find(({ id }) => id === each.property);
-    return found === undefined || !system.isRequired(found);
+  return violations.every((violation) => {
+    const property = system.properties.find(({ id }) => id === violation.property);
+    return property === undefined || !system.isRequired(property);
   });
+}
+
+/** Makes the run of this input, which usually has failed under another draft, and says whether the run is right under this draft. */
+export function runsWithoutViolation<Act, Scenario extends AnyScenario>(
+  system: System<Act, Scenario>,
+  { act, scenario, tape }: RunInput<Act, Scenario>,
+): boolean {
+  return violatesNothing(system, runWithChoices(system, act, scenario, tape));
 }

@@ -1,5 +1,5 @@
 /** The events that are still to come, by their time, and within one moment in the order in which they were added. */
-import { EventQueue } from '../run/event-queue.ts';
+import { EventQueue } from '../run/clock/event-queue.ts';
 
 /** A model has hundreds of worlds, so none keeps the room that its longest run has needed. */
 const MOST_KEPT_SLOTS = 1_024;

@@ -13,7 +13,7 @@ import type { Parsed } from '../../model/input.ts';
 import { type NewState, statesIn } from '../../model/machine/redraw.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { NOTICES } from '../../runs/notices.ts';
-import { Recorder } from '../../sims/run/recorder.ts';
+import { Recorder } from '../../sims/run/observations/recorder.ts';
 import { sizeOf } from '../search.ts';
 import { actOf } from '../sims/model-checker/acts.ts';
 import { simulated } from './verdicts.ts';

@@ -8,8 +8,8 @@ import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts'
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { type RunRecord, runLines } from '../../reports/run/index.ts';
 import { inThisThread } from '../../runs/workers/jobs.ts';
-import { MAIN_SCENARIOS } from '../../sims/composite/scenario.ts';
-import { searchCampaign } from '../../sims/run/search.ts';
+import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { searchCampaign } from '../../sims/run/campaign/search-campaign.ts';
 import { record } from '../reports/record.ts';
 import { strictAct } from '../sims/act-fixture.ts';
 import { composite } from '../sims/fixture.ts';

@@ -10,7 +10,7 @@ import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts'
 import { simulate } from '../../runs/library/simulate.ts';
 import { verify } from '../../runs/library/verify.ts';
 import type { VerifyOptions } from '../../runs/library/verify-options.ts';
-import { SCENARIOS } from '../../sims/composite/scenario.ts';
+import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { example, folder } from '../bin/folder.ts';
 
 const { path, written, remove } = folder();

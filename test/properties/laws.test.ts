@@ -2,16 +2,10 @@ import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
-import {
-  CompiledMonitor,
-  EXERCISED,
-  type Letter,
-  nextChild,
-  nextWhole,
-  UNJUDGED,
-  VIOLATED,
-} from '../../properties/compiled-monitor.ts';
-import { JointMonitor } from '../../properties/joint-monitor.ts';
+import { CompiledMonitor } from '../../properties/compiled/compiled-monitor.ts';
+import { JointMonitor } from '../../properties/compiled/joint-monitor.ts';
+import type { Letter } from '../../properties/compiled/letter.ts';
+import { EXERCISED, nextGlobal, nextLocal, UNJUDGED, VIOLATED } from '../../properties/compiled/monitor-transition.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
 import type { Judgement, Monitor, Property } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
@@ -100,8 +94,8 @@ class Compiled {
       const child = beside ? undefined : childOf(observation);
       const before = child === undefined ? 0 : (children.get(child) ?? 0);
       const row = this.monitor.step(whole, before, own, letter);
-      whole = nextWhole(row);
-      if (child !== undefined) children.set(child, nextChild(row));
+      whole = nextGlobal(row);
+      if (child !== undefined) children.set(child, nextLocal(row));
       if ((row & EXERCISED) !== 0) tally.exercised++;
       if ((row & UNJUDGED) !== 0) tally.unjudged++;
       if ((row & VIOLATED) !== 0) return { ...tally, violations: 1, at: observation.seq };

@@ -9,8 +9,8 @@ import { baselineSchema, formatted, PLAIN, policySchema, RUN_FORMATS, type RunRe
 import { readAnyFailure, systemNamed } from '../../runs/kinds/engines.ts';
 import { runFrom } from '../../runs/store/run-file.ts';
 import { VERSION } from '../../runs/version.ts';
-import { judgeReplay } from '../../sims/run/failure.ts';
-import { runTape } from '../../sims/run/run.ts';
+import { checkReplay } from '../../sims/run/failures/replay.ts';
+import { runWithChoices } from '../../sims/run/run.ts';
 import { type Folder, folder } from '../bin/folder.ts';
 import { byLevel, fullRows, fullTest, sample, unlessCostly } from '../level.ts';
 import { ASSETS } from '../reports/html/assets.ts';
@@ -103,7 +103,7 @@ describe.each(['930e9c1', '9d641e7'] as const)('the files of %s', (release) => {
     const read = readAnyFailure(JSON.parse(text));
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
     const { failure, system } = read.value;
-    const replayed = judgeReplay(failure, system, runTape(system, failure.act, failure.scenario, failure.tape));
+    const replayed = checkReplay(failure, system, runWithChoices(system, failure.act, failure.scenario, failure.tape));
     expect(replayed).toMatchObject({ verdict: 'STILL FAILS', violation: { property: failure.property } });
   });
 

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { parseDraft } from '../../model/composite/draft.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Act } from '../../sims/composite/act.ts';
+import { scenario } from '../../sims/composite/built-in-scenarios.ts';
 import type { Scenario } from '../../sims/composite/scenario.ts';
-import { scenario } from '../../sims/composite/scenario.ts';
-import type { Tape } from '../../sims/run/choices.ts';
+import type { ChoiceSequence } from '../../sims/run/choices.ts';
 import { type Run, recordedRun } from '../../sims/run/run.ts';
 import type { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
@@ -37,7 +37,7 @@ export function composite(name = 'reference'): CompositeSystem {
 }
 
 /** A tape on a simulator of one of these systems, with everything recorded. */
-export function runRecorded(simulator: Simulator, tape: Tape): Run<Act, Scenario> {
+export function runRecorded(simulator: Simulator, tape: ChoiceSequence): Run<Act, Scenario> {
   const { act, scenario, compiled } = simulator;
   return recordedRun(composite(compiled.draft.name), { act, scenario, tape }, simulator);
 }
@@ -49,7 +49,7 @@ export function scenarioNamed(name: string): Scenario {
 }
 
 /** One list of naturals per site: every such record is a valid tape. */
-export function tapes(sites: readonly string[], maxLength = 24): fc.Arbitrary<Tape> {
+export function tapes(sites: readonly string[], maxLength = 24): fc.Arbitrary<ChoiceSequence> {
   const values = fc.array(fc.nat(65_535), { maxLength, size: 'max' });
   return fc.tuple(...sites.map(() => values)).map((drawn) => {
     const entries = sites.map((site, index): [string, readonly number[]] => [site, drawn[index] ?? []]);

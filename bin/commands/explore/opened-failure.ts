@@ -10,7 +10,7 @@ import type { Explorable } from '../../../sims/model-checker/explorer/explorable
 import { retakeSteps } from '../../../sims/model-checker/explorer/replay.ts';
 import { matchTrace } from '../../../sims/model-checker/no-return/trace-matching.ts';
 import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
-import type { Failure } from '../../../sims/run/failure.ts';
+import type { Failure } from '../../../sims/run/failures/failure.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';

@@ -3,8 +3,8 @@
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import type { Failure } from '../../../sims/run/failure.ts';
-import { cutAt, runTape } from '../../../sims/run/run.ts';
+import type { Failure } from '../../../sims/run/failures/failure.ts';
+import { cutAt, runWithChoices } from '../../../sims/run/run.ts';
 import type { AnyScenario, System } from '../../../sims/system.ts';
 import type { Exploration } from './exploration.ts';
 
@@ -24,7 +24,7 @@ export function playedAgain<A, S extends AnyScenario>(
   { act, scenario, tape, property }: Failure<A, S>,
   system: System<A, S>,
 ) {
-  const run = runTape(system, act, scenario, tape);
+  const run = runWithChoices(system, act, scenario, tape);
   const violation = run.violations.find((each) => each.property === property) ?? run.violations[0];
   return { cut: violation === undefined ? run.trace : cutAt(run, violation), isFixed: violation === undefined };
 }

@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { FoundScheduleResult } from '../../../properties/results/result.ts';
 import { faultSchema } from '../../../properties/results/verdict.ts';
-import type { Journal } from '../../../sims/run/journal.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import type { Role } from '../role.ts';
 import type { Version1 } from '../search/generator.ts';
 import { scheduleId } from '../search/saved.ts';

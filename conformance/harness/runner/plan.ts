@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { effortSchema } from '../../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
-import type { Journal } from '../../../sims/run/journal.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import type { Role } from '../role.ts';
 import { savedSchema } from '../search/saved.ts';
 import { mergedChunks } from './earlier-search.ts';

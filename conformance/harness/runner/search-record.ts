@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { foundScheduleResultSchema } from '../../../properties/results/conformance-result.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
 import { faultSchema } from '../../../properties/results/verdict.ts';
-import type { Journal } from '../../../sims/run/journal.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import { Driver, type Entry } from '../search/driver.ts';
 import type { SavedSchedule } from '../search/saved.ts';
 import { type Extent, extentSchema, type Outcome, outcomeSchema, Tally } from '../search/tally.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { ConformanceLevel, FoundScheduleResult } from '../../../properties/results/result.ts';
-import type { Journal } from '../../../sims/run/journal.ts';
-import type { Part } from '../../../sims/run/parts.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { Part } from '../../../sims/run/campaign/parts.ts';
 import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
 import { isError } from '../../io/realms.ts';
 import type { Role } from '../role.ts';

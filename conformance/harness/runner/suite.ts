@@ -10,7 +10,7 @@ import type {
   RandomResult,
 } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
-import type { Journal } from '../../../sims/run/journal.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import { breathe, preciseTime } from '../../io/clock.ts';
 import { isWanted } from '../case-row.ts';
 import { ruleNamed } from '../contract/rules.ts';

@@ -4,8 +4,8 @@
  * depends on the plays alone, and the same search over a full journal plays nothing.
  */
 import type * as z from 'zod';
-import type { Journal } from '../../../sims/run/journal.ts';
-import type { Part } from '../../../sims/run/parts.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { Part } from '../../../sims/run/campaign/parts.ts';
 import { pooled } from './pooled.ts';
 
 export interface Strategy<Failure, Finding> {

@@ -12,7 +12,7 @@ import type { Node } from '../../../conformance/harness/search/tree.ts';
 import { searchTree, type TreeOptions } from '../../../conformance/harness/search/tree-search.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
-import type { Journal } from '../../../sims/run/journal.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
 import type { Stop } from './levels.ts';

@@ -22,8 +22,9 @@ import {
 } from '../../../model/system/model.ts';
 import { judgementFor, type Property } from '../../../properties/property.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
+import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { SECOND } from '../../../sims/composite/engine-letters.ts';
-import { MAIN_SCENARIOS, type Scenario } from '../../../sims/composite/scenario.ts';
+import type { Scenario } from '../../../sims/composite/scenario.ts';
 import { type Caller, type ChildKind, isEdited } from '../../../sims/model-checker/assembly.ts';
 import {
   compositeRules,

@@ -22,7 +22,8 @@ import {
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import { accessIndex, answerBody, invokedBody, receivedBody } from '../../../sims/composite/compiled-draft.ts';
+import { receivedBody } from '../../../sims/composite/compiled-draft.ts';
+import { accessIndex, answerBody, invokedBody } from '../../../sims/composite/log-accesses.ts';
 import { crashesAnywhere, type Outcome } from '../../../sims/model-checker/assembly.ts';
 
 import {

@@ -14,7 +14,7 @@ import { sampledFailure } from '../../../sims/model-checker/counterexamples/samp
 import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
 import { NO_CLOSURE } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { sampling } from '../../../sims/run/sample.ts';
+import { sampling } from '../../../sims/run/campaign/sample.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { missingBound } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
 import type { SeenInRuns } from '../../../sims/systems/composite/model-checked/seeded-runs.ts';

@@ -3,8 +3,8 @@ import { GrowsWithoutEnd, SystemRefused } from '../../../model/system/model.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { replayableFailure } from '../../../sims/run/replayable-failure.ts';
-import { sampling } from '../../../sims/run/sample.ts';
+import { sampling } from '../../../sims/run/campaign/sample.ts';
+import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
 import { OPEN_SCENARIOS, type OpenScenario } from './scenario.ts';
 import type { OpenSystem } from './system.ts';
 

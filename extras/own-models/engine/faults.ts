@@ -3,7 +3,7 @@
  * possible, and strikes at one of them, so a state that lasts a millisecond is hit as often as one that lasts an hour.
  */
 import type { Model } from '../../../model/system/model.ts';
-import { type Choices, MENU } from '../../../sims/run/choices.ts';
+import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { type CampaignFault, faultUse } from '../../../sims/system.ts';
 import type { OpenFaults, OpenScenario } from './scenario.ts';
 
@@ -69,7 +69,7 @@ export class FaultCountdowns {
   private draw(slot: number): void {
     const { choices, weightInRun } = this;
     const site = this.sites[slot] as number;
-    const isPlanned = weightInRun > 0 && choices.pick(site, MENU) >= MENU - weightInRun;
+    const isPlanned = weightInRun > 0 && choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weightInRun;
     this.left[slot] = isPlanned ? choices.pick(site, 1 << choices.pick(site, SCALES)) : -1;
   }
 }

@@ -1,6 +1,6 @@
 /** The monitors that judge the observations of a model, beside its claims. */
 import type { Condition, Said } from '../../../model/system/model.ts';
-import type { Letter } from '../../../properties/compiled-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { Judgement, Property } from '../../../properties/property.ts';
 
 export interface Judging {

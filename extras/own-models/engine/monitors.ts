@@ -1,7 +1,9 @@
 /** Steps the monitors over the lines of a trace, and hashes those. */
-import { CompiledMonitor, type Letter } from '../../../properties/compiled-monitor.ts';
-import { type Effect, JointMonitor } from '../../../properties/joint-monitor.ts';
-import { Letters } from '../../../sims/run/letters.ts';
+import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
+import type { Effect } from '../../../properties/compiled/effects.ts';
+import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
+import { Letters } from '../../../sims/run/observations/letters.ts';
 import type { Judging } from './judging.ts';
 import type { Tables } from './tables.ts';
 

@@ -4,7 +4,7 @@ import { dataText, eventText } from '../../../model/system/data.ts';
 import type { Said, StateView } from '../../../model/system/model.ts';
 import { eventWords, timerWords } from '../../../properties/event-words.ts';
 import { Memo } from '../../../properties/int-tables.ts';
-import type { Recorder } from '../../../sims/run/recorder.ts';
+import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
 import type { Judging } from './judging.ts';
 import { CALL, CRASH, RESTART, type Row, SEND, START, type Tables } from './tables.ts';

@@ -8,7 +8,7 @@ import type { Property } from '../../../properties/property.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import type { SavedPath, SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
-import { observationLine } from '../../../sims/run/failure.ts';
+import { observationLine } from '../../../sims/run/failures/failure.ts';
 import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
 import { walkToDeadlock } from './deadlock-verdict.ts';
 import { deadlocksIn } from './deadlocks.ts';

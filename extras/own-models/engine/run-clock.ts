@@ -1,7 +1,7 @@
 /** The clock of a simulated run, its queue, and the draws that make things late. */
 import type { Network, Time } from '../../../model/system/model.ts';
-import { type Choices, MENU } from '../../../sims/run/choices.ts';
-import { EventQueue } from '../../../sims/run/event-queue.ts';
+import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
+import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
 import { Counters } from '../../../sims/system.ts';
 import { NETWORK_FAULTS } from './faults.ts';
 import type { OpenFaults, OpenScenario } from './scenario.ts';
@@ -57,7 +57,8 @@ export class RunClock {
   /** Faults sit at the top of a menu, so that lowering a choice is benign. */
   strikes(site: number, fault: keyof OpenFaults): boolean {
     const weight = this.scenario.faults[fault];
-    const isDrawn = weight > 0 && this.isInFaultWindow && this.choices.pick(site, MENU) >= MENU - weight;
+    const isDrawn =
+      weight > 0 && this.isInFaultWindow && this.choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
     if (isDrawn && fault !== 'mishap') this.counters.strike(NETWORK_FAULTS.indexOf(fault));
     return isDrawn;
   }

@@ -1,7 +1,7 @@
 /** Judges one simulated run: the monitors hear its lines, and the claims look at its states. */
 
-import type { Recorder } from '../../../sims/run/recorder.ts';
-import { RunVerdicts } from '../../../sims/run/run-verdicts.ts';
+import type { Recorder } from '../../../sims/run/observations/recorder.ts';
+import { RunVerdicts } from '../../../sims/run/observations/run-verdicts.ts';
 import type { Counters } from '../../../sims/system.ts';
 import type { CompiledModel } from './compiled.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
@@ -101,6 +101,6 @@ export class RunJudge extends RunVerdicts {
   private breach(claim: CachedClaim, standings: Standings, at: number, lead?: string): void {
     this.recorder?.add(this.compiled.narration.violation(claim, standings, lead), 0, -1, at, -1);
     this.violate(claim.place);
-    this.seen++;
+    this.observationCount++;
   }
 }

@@ -1,8 +1,8 @@
 /** The open engine in time. A run is a function of the model, the scenario and the choices, and of nothing else. */
 import { eventText } from '../../../model/system/data.ts';
 import type { Choices } from '../../../sims/run/choices.ts';
-import type { Recorder } from '../../../sims/run/recorder.ts';
-import type { Standing } from '../../../sims/run/standing.ts';
+import type { Recorder } from '../../../sims/run/observations/recorder.ts';
+import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../../sims/system.ts';
 import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
@@ -93,7 +93,7 @@ export class OpenSimulator implements Simulation {
       if (this.tables.model.time !== undefined) judge.wait(this.standings, clock.now, !clock.isInFaultWindow);
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
-      this.dispatch(queue.kind[slot] as number, queue.a[slot] as number);
+      this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
       if (clock.taken > before) this.lookAndStrike();
       this.network.wake();
       this.expect();
@@ -104,7 +104,7 @@ export class OpenSimulator implements Simulation {
     return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
   }
 
-  standing(): readonly Standing[] {
+  standing(): readonly PartyState[] {
     return this.tables.parties.flatMap(({ id, behaviour }, party) => {
       const state = this.tables.states[party]?.at((this.standings[party] as number) >> 1) as number;
       return behaviour.table === undefined ? [] : [{ party: id, table: behaviour.table, state }];
@@ -149,7 +149,7 @@ export class OpenSimulator implements Simulation {
     for (let slot = 0; slot < faults.length; slot++) {
       const fault = faults[slot] as Possible;
       if (!countdowns.isPlanned(slot) || !this.canHappen(fault) || !countdowns.strikes(slot)) continue;
-      this.cause = this.isNarrated(fault.party) ? -1 : this.judge.seen - 1;
+      this.cause = this.isNarrated(fault.party) ? -1 : this.judge.observationCount - 1;
       this.happen(fault);
       this.lookAndStrike();
       return;
@@ -184,7 +184,7 @@ export class OpenSimulator implements Simulation {
     );
   }
 
-  private push(after: number, kind: number, a: number, cause = this.judge.seen - 1): void {
+  private push(after: number, kind: number, a: number, cause = this.judge.observationCount - 1): void {
     if (kind <= EVENT) this.underway++;
     this.clock.push(after, kind, a, 0, cause);
   }
@@ -279,7 +279,7 @@ export class OpenSimulator implements Simulation {
   private arm(timer: number): void {
     const { clock } = this;
     const { party, ms } = this.tables.timers.at(timer);
-    const cause = this.isNarrated(party) ? this.cause : this.judge.seen - 1;
+    const cause = this.isNarrated(party) ? this.cause : this.judge.observationCount - 1;
     const { due, number } = this.timers.start(timer, clock.now + clock.length(party * 2, ms), cause);
     const { capacity } = this.scenario;
     if (capacity !== undefined && this.timers.running(timer) > capacity) this.isOutside = true;
@@ -321,7 +321,7 @@ export class OpenSimulator implements Simulation {
     this.cause = sent ?? this.cause;
   }
 
-  private post(message: number, after: number, cause = this.judge.seen - 1): void {
+  private post(message: number, after: number, cause = this.judge.observationCount - 1): void {
     const { capacity } = this.scenario;
     if (capacity !== undefined && this.network.count(message, 1) > capacity) this.isOutside = true;
     this.network.linkOf(message)?.push(message, cause);
@@ -404,6 +404,6 @@ export class OpenSimulator implements Simulation {
   private say(line: number): void {
     if (line === SILENCE) return;
     this.judge.hear(line, this.clock.now, this.cause);
-    this.cause = this.judge.seen - 1;
+    this.cause = this.judge.observationCount - 1;
   }
 }

@@ -2,7 +2,7 @@
  * The state space of a model. A state is a vector: a node for each party, an inbox for each, how often each limited fault has
  * struck, the partitions, the zone of its clocks under `time`, and the memory of the monitors.
  */
-import type { Effect } from '../../../properties/joint-monitor.ts';
+import type { Effect } from '../../../properties/compiled/effects.ts';
 import { NO_PROPERTIES, type PropertySet, propertySet } from '../../../properties/property-set.ts';
 import { grown } from '../../../sims/model-checker/state/state-store.ts';
 import type { CompiledModel } from './compiled.ts';

@@ -2,7 +2,7 @@
 
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Timer } from '../../../model/names.ts';
-import type { Letter } from '../../../properties/compiled-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { Property } from '../../../properties/property.ts';
 import {
   type Assembly,
@@ -13,7 +13,7 @@ import {
   withoutLog,
 } from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
-import { Alphabet, type Names, type Whereabouts } from '../../../sims/run/alphabet.ts';
+import { Alphabet, type Subject, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Happening, OfParticipants, Part } from './model/definition.ts';
 
@@ -32,7 +32,7 @@ export function protocolAssembly(
 ): Assembly {
   const happenings = [...protocol.events, ...protocol.mishaps];
   const compiled = new (class extends Alphabet {
-    protected namesIn({ role }: Letter, { child }: Whereabouts): Names {
+    protected namesIn({ role }: Letter, { child }: Subject): SubjectNames {
       return { composite: protocol.name, party: role === 'child' ? (child ?? role) : role, child };
     }
   })(properties);

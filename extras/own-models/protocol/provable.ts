@@ -8,7 +8,7 @@ import type { Carrier, Exclusion, Problem, Situation } from '../../../sims/prove
 import { type Provable, type Proved, proving } from '../../../sims/prover/proving.ts';
 import type { BoundedSearch } from '../../../sims/prover/refutation.ts';
 import { statePaths } from '../../../sims/prover/view-words.ts';
-import { replayableFailure } from '../../../sims/run/replayable-failure.ts';
+import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
 import { OPEN_SCENARIOS } from '../engine/scenario.ts';
 import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';

@@ -8,12 +8,12 @@ import type { Message, Output } from '../../../model/outputs.ts';
 import type { ChildKind } from '../../../sims/model-checker/assembly.ts';
 import type { Speaker } from '../../../sims/model-checker/observer.ts';
 import { Facts } from '../../../sims/model-checker/state/facts.ts';
-import { type Choices, MENU } from '../../../sims/run/choices.ts';
-import { EventQueue } from '../../../sims/run/event-queue.ts';
-import { Listener } from '../../../sims/run/listener.ts';
-import type { Recorder } from '../../../sims/run/recorder.ts';
-import type { Standing } from '../../../sims/run/standing.ts';
-import { drawDuration, Timers } from '../../../sims/run/timers.ts';
+import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
+import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
+import { drawDuration, Timers } from '../../../sims/run/clock/timers.ts';
+import { OnlineMonitors } from '../../../sims/run/observations/online-monitors.ts';
+import type { Recorder } from '../../../sims/run/observations/recorder.ts';
+import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../../sims/system.ts';
 import { MESSAGE_FAULTS, type TimedFaults, type TimedScenario } from './scenario.ts';
 import type { Happening, Part, Party, Tables, Timed } from './timed.ts';
@@ -41,7 +41,7 @@ export class TimedSimulator implements Simulation {
 
   private readonly timed: Timed;
   private readonly scenario: TimedScenario;
-  private readonly listener: Listener;
+  private readonly listener: OnlineMonitors;
   private readonly queue = new EventQueue();
   private readonly tables: Tables;
   private readonly kinds: readonly ChildKind[];
@@ -72,7 +72,7 @@ export class TimedSimulator implements Simulation {
     const { children, kinds = [] } = assembly;
     this.timed = timed;
     this.scenario = scenario;
-    this.listener = new Listener(judge, letters, 1, children);
+    this.listener = new OnlineMonitors(judge, letters, 1, children);
     this.violatedAt = this.listener.violatedAt;
     this.counters = new Counters(judge.monitors.length);
     this.tables = timed.tables;
@@ -111,8 +111,9 @@ export class TimedSimulator implements Simulation {
       this.now = this.queue.time;
       this.cause = this.queue.cause[slot] as number;
       const kind = this.queue.kind[slot] as number;
-      if (kind === TIMER) this.fire(this.queue.a[slot] as number, this.queue.b[slot] as number);
-      else this.dispatch(kind, this.queue.a[slot] as number, this.queue.b[slot] as number);
+      if (kind === TIMER)
+        this.fire(this.queue.firstArgument[slot] as number, this.queue.secondArgument[slot] as number);
+      else this.dispatch(kind, this.queue.firstArgument[slot] as number, this.queue.secondArgument[slot] as number);
       this.expect();
     }
     this.narrator?.stimulus(this.now, 'end of run');
@@ -122,7 +123,7 @@ export class TimedSimulator implements Simulation {
   }
 
   /** What the head remembers of a child is no party; its changes are among the observations. */
-  standing(): readonly Standing[] {
+  standing(): readonly PartyState[] {
     return this.parties.flatMap(({ part, name }, index) =>
       part === 'leg' ? [] : [{ party: name, table: this.tableOf(part), state: this.states[index] as number }],
     );
@@ -204,7 +205,7 @@ export class TimedSimulator implements Simulation {
   /** Faults sit at the top of a menu, so that lowering a choice is benign. */
   private strikes(site: number, fault: keyof TimedFaults): boolean {
     const weight = this.scenario.faults[fault];
-    const isDrawn = weight > 0 && this.choices.pick(site, MENU) >= MENU - weight;
+    const isDrawn = weight > 0 && this.choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
     /** A mishap that is drawn is only planned; it is counted when it comes. */
     if (isDrawn && fault !== 'mishap') this.counters.strike(MESSAGE_FAULTS.indexOf(fault));
     return isDrawn;
@@ -216,7 +217,7 @@ export class TimedSimulator implements Simulation {
   }
 
   private push(after: number, kind: number, party: number, what: number): void {
-    this.queue.push(this.now + after, kind, party, what, this.listener.seen - 1);
+    this.queue.push(this.now + after, kind, party, what, this.listener.observationCount - 1);
   }
 
   private dispatch(kind: number, party: number, what: number): void {
@@ -378,7 +379,7 @@ export class TimedSimulator implements Simulation {
   }
 
   private hear(letter: number, place: number): void {
-    this.listener.hears(letter, 0, place, this.now, this.cause);
-    this.cause = this.listener.seen - 1;
+    this.listener.observe(letter, 0, place, this.now, this.cause);
+    this.cause = this.listener.observationCount - 1;
   }
 }

@@ -1,9 +1,9 @@
 /** What the plain loop runs: an assembly with its tables, its parties and their times. */
 import { MachineTable } from '../../../model/machine/table.ts';
-import type { JointMonitor } from '../../../properties/joint-monitor.ts';
+import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
 import type { Observer } from '../../../sims/model-checker/observer.ts';
-import type { Letters } from '../../../sims/run/letters.ts';
+import type { Letters } from '../../../sims/run/observations/letters.ts';
 
 /** An assembly with everything that only a run in time needs. */
 export interface Timed {

@@ -1,9 +1,9 @@
 /** A draft of sagas compiled for an engine, for one workflow: the alphabet of observations, and the monitors as one. */
 
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { Letter } from '../../../properties/compiled-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { Property } from '../../../properties/property.ts';
-import { Alphabet, type Names } from '../../../sims/run/alphabet.ts';
+import { Alphabet, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import { FIRST_VERSION } from '../model/messages.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { APPROVER } from '../model/step-journal.ts';
@@ -55,7 +55,7 @@ export class CompiledSaga extends Alphabet {
     return this.letter('engine', { type: 'saga.ended', quiet: true });
   }
 
-  protected namesIn({ role, child }: Letter): Names {
+  protected namesIn({ role, child }: Letter): SubjectNames {
     const party = role === 'child' ? (child ?? role) : role === 'coordinator' ? 'orchestrator' : role;
     return { composite: this.plan.workflow, party, child };
   }

@@ -11,10 +11,10 @@ import {
   type RunUnit,
   unitLine,
 } from '../../../reports/index.ts';
-import { blockKey, blockValue } from '../../../sims/run/block-journal.ts';
-import type { BlockResult } from '../../../sims/run/campaign.ts';
-import { type Block, blocksOf } from '../../../sims/run/parts.ts';
-import type { ReadPlan, WholePlan } from '../../../sims/run/plan.ts';
+import { blockKey, blockValue } from '../../../sims/run/campaign/block-journal.ts';
+import type { BlockResult } from '../../../sims/run/campaign/block-result.ts';
+import { type Block, blocksOf } from '../../../sims/run/campaign/parts.ts';
+import type { ReadPlan, StoredPlan } from '../../../sims/run/campaign/stored-plan.ts';
 import type { SentDraft, System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit-code.ts';
 import { systemFrom } from '../../inputs/recorded-system.ts';
@@ -29,7 +29,7 @@ export const taskOf = (release: string, file?: string): string =>
   `block ${release}${file === undefined ? '' : ` ${actDigest(file)}`}`;
 
 /** These are made of functions, which cannot travel as tables, and no worker runs code that only the database names. */
-const needsFile = (kind: WholePlan['kind']): boolean => kind === 'system' || kind === 'open composite';
+const needsFile = (kind: StoredPlan['kind']): boolean => kind === 'system' || kind === 'open composite';
 
 export const blockJob = z.object({ campaign: z.string(), from: z.int().min(0), runs: z.int().min(1) });
 
@@ -102,7 +102,7 @@ export async function plannedCampaign(database: Database, name: string, file?: s
   for (const line of row.header.split('\n')) reader.read(line);
   const run = reader.end();
   const sent = run.ok ? run.value.units.find(({ key }) => key === DRAFT)?.value : undefined;
-  const named = (draft: string, kind: WholePlan['kind'], act?: unknown): Parsed<System> => {
+  const named = (draft: string, kind: StoredPlan['kind'], act?: unknown): Parsed<System> => {
     if (!needsFile(kind)) return draftSent(draft, sent);
     if (draft === file) return parsed(systemFrom(draft, kind, undefined, [act]));
     const remedy = `name it: --draft ${draft}`;
@@ -138,7 +138,7 @@ export async function isBlockDone(database: Database, campaign: string, { from }
 }
 
 /** As the parts of a run have them. */
-export async function unitsOf(database: Database, campaign: string, plan: WholePlan): Promise<readonly RunUnit[]> {
+export async function unitsOf(database: Database, campaign: string, plan: StoredPlan): Promise<readonly RunUnit[]> {
   const blockRow = z.object({ from: z.int(), value: z.unknown() });
   const sql = 'select first_run as "from", value from finality.blocks where campaign = $1 order by first_run';
   const blocks = new Map(blocksOf(plan).map((block) => [block.from, block]));

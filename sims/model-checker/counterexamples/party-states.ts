@@ -1,5 +1,5 @@
 /** Where the parties stand along a path that a search has found. */
-import type { Standing, StandingAfter } from '../../run/standing.ts';
+import type { PartyState, StatesAfterStep } from '../../run/timeline/party-states.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 
 /** A path as states; the children keep their places. */
@@ -15,7 +15,7 @@ export function standingsOf(
   path: PathStates,
   steps: readonly { readonly said: readonly unknown[] }[],
   act: number,
-): readonly StandingAfter[] {
+): readonly StatesAfterStep[] {
   let to = path.rows.reactions.composites;
   return path.states.map((state, index) => {
     to += steps[index - 1]?.said.length ?? 0;
@@ -23,7 +23,7 @@ export function standingsOf(
   });
 }
 
-function standingIn({ rows, nameOf }: PathStates, state: Int32Array, act: number): readonly Standing[] {
+function standingIn({ rows, nameOf }: PathStates, state: Int32Array, act: number): readonly PartyState[] {
   const { reactions } = rows;
   const { operator, composites, assembly } = reactions;
   const { called, sharedRegister } = assembly;
@@ -38,7 +38,7 @@ function standingIn({ rows, nameOf }: PathStates, state: Int32Array, act: number
     })),
     { party: 'log', table: reactions.log, state: register?.log ?? 0 },
     ...(operator === undefined ? [] : [{ party: 'operator', table: operator, state: whole.operator }]),
-    ...[...state.slice(1)].flatMap((number, place): readonly Standing[] => {
+    ...[...state.slice(1)].flatMap((number, place): readonly PartyState[] => {
       const tuple = rows.tupleOf(number);
       if (reactions.compositeOf(tuple.kind) !== act) return [];
       const child = { party: called?.child ?? nameOf(place), table: reactions.child, state: tuple.child };

@@ -1,8 +1,8 @@
 /** A violation that a seeded run has found, in the form in which a search reports its own. */
 import type { Property } from '../../../properties/property.ts';
-import { failureTimeline } from '../../run/failure-timeline.ts';
 import { cutAt } from '../../run/run.ts';
-import type { Counterexample } from '../../run/shrink.ts';
+import type { Counterexample } from '../../run/shrinking/shrink.ts';
+import { failureTimeline } from '../../run/timeline/failure-timeline.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { failureOf } from '../verification-result.ts';
 import type { Path } from './path.ts';

@@ -7,7 +7,7 @@ import { namedTimeline, type PartyNames } from '../../../properties/party-names.
 import type { Judgement, Property } from '../../../properties/property.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
-import { machinesOf } from '../../run/standing.ts';
+import { machinesOf } from '../../run/timeline/party-states.ts';
 import { delivery } from '../successors/actions.ts';
 import { type PathStates, standingsOf } from './party-states.ts';
 import type { Path } from './path.ts';

@@ -6,7 +6,7 @@ import { withNames } from '../../../properties/party-names.ts';
 import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
 import type { ExploredPlace, GoodEnd, Underway } from '../../../properties/results/exploration.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { pointIn } from '../../run/no-return.ts';
+import { noReturnInTimeline } from '../../run/timeline/no-return.ts';
 import { observationsOf, stepName, stepParts, stepWords } from '../counterexamples/step-words.ts';
 import { pathTimeline, withMessageNames } from '../counterexamples/timeline.ts';
 import { GoodEnds } from '../no-return/good-ends.ts';
@@ -81,7 +81,11 @@ export class Explorer {
       ends: this.ends,
     });
     /** As long as nothing is lost there is nothing to say. */
-    return { ...timeline, witnesses, ...('seq' in noReturn ? { noReturn: pointIn(timeline.events, noReturn) } : {}) };
+    return {
+      ...timeline,
+      witnesses,
+      ...('seq' in noReturn ? { noReturn: noReturnInTimeline(timeline.events, noReturn) } : {}),
+    };
   }
 
   private withPlaces(steps: readonly Successor[]): readonly FollowedStep[] {

@@ -8,7 +8,7 @@ import type { Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import { scheduleOf, seenIn } from '../../../properties/sentences.ts';
-import { observationLine } from '../../run/failure.ts';
+import { observationLine } from '../../run/failures/failure.ts';
 import type { Successor } from '../successors/successors.ts';
 import { judgedWalk } from './checked-path.ts';
 import { type Choice, StepChoices } from './choices.ts';

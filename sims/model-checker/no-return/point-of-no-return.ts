@@ -4,7 +4,7 @@
  */
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
-import type { NoReturn } from '../../run/no-return.ts';
+import type { NoReturn } from '../../run/timeline/no-return.ts';
 import { stepWords } from '../counterexamples/step-words.ts';
 import { type Successor, Successors } from '../successors/successors.ts';
 import type { ExplorationContext } from './context.ts';

@@ -8,13 +8,13 @@ import { type Judgement, judgementFor, PROPERTY_IDS, type Property } from '../..
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, actSchema, compositeName, misfitOf, withChildren } from '../../composite/act.ts';
 import { CompiledDraft } from '../../composite/compiled-draft.ts';
-import { SIMULATED } from '../../composite/mishaps.ts';
+import { SIMULATED_FAULTS } from '../../composite/faults.ts';
 import { readScenario, type Scenario, scenarioSchema } from '../../composite/scenario.ts';
-import type { CampaignPlan } from '../../run/campaign.ts';
-import type { SystemKind } from '../../run/kind.ts';
-import type { NoReturn } from '../../run/no-return.ts';
-import type { Recorder } from '../../run/recorder.ts';
-import type { Start } from '../../run/run.ts';
+import type { CampaignPlan } from '../../run/campaign/campaign.ts';
+import type { Recorder } from '../../run/observations/recorder.ts';
+import type { RunInput } from '../../run/run.ts';
+import type { SystemKind } from '../../run/systems/kind.ts';
+import type { NoReturn } from '../../run/timeline/no-return.ts';
 import { type CampaignFault, type Counters, faultUse, type SentDraft, type System } from '../../system.ts';
 import { compositeNoReturn } from './model-checked/no-return.ts';
 import { canComeUp, isLeftOut, isRequired } from './required.ts';
@@ -99,7 +99,10 @@ export class CompositeSystem implements System<Act, Scenario> {
     return composites;
   }
 
-  noReturn({ act, scenario }: Pick<Start<Act, Scenario>, 'act' | 'scenario'>, trace: readonly Observation[]): NoReturn {
+  noReturn(
+    { act, scenario }: Pick<RunInput<Act, Scenario>, 'act' | 'scenario'>,
+    trace: readonly Observation[],
+  ): NoReturn {
     return compositeNoReturn(this.draft, act, scenario, trace);
   }
 
@@ -116,7 +119,7 @@ export class CompositeSystem implements System<Act, Scenario> {
   faults(_act: Act, scenarios: readonly Scenario[]): readonly CampaignFault[] {
     const asksForRogue =
       this.draft.rules.coordinator === 'rogue' || scenarios.some(({ name }) => name.split('+').includes('rogue'));
-    return SIMULATED.map(({ name, key }) => ({
+    return SIMULATED_FAULTS.map(({ name, key }) => ({
       name,
       use: faultUse(scenarios, ({ faults }) => faults[key], key !== 'rogue' || asksForRogue),
     }));

@@ -3,7 +3,7 @@
  * of a campaign, so they cost nothing per run.
  */
 import type { CompositeState } from '../../../model/names.ts';
-import type { Letter } from '../../../properties/compiled-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { WitnessCount } from '../../../properties/results/result.ts';
 import type { CompiledDraft } from '../../composite/compiled-draft.ts';
 import type { Counters } from '../../system.ts';

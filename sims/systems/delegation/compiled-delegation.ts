@@ -7,9 +7,9 @@ import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Role } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { Letter } from '../../../properties/compiled-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { Property } from '../../../properties/property.ts';
-import { Alphabet, type Names, type Whereabouts } from '../../run/alphabet.ts';
+import { Alphabet, type Subject, type SubjectNames } from '../../run/observations/alphabet.ts';
 import { type Delegation, taskName } from './delegation.ts';
 import { ROLES, type TaskTimer, timersOf } from './timing.ts';
 
@@ -69,7 +69,7 @@ export class CompiledDelegation extends Alphabet {
     });
   }
 
-  protected namesIn({ role }: Letter, { act }: Whereabouts): Names {
+  protected namesIn({ role }: Letter, { act }: Subject): SubjectNames {
     return { composite: taskName(this.delegation, act), party: role };
   }
 }

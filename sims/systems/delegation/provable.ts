@@ -4,7 +4,7 @@ import type { Summary } from '../../prover/attempt.ts';
 import { crossCheckOf } from '../../prover/cross-check.ts';
 import type { Provable } from '../../prover/proving.ts';
 import { statePaths } from '../../prover/view-words.ts';
-import { replayableFailure } from '../../run/replayable-failure.ts';
+import { replayableFailure } from '../../run/failures/replayable-failure.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_BOUNDS } from './model-checked/bounds.ts';
 import { SAFETY, searchableTask } from './model-checked/verification.ts';

@@ -18,7 +18,7 @@ import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
 import { systemOf } from '../../../runs/kinds/engines.ts';
 import { NOTICES } from '../../../runs/notices.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
-import { runTape } from '../../../sims/run/run.ts';
+import { runWithChoices } from '../../../sims/run/run.ts';
 import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/model-checked/bounds.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 
@@ -104,7 +104,7 @@ describe('what a draft adds is played by search and runs', () => {
       },
       { timers: { soon: 7 } },
     );
-    const { trace } = runTape(systemOf(draft), task, DELEGATION_SCENARIOS[0] ?? { name: '' }, {});
+    const { trace } = runWithChoices(systemOf(draft), task, DELEGATION_SCENARIOS[0] ?? { name: '' }, {});
     expect(trace.filter(({ type }) => type === 'alert')).toMatchObject([{ at: 7, code: 'SLOW' }]);
   });
 

@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { scenario } from '../../../sims/composite/scenario.ts';
-import { addBlocks, type BlockResult, Campaign, NOTHING } from '../../../sims/run/campaign.ts';
+import { scenario } from '../../../sims/composite/built-in-scenarios.ts';
+import { addBlocks, type BlockResult, EMPTY_BLOCK } from '../../../sims/run/campaign/block-result.ts';
+import { Campaign } from '../../../sims/run/campaign/campaign.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { IS_SEARCH, sampleOf } from '../../search.ts';
 import { draftNamed, strictAct } from '../../sims/act-fixture.ts';
@@ -22,7 +23,7 @@ function judged(
   const named = scenario(name);
   if (named === undefined) throw new Error(`no scenario ${name}`);
   const campaign = new Campaign(composite(draft), { act: strictAct(), scenarios: [named], seed: id });
-  let seen = NOTHING;
+  let seen = EMPTY_BLOCK;
   do seen = addBlocks(seen, campaign.block(seen.runs, RUNS_AT_ONCE, false));
   while (seen.runs < RUNS && (IS_SEARCH || !isEnough(seen)));
   return seen;

@@ -15,9 +15,9 @@ import { property } from '../../../properties/registry.ts';
 import { COMPOSITE_IDS, judgeMutation, mutantOf, TABLE_IDS } from '../../../runs/authors/table.ts';
 import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { type RecordedTable, recordedTable } from '../../../scripts/mutations-page.ts';
-import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
+import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
-import { runTape } from '../../../sims/run/run.ts';
+import { runWithChoices } from '../../../sims/run/run.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { fullTest } from '../../level.ts';
@@ -62,7 +62,7 @@ function replayed(id: string): ReadonlyMap<number, Replayed> {
     simulator.run(choices);
     const tape = choices.tape(simulator.sites);
     const fallen = (system: CompositeSystem): readonly PropertyId[] =>
-      runTape(system, act, scenario, tape).violations.map((violation) => violation.property);
+      runWithChoices(system, act, scenario, tape).violations.map((violation) => violation.property);
     const withoutMutation = fallen(clean).filter((each) => isRequired(property(each), original));
     runs.set(run, { fell: fallen(mutated), withoutMutation });
   }

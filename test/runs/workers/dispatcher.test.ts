@@ -2,8 +2,8 @@ import { fc, test as law } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { Dispatcher } from '../../../runs/workers/dispatcher.ts';
 import type { Job, JobResults, JobRunner } from '../../../runs/workers/jobs.ts';
-import { NOTHING } from '../../../sims/run/campaign.ts';
-import type { BlockJob } from '../../../sims/run/run-jobs.ts';
+import { EMPTY_BLOCK } from '../../../sims/run/campaign/block-result.ts';
+import type { BlockJob } from '../../../sims/run/campaign/jobs.ts';
 
 const plan = { act: null, scenarios: [], seed: '1' };
 const block = (draft: string, from = 0): BlockJob => ({ kind: 'block', draft, plan, from, runs: 1, wantHashes: false });
@@ -19,7 +19,7 @@ function thread(pause: () => Promise<unknown> = async () => {}) {
       await pause();
       seen.busy--;
       if (draft === 'bad') throw new Error(`bad ${from}`);
-      return { ...NOTHING, from } as JobResults[J['kind']];
+      return { ...EMPTY_BLOCK, from } as JobResults[J['kind']];
     },
     async close(): Promise<void> {
       seen.isClosed = true;

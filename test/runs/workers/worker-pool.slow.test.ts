@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { onDemandPool } from '../../../runs/workers/worker-pool.ts';
-import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
-import { Campaign } from '../../../sims/run/campaign.ts';
+import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
+import { Campaign } from '../../../sims/run/campaign/campaign.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 

@@ -18,7 +18,7 @@ import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
-import { Campaign } from '../../../sims/run/campaign.ts';
+import { Campaign } from '../../../sims/run/campaign/campaign.ts';
 import { plainAct, searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { defaultFaults } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';

@@ -3,9 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { checksOf } from '../../../reports/index.ts';
 import { simulationInputFrom } from '../../../runs/kinds/index.ts';
 import { inThisThread } from '../../../runs/workers/jobs.ts';
-import { blockValue, readBlock } from '../../../sims/run/block-journal.ts';
-import { addBlocks, type BlockResult, Campaign } from '../../../sims/run/campaign.ts';
-import { searchCampaign } from '../../../sims/run/search.ts';
+import { blockValue, readBlock } from '../../../sims/run/campaign/block-journal.ts';
+import { addBlocks, type BlockResult } from '../../../sims/run/campaign/block-result.ts';
+import { Campaign } from '../../../sims/run/campaign/campaign.ts';
+import { searchCampaign } from '../../../sims/run/campaign/search-campaign.ts';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
 const PURCHASE = 'examples/a2a/purchase.task.json';

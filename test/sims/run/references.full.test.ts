@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
 import { SagaSystem } from '../../../extras/sagas/system/system.ts';
-import { MAIN_SCENARIOS } from '../../../sims/composite/scenario.ts';
-import { Campaign, type CampaignPlan, scenarioOf } from '../../../sims/run/campaign.ts';
+import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
+import { Campaign, type CampaignPlan, scenarioOf } from '../../../sims/run/campaign/campaign.ts';
 import type { System } from '../../../sims/system.ts';
 import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';

@@ -11,7 +11,7 @@ import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts'
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { refuseIdle } from '../../../../runs/library/given.ts';
-import type { Failure } from '../../../../sims/run/failure.ts';
+import type { Failure } from '../../../../sims/run/failures/failure.ts';
 import { type Exploration, tunedExploration } from '../../explore/exploration.ts';
 import { BUDGETS } from '../../explore/nearest-violation.ts';
 import { type OpenedFailure, originOf, originOfWalk, playedAgain } from '../../explore/played-failure.ts';

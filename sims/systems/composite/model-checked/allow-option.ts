@@ -1,9 +1,9 @@
 /** `finality verify --allow`: reads and writes the mishaps that may happen in an exploration. */
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
-import { EXPLORED, MISHAPS } from '../../../composite/mishaps.ts';
+import { FAULTS, MODEL_CHECKED_FAULTS } from '../../../composite/faults.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
-type Row = (typeof EXPLORED)[number];
+type Row = (typeof MODEL_CHECKED_FAULTS)[number];
 
 export const MOST_ALLOWED = 15;
 const NOTHING = 'none';
@@ -15,7 +15,7 @@ const REPLIES: Readonly<Record<string, CompositeBounds['lostReplies']>> = {
 
 /** Stands in a list for what `finality verify` allows without `--allow`. */
 const USUAL = 'usual';
-const USUALLY = EXPLORED.flatMap(({ name, bound: { usual } }) =>
+const USUALLY = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { usual } }) =>
   usual === undefined ? [] : [`${name}=${usual}`],
 ).join();
 
@@ -27,7 +27,7 @@ export function allowedFrom(text: string): Parsed<Partial<CompositeBounds>> {
   let bounds: Partial<CompositeBounds> = {};
   for (const item of items.filter((each) => each !== USUAL)) {
     const [name = '', value, ...more] = item.split('=');
-    const row = EXPLORED.find((each) => each.name === name);
+    const row = MODEL_CHECKED_FAULTS.find((each) => each.name === name);
     if (row === undefined) return refused('', notExplored(name), `use ${namesOf()}, ${USUAL} or ${NOTHING}`);
     if (row.bound.limits in bounds) return refused('', `${name} is named twice`, 'leave one of them out');
     const bound = more.length > 0 ? undefined : boundFrom(row, value);
@@ -38,7 +38,7 @@ export function allowedFrom(text: string): Parsed<Partial<CompositeBounds>> {
 }
 
 function notExplored(name: string): string {
-  const row = MISHAPS.find((each) => each.name === name);
+  const row = FAULTS.find((each) => each.name === name);
   return row !== undefined && 'notExplored' in row
     ? `"${name}" is only for finality sim: in an exploration, ${row.notExplored}`
     : `there is no "${name}"`;
@@ -74,7 +74,7 @@ export function boundOptions(bounds: Partial<CompositeBounds>): string[] {
 
 /** The inverse of `allowedFrom`. */
 export function allowedText(bounds: Partial<CompositeBounds>): string {
-  const items = EXPLORED.flatMap(({ name, bound: { limits } }) => {
+  const items = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { limits } }) => {
     const value = bounds[limits];
     if (value === undefined || value === FAULT_FREE[limits]) return [];
     return [value === true || value === 1 ? name : `${name}=${String(value).replace('of ', '')}`];
@@ -84,9 +84,9 @@ export function allowedText(bounds: Partial<CompositeBounds>): string {
 
 /** The faults that these bounds allow at least once. */
 export const allowedNames = (bounds: CompositeBounds): readonly string[] =>
-  EXPLORED.filter(({ bound: { limits } }) => bounds[limits] !== FAULT_FREE[limits]).map(({ name }) => name);
+  MODEL_CHECKED_FAULTS.filter(({ bound: { limits } }) => bounds[limits] !== FAULT_FREE[limits]).map(({ name }) => name);
 
-const namesOf = (): string => EXPLORED.map(({ name }) => name).join(', ');
+const namesOf = (): string => MODEL_CHECKED_FAULTS.map(({ name }) => name).join(', ');
 
 export function formOf({ name, bound: { kind } }: Row): string {
   switch (kind) {
@@ -105,8 +105,8 @@ export function formOf({ name, bound: { kind } }: Row): string {
 
 /** The table for a help text. */
 export function allowanceLines(): readonly string[] {
-  const width = Math.max(...EXPLORED.map(({ name }) => name.length));
-  const rows = EXPLORED.map(({ name, about, bound: { kind, note } }) => {
+  const width = Math.max(...MODEL_CHECKED_FAULTS.map(({ name }) => name.length));
+  const rows = MODEL_CHECKED_FAULTS.map(({ name, about, bound: { kind, note } }) => {
     const form = { number: '=N', switch: '', replies: '=…' }[kind];
     return `  ${`${name}${form}`.padEnd(width + 2)}  ${about}${note === undefined ? '' : ` ${note}`}`;
   });

@@ -1,6 +1,6 @@
 /** What may go wrong in an exploration of a composite, and how often. */
 
-import { EXPLORED, type ExploredRow } from '../../../composite/mishaps.ts';
+import { MODEL_CHECKED_FAULTS, type ModelCheckedRow } from '../../../composite/faults.ts';
 import type { Assembly } from '../../../model-checker/assembly.ts';
 
 interface Limits {
@@ -13,7 +13,7 @@ interface Limits {
 }
 
 /** A limit for each mishap that an exploration knows. */
-type MishapLimits = { readonly [Row in ExploredRow as Row['bound']['limits']]: Limits[Row['bound']['kind']] };
+type MishapLimits = { readonly [Row in ModelCheckedRow as Row['bound']['limits']]: Limits[Row['bound']['kind']] };
 
 export interface CompositeBounds extends MishapLimits {
   /** How many steps an access to the log takes; see `Assembly.logAccess`. */
@@ -33,7 +33,9 @@ const NEVER: Limits = { number: 0, switch: false, replies: 'none' };
 export const FAULT_FREE: CompositeBounds = {
   logAccess: 'atomic',
   composites: 1,
-  ...(Object.fromEntries(EXPLORED.map(({ bound }) => [bound.limits, NEVER[bound.kind]])) as unknown as MishapLimits),
+  ...(Object.fromEntries(
+    MODEL_CHECKED_FAULTS.map(({ bound }) => [bound.limits, NEVER[bound.kind]]),
+  ) as unknown as MishapLimits),
   refusedWithoutValue: false,
 };
 

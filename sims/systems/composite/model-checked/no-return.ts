@@ -4,7 +4,7 @@ import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
 import { noReturnIn } from '../../../model-checker/no-return/point-of-no-return.ts';
-import type { NoReturn } from '../../../run/no-return.ts';
+import type { NoReturn } from '../../../run/timeline/no-return.ts';
 import { compositeContext } from './context.ts';
 import { asExploration } from './simulated-run.ts';
 

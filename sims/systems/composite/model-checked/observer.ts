@@ -8,8 +8,9 @@ import type { Property } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
-import { CAS_ABORT, CAS_COMMIT, CompiledDraft, READ } from '../../../composite/compiled-draft.ts';
+import { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import { EngineLetters, SECOND } from '../../../composite/engine-letters.ts';
+import { CAS_ABORT, CAS_COMMIT, READ } from '../../../composite/log-accesses.ts';
 import type { Heard, Observer, Said } from '../../../model-checker/observer.ts';
 
 /** TB needs a clock, and liveness depends on cycles, not on single steps. */

@@ -4,8 +4,9 @@
  */
 
 import type { Act } from '../../../composite/act.ts';
-import { type Faults, MAIN_SCENARIOS, type Scenario } from '../../../composite/scenario.ts';
-import { type Sample, sampling } from '../../../run/sample.ts';
+import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
+import type { Faults, Scenario } from '../../../composite/scenario.ts';
+import { type Sample, sampling } from '../../../run/campaign/sample.ts';
 import type { AnyScenario } from '../../../system.ts';
 import type { CompositeSystem } from '../system.ts';
 import type { CompositeBounds } from './bounds.ts';

@@ -1,11 +1,13 @@
 /** The faults of a proof. They are bounds in which every budget is 0 or 1, and 1 stands for any number. */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines } from '../../../../model/composite/machines.ts';
-import { EXPLORED } from '../../../composite/mishaps.ts';
+import { MODEL_CHECKED_FAULTS } from '../../../composite/faults.ts';
 import { allowedFrom, allowedText, boundFrom } from '../model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
 
-export const BUDGETS = EXPLORED.filter(({ bound }) => bound.kind === 'number').map(({ bound }) => bound.limits);
+export const BUDGETS = MODEL_CHECKED_FAULTS.filter(({ bound }) => bound.kind === 'number').map(
+  ({ bound }) => bound.limits,
+);
 
 /** The same faults, each with this budget. */
 export const eachUpTo = (bounds: CompositeBounds, most: number): CompositeBounds => ({
@@ -16,7 +18,7 @@ export const eachUpTo = (bounds: CompositeBounds, most: number): CompositeBounds
 /** A second coordinator squares the number of views, so it is no part of this. */
 const EVERY_FAULT: CompositeBounds = Object.assign(
   { ...FAULT_FREE },
-  ...EXPLORED.map((row) => boundFrom(row, undefined)),
+  ...MODEL_CHECKED_FAULTS.map((row) => boundFrom(row, undefined)),
   {
     secondCoordinator: false,
   },

@@ -1,13 +1,8 @@
 /** The simulator's scenarios, cut down to the faults of a proof. A violation in one of their runs refutes that proof. */
 
-import type { FaultKey } from '../../../composite/mishaps.ts';
-import {
-  FAULT_CLASSES,
-  type Faults,
-  MAIN_SCENARIOS,
-  type RefusalKind,
-  type Scenario,
-} from '../../../composite/scenario.ts';
+import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
+import type { FaultKey } from '../../../composite/faults.ts';
+import { FAULT_CLASSES, type Faults, type RefusalKind, type Scenario } from '../../../composite/scenario.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 
 const REFUSAL_KINDS: readonly RefusalKind[] = ['refusals', 'storeDown', 'atOnce'];

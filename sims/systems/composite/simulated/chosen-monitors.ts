@@ -2,9 +2,10 @@
  * Judges a finished run by some properties only. A test mostly asks about one, whose monitor has a handful of states, whereas the joint
  * table of all monitors keeps growing under fault plans.
  */
-import { CompiledMonitor } from '../../../../properties/compiled-monitor.ts';
-import { EFFECT, HEARD } from '../../../../properties/heard-words.ts';
-import { type Effect, JointMonitor } from '../../../../properties/joint-monitor.ts';
+import { CompiledMonitor } from '../../../../properties/compiled/compiled-monitor.ts';
+import type { Effect } from '../../../../properties/compiled/effects.ts';
+import { JointMonitor } from '../../../../properties/compiled/joint-monitor.ts';
+import { EFFECT, RECORD_SIZE } from '../../../../properties/compiled/observation-records.ts';
 import { judgementFor, type Property } from '../../../../properties/property.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Verdicts } from '../../../simulator/plan-language.ts';
@@ -30,13 +31,13 @@ export function verdictsOn(
   tuples: Int32Array,
 ): Verdicts {
   const judge = judgeOf(compiled, properties);
-  const count = heard.length / HEARD;
+  const count = heard.length / RECORD_SIZE;
   judge.trim();
   judge.hearAll(heard, count, tuples.fill(0), compiled.letters);
   const violatedAt: number[] = [];
   const isUnjudged: boolean[] = [];
   for (let seq = 0; seq < count; seq++) {
-    const effect = heard[HEARD * seq + EFFECT] as number;
+    const effect = heard[RECORD_SIZE * seq + EFFECT] as number;
     if (effect === 0) continue;
     const { violated, unjudged } = judge.effects[effect] as Effect;
     for (const place of violated) violatedAt[place] ??= seq;

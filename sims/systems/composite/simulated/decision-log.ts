@@ -3,7 +3,7 @@
  * request or the reply is lost, it hears "unknown", as after a timeout, and cannot tell which of the two has happened.
  */
 import { LOG_REPLIES } from '../../../../model/outputs.ts';
-import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/compiled-draft.ts';
+import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/log-accesses.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
 import { observe, observeAt } from './observations.ts';
 import type { Composite, Instance, LogCall, Process } from './parties.ts';

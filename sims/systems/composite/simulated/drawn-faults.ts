@@ -2,9 +2,9 @@
  * Answers a run's questions from a seed or a saved tape. A tape has one list of choices for each *site*. Seeds and saved failures depend
  * on the names of the sites, and on which choices are made in which order.
  */
-import type { Poke } from '../../../composite/mishaps.ts';
+import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import { FAULT_CLASSES } from '../../../composite/scenario.ts';
-import { type Choices, MENU } from '../../../run/choices.ts';
+import { type Choices, TOTAL_WEIGHT } from '../../../run/choices.ts';
 import { DrawnFaults } from '../../../simulator/faults.ts';
 import type { Link } from '../../../simulator/parties.ts';
 import { ROGUE_ACTS, ROGUE_MESSAGES } from '../plan-entries.ts';
@@ -113,7 +113,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
 
   private draw<Fault>(menu: Menu<Fault>, site: number): MenuItem<Fault> | undefined {
     if ((menu.classes & this.classesOn) === 0) return undefined;
-    return itemAt(menu, this.choices.pick(site, MENU), this.classesOn);
+    return itemAt(menu, this.choices.pick(site, TOTAL_WEIGHT), this.classesOn);
   }
 
   /** Counts the item's fault as injected, for the report of a campaign. */
@@ -124,13 +124,13 @@ export class DrawnCompositeFaults extends DrawnFaults {
 
   private drawDelay(site: number): number {
     const { delays } = this.run.timing;
-    return delays[this.choices.pick(site, MENU) % delays.length] as number;
+    return delays[this.choices.pick(site, TOTAL_WEIGHT) % delays.length] as number;
   }
 }
 
 function drawOutsideFault(
   run: Run,
-  faultClass: Poke,
+  faultClass: OutsideFaultClass,
   composite: Composite,
   pick: (count: number) => number,
 ): OutsideFault {

@@ -1,5 +1,5 @@
 /** Where a run of a composite asks for faults, besides the world's messages and steps, and what the answers may be. */
-import type { Poke } from '../../../composite/mishaps.ts';
+import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import type { AT_LOG_CALL, AT_SINK, TimedFault } from '../plan-entries.ts';
 
 export const POINT = {
@@ -11,8 +11,8 @@ export const POINT = {
   /** A coordinator begins a composite, and one of the two is not the first. */
   laterStart: 'later start',
   /** A fault from outside takes two questions: how long until the next one of its class, and then what it is. */
-  waitFor: (faultClass: Poke): string => `wait for ${faultClass}`,
-  outside: (faultClass: Poke): string => `outside ${faultClass}`,
+  waitFor: (faultClass: OutsideFaultClass): string => `wait for ${faultClass}`,
+  outside: (faultClass: OutsideFaultClass): string => `outside ${faultClass}`,
 } as const;
 
 export type LogFault = Readonly<

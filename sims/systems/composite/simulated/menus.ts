@@ -2,9 +2,9 @@
  * The fault that each choice of a seed or a tape stands for. A *menu* has 64 places. Place 0 and most others are empty, and the faults are
  * at the top, so that a smaller choice is a milder one. Saved tapes depend on every place, so a new class of faults goes last in its list.
  */
-import type { FaultKey, Poke } from '../../../composite/mishaps.ts';
+import type { FaultKey, OutsideFaultClass } from '../../../composite/faults.ts';
 import { FAULT_CLASSES, type RefusalKind, type Scenario } from '../../../composite/scenario.ts';
-import { MENU } from '../../../run/choices.ts';
+import { TOTAL_WEIGHT } from '../../../run/choices.ts';
 import type { Crash, Delay, NetworkFault } from '../../../simulator/faults.ts';
 import type { ClockSkew, LogFault, PrepareFault } from './fault-points.ts';
 import type { Timing } from './timing.ts';
@@ -30,7 +30,7 @@ export interface Menus {
   readonly childCrash: Menu<Crash>;
   readonly prepare: Menu<PrepareFault>;
   readonly timer: Menu<ClockSkew>;
-  waitFor(faultClass: Poke): Menu<Delay>;
+  waitFor(faultClass: OutsideFaultClass): Menu<Delay>;
 }
 
 const REFUSALS: Readonly<Record<RefusalKind, PrepareFault>> = {
@@ -94,5 +94,5 @@ function menuOf<Fault>(scenario: Scenario, byClass: Partial<Record<FaultKey, rea
       classes |= 1 << faultClass;
     }
   }
-  return { items: Array.from({ length: MENU }, (_, choice) => fromTop[MENU - 1 - choice]), classes };
+  return { items: Array.from({ length: TOTAL_WEIGHT }, (_, choice) => fromTop[TOTAL_WEIGHT - 1 - choice]), classes };
 }

@@ -2,7 +2,7 @@
  * Faults that happen at some moment, whatever the parties are doing: revocations, operators, attackers, and faults of the log's storage.
  * A correct machine ignores or survives them.
  */
-import { POKE_WORDS } from '../../../composite/mishaps.ts';
+import { OUTSIDE_FAULT_STIMULI } from '../../../composite/faults.ts';
 import { FAULT_CLASSES } from '../../../composite/scenario.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
 import { NO_CAUSE } from '../../../simulator/world.ts';
@@ -22,7 +22,7 @@ export function scheduleOutsideFault({ world, timing }: Run, source: OutsideSour
 
 export function injectOutsideFault(run: Run, source: OutsideSource): void {
   run.world.steps++;
-  run.narrate?.(POKE_WORDS[source.faultClass]);
+  run.narrate?.(OUTSIDE_FAULT_STIMULI[source.faultClass]);
   const due = run.world.faultAt(source.point);
   if (due !== undefined && carryOut(run, due)) run.listeners.counters.strike(FAULT_CLASSES.indexOf(source.faultClass));
   scheduleOutsideFault(run, source);

@@ -1,7 +1,7 @@
 /** A fault plan for a composite: its settings choose the simulator, and each of its faults waits at one point. */
 import type { Act } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import type { Poke } from '../../../composite/mishaps.ts';
+import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import { NO_FAULTS, type Scenario } from '../../../composite/scenario.ts';
 import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
@@ -102,7 +102,7 @@ function addLaterStarts(faults: PlannedFaults, settings: readonly CompositeSetti
 
 /** Two faults of one class at the same moment come 1 ms apart. One at a child that this run does not have is left out. */
 function addOutsideFaults(faults: PlannedFaults, { children }: Act, entries: readonly TimedFault[]): void {
-  const latestByClass = new Map<Poke, { readonly nth: number; readonly atMs: number }>();
+  const latestByClass = new Map<OutsideFaultClass, { readonly nth: number; readonly atMs: number }>();
   for (const entry of entries.toSorted((one, other) => one.atMs - other.atMs)) {
     if ('child' in entry && !children.some(({ child }) => child === entry.child)) continue;
     const faultClass = CLASS_OF[entry.fault];
@@ -115,7 +115,7 @@ function addOutsideFaults(faults: PlannedFaults, { children }: Act, entries: rea
   }
 }
 
-const CLASS_OF: Readonly<Record<TimedFault['fault'], Poke>> = {
+const CLASS_OF: Readonly<Record<TimedFault['fault'], OutsideFaultClass>> = {
   'undo with a used handle': 'attack',
   'effect changed': 'attack',
   'composite handle revoked': 'revocation',

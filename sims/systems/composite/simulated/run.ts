@@ -7,7 +7,7 @@ import { addresseesOf, type Group } from '../../../../model/outputs.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import { type EngineLetters, engineLettersOf, SECOND, SIDE, type Side } from '../../../composite/engine-letters.ts';
-import { POKE_WORDS, type Poke } from '../../../composite/mishaps.ts';
+import { OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../composite/faults.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
 import { type Delay, type FaultPoint, type Faults, messageOn } from '../../../simulator/faults.ts';
 import { type Protocol, World } from '../../../simulator/world.ts';
@@ -22,7 +22,7 @@ import { type Timing, timingOf } from './timing.ts';
 
 /** One class of faults from outside, such as revocations. */
 export interface OutsideSource {
-  readonly faultClass: Poke;
+  readonly faultClass: OutsideFaultClass;
   readonly waitPoint: FaultPoint<Delay>;
   readonly point: FaultPoint<OutsideFault>;
 }
@@ -122,7 +122,7 @@ export class Run {
     this.coordinators = [this.coordinator, this.secondCoordinator].slice(0, scenario.coordinators);
     this.composites = Array.from({ length: scenario.composites }, (_, index) => this.addComposite(index));
     this.laterStartPoint = this.world.point(POINT.laterStart);
-    this.outsideSources = (Object.keys(POKE_WORDS) as Poke[]).map((faultClass) => ({
+    this.outsideSources = (Object.keys(OUTSIDE_FAULT_STIMULI) as OutsideFaultClass[]).map((faultClass) => ({
       faultClass,
       waitPoint: this.world.point(POINT.waitFor(faultClass)),
       point: this.world.point(POINT.outside(faultClass)),

@@ -7,7 +7,7 @@ import { type Act, misfitOf } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
 import type { Choices } from '../../../run/choices.ts';
-import type { Standing } from '../../../run/standing.ts';
+import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { Faults } from '../../../simulator/faults.ts';
 import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
@@ -230,10 +230,10 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     return this.adapter;
   }
 
-  standing(index: number): readonly Standing[] {
+  standing(index: number): readonly PartyState[] {
     const run = this.current;
     const composite = run.composites[index] as Composite;
-    const standingOf = (party: Process): Standing => {
+    const standingOf = (party: Process): PartyState => {
       const { machine, state } = composite.at(party);
       return { party: party.name, table: this.compiled[machine], state };
     };

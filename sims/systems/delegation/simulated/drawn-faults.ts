@@ -2,8 +2,8 @@
  * Answers the questions of a run of tasks from a seed or a saved tape. A tape has one list of choices for each *site*. Seeds and saved
  * failures depend on the names of the sites, and on which choices are made in which order.
  */
-import { type Choices, MENU } from '../../../run/choices.ts';
-import { drawDuration } from '../../../run/timers.ts';
+import { type Choices, TOTAL_WEIGHT } from '../../../run/choices.ts';
+import { drawDuration } from '../../../run/clock/timers.ts';
 import { DrawnFaults, type FaultPoint, type NetworkFault } from '../../../simulator/faults.ts';
 import type { Simulation } from '../../../system.ts';
 import type { Departure } from '../plan-entries.ts';
@@ -144,7 +144,9 @@ export class DrawnTaskFaults extends DrawnFaults {
 
   /** A fault has the highest choices, so that a smaller choice is a milder one. */
   private isDrawn(faultClass: FaultClass, site: number): boolean {
-    return this.isOn(faultClass) && this.choices.pick(site, MENU) >= MENU - this.scenario.faults[faultClass];
+    return (
+      this.isOn(faultClass) && this.choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - this.scenario.faults[faultClass]
+    );
   }
 
   /** Draws a fault that takes effect at once, and counts it for the report of a campaign. */

@@ -8,10 +8,10 @@ import { type EventObject, eventKey } from '../../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { Output } from '../../../../model/outputs.ts';
 import type { Choices } from '../../../run/choices.ts';
-import { Listener } from '../../../run/listener.ts';
+import { USUAL_DURATION } from '../../../run/clock/timers.ts';
+import { OnlineMonitors } from '../../../run/observations/online-monitors.ts';
 import { violationsOf } from '../../../run/run.ts';
-import type { Standing } from '../../../run/standing.ts';
-import { USUAL_DURATION } from '../../../run/timers.ts';
+import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { FaultPoint, Faults } from '../../../simulator/faults.ts';
 import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
@@ -39,7 +39,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   readonly planned: readonly Planned[];
   readonly departurePoint: FaultPoint<Departure>;
   readonly sites: readonly string[];
-  readonly listener: Listener;
+  readonly listener: OnlineMonitors;
   readonly violatedAt: ArrayLike<number>;
   recorder: Simulation['recorder'];
   narrator: Simulation['narrator'];
@@ -78,7 +78,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       (_, index) => new Task(index, this.world, this.parties, compiled, this.planned),
     );
     this.departurePoint = this.world.point(POINT.departure);
-    this.listener = new Listener(compiled.judge, compiled.letters, scenario.tasks);
+    this.listener = new OnlineMonitors(compiled.judge, compiled.letters, scenario.tasks);
     this.violatedAt = this.listener.violatedAt;
     this.counters = new Counters(compiled.judge.monitors.length);
     this.drawnFaults = new DrawnTaskFaults(this);
@@ -126,7 +126,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     };
   }
 
-  standing(task: number): readonly Standing[] {
+  standing(task: number): readonly PartyState[] {
     return (this.tasks[task] as Task).machines.map(({ party, table, state }) => ({ party: party.name, table, state }));
   }
 
@@ -210,7 +210,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
    */
   goesOnAtStandstill(): boolean {
     if (!this.isOrganizationGone) return false;
-    const verdicts = this.listener.effectsOf(this.letterOfEnd(true));
+    const verdicts = this.listener.effectsIfObserved(this.letterOfEnd(true));
     const isViolated = verdicts.some(({ violated }) => violated.length > 0);
     const isDecided = verdicts.every(({ unjudged }) => unjudged.length === 0);
     if (isViolated || isDecided) return false;
@@ -317,7 +317,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   // ---- observations -------------------------------------------------------------------------------------------------
 
   private observe(letter: number, task: Task): void {
-    this.listener.hears(letter, task.index, -1, this.world.now, this.world.cause);
+    this.listener.observe(letter, task.index, -1, this.world.now, this.world.cause);
     this.world.countObservation();
   }
 

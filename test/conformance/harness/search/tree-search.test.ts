@@ -11,7 +11,7 @@ import {
   type TreeOptions,
   type TreeResult,
 } from '../../../../conformance/harness/search/tree-search.ts';
-import type { Journal } from '../../../../sims/run/journal.ts';
+import type { Journal } from '../../../../sims/run/campaign/journal.ts';
 import { seedOr } from '../../../search.ts';
 
 const MENU: readonly FaultName[] = ['reply-lost', 'request-lost', 'refused', 'kill-after'];

@@ -8,7 +8,7 @@ import { prunedSingles } from '../../../../extras/effects/search/pruning.ts';
 import { type Run, runSchema } from '../../../../extras/effects/search/run.ts';
 import type { EffectsOptions, EffectsTested } from '../../../../runs/extras/effects.ts';
 import { EFFECTS } from '../../../../runs/roles.ts';
-import type { Journal } from '../../../../sims/run/journal.ts';
+import type { Journal } from '../../../../sims/run/campaign/journal.ts';
 import { failedIn, flat, tester } from '../tested.ts';
 import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin, withPorts } from './batches.ts';
 import { type Caught, caughtBy, savedFailureOf } from './caught-by.ts';

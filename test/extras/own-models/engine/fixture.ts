@@ -8,7 +8,7 @@ import type { SystemDefinition } from '../../../../model/system/definition.ts';
 import { messages } from '../../../../model/system/messages.ts';
 import type { World } from '../../../../model/system/model.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
-import { Campaign } from '../../../../sims/run/campaign.ts';
+import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 
 export function systemOf(definition: object): OpenSystem {
   const read = readSystem(definition);

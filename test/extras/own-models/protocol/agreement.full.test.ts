@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { OPEN_SCENARIOS, type OpenScenario } from '../../../../extras/own-models/engine/scenario.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
-import { Campaign } from '../../../../sims/run/campaign.ts';
+import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { sizeOf } from '../../../search.ts';
 import { finished } from '../../../sims/systems/delegation/fixture.ts';
 import { smallProtocols } from './arbitrary.ts';

@@ -15,10 +15,11 @@ import { checksOf } from '../../../../reports/index.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
-import { Campaign, scenarioOf } from '../../../../sims/run/campaign.ts';
-import { judgeReplay, recordedSteps } from '../../../../sims/run/failure.ts';
-import { runTape } from '../../../../sims/run/run.ts';
-import { searchCampaign } from '../../../../sims/run/search.ts';
+import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
+import { searchCampaign } from '../../../../sims/run/campaign/search-campaign.ts';
+import { recordedSteps } from '../../../../sims/run/failures/failure.ts';
+import { checkReplay } from '../../../../sims/run/failures/replay.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
 import type { System } from '../../../../sims/system.ts';
 import { HASTY, systemOf } from './fixture.ts';
 
@@ -83,7 +84,7 @@ describe('sim finds', () => {
     const failing = failingOf(definition);
     expect(failing).not.toEqual([]);
     for (const { run, tape } of failing) {
-      const { trace, violations } = runTape(systemOf(definition), PLAN.act, scenarioOf(PLAN, run), tape);
+      const { trace, violations } = runWithChoices(systemOf(definition), PLAN.act, scenarioOf(PLAN, run), tape);
       expect(trace[violations[0]?.at ?? 0]?.at).toBeGreaterThanOrEqual(905_000);
     }
   });
@@ -126,8 +127,8 @@ test('a failure that release 9d641e7 stored replays step by step', () => {
   const read = readAnyFailure(stored, () => parsed(systemOf(HASTY) as unknown as System));
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const { failure, system } = read.value;
-  const run = runTape(system, failure.act, failure.scenario, failure.tape);
-  const replayed = judgeReplay(failure, system, run);
+  const run = runWithChoices(system, failure.act, failure.scenario, failure.tape);
+  const replayed = checkReplay(failure, system, run);
   if (replayed.verdict !== 'STILL FAILS') throw new Error(replayed.verdict);
   expect(recordedSteps(run, replayed.violation.at)).toEqual(failure.recorded);
 });

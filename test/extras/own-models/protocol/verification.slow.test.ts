@@ -15,10 +15,12 @@ import { type Parsed, parsed } from '../../../../model/input.ts';
 import { codeFromFile } from '../../../../runs/extras/own-models/own-file.ts';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
-import { Campaign } from '../../../../sims/run/campaign.ts';
-import { judgeReplay } from '../../../../sims/run/failure.ts';
-import { runTape } from '../../../../sims/run/run.ts';
-import { failingOf, runsUntil, shortestOf } from '../../../../sims/run/search.ts';
+import { failingRunsOf } from '../../../../sims/run/campaign/block-result.ts';
+import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
+import { runUntilViolated } from '../../../../sims/run/campaign/run-blocks.ts';
+import { checkReplay } from '../../../../sims/run/failures/replay.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
+import { shortestFailureOf } from '../../../../sims/run/shrinking/shortest-failures.ts';
 import type { System } from '../../../../sims/system.ts';
 import { finished } from '../../../sims/systems/delegation/fixture.ts';
 import { HASTY, systemOf, TWO_PHASE_COMMIT } from './fixture.ts';
@@ -142,14 +144,15 @@ describe('seeded runs', () => {
 
   it('find what every schedule finds, shorten it to as many steps, and play it again from its failure file', async () => {
     const system = systemOf(HASTY);
-    const seen = await runsUntil(inThisThread(), system, plan, ['PROMISE'], 600);
-    const found = await shortestOf(inThisThread(), system, plan, failingOf(seen, 'PROMISE'));
+    const seen = await runUntilViolated(inThisThread(), system, plan, ['PROMISE'], 600);
+    const found = await shortestFailureOf(inThisThread(), system, plan, failingRunsOf(seen, 'PROMISE'));
     expect(found?.summary.steps).toBe(3);
     const named = () => parsed(system as unknown as System);
     const read = readAnyFailure(JSON.parse(JSON.stringify(found?.failure)), named);
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
     const { act, scenario, tape } = read.value.failure;
-    const played = (each: System) => judgeReplay(read.value.failure, each, runTape(each, act, scenario, tape)).verdict;
+    const played = (each: System) =>
+      checkReplay(read.value.failure, each, runWithChoices(each, act, scenario, tape)).verdict;
     expect(played(system as unknown as System)).toBe('STILL FAILS');
     expect(played(systemOf(TWO_PHASE_COMMIT) as unknown as System)).toBe('FIXED');
     const others = { ...HASTY, properties: HASTY.properties.filter(({ id }) => id !== 'PROMISE') };

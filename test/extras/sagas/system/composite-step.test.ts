@@ -8,7 +8,7 @@ import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { BUILT } from '../../../../model/composite/machines.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { Output } from '../../../../model/outputs.ts';
-import { runTape } from '../../../../sims/run/run.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
 import { planOf, sagaDraft } from './fixture.ts';
 
 /** By receipt: what the stand-in shows after a call, and without any request to undo it. */
@@ -60,7 +60,7 @@ test('each receipt of the coordinator is an outcome of the stand-in', () => {
 });
 
 const traceOf = (tape: Record<string, number[]>) =>
-  runTape(new SagaSystem(DRAFT), PLAN, SAGA_SCENARIOS[0] as never, tape).trace;
+  runWithChoices(new SagaSystem(DRAFT), PLAN, SAGA_SCENARIOS[0] as never, tape).trace;
 
 test('a saga whose composite compensates by itself ends as compensated, with one reversal', () => {
   const trace = traceOf({ 'to pay': [63], 'further fates': [2] });

@@ -9,7 +9,8 @@ import { SAGA_SCENARIOS } from '../../../../extras/sagas/system/scenario.ts';
 import { SagaSystem } from '../../../../extras/sagas/system/system.ts';
 import { readWorkflowDocument } from '../../../../model/saga/workflow-document.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
-import { Campaign, type FailingRun, scenarioOf } from '../../../../sims/run/campaign.ts';
+import type { FailingRun } from '../../../../sims/run/campaign/block-result.ts';
+import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
 
 const FOLDER = new URL('../../../../examples/workflows/', import.meta.url);
 

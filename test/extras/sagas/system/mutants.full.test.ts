@@ -4,8 +4,8 @@ import { describe, expect, it, test } from 'vitest';
 import { SAGA_FAMILY } from '../../../../extras/sagas/model/draft.ts';
 import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../extras/sagas/model/mutations.ts';
 import { SagaSystem } from '../../../../extras/sagas/system/system.ts';
-import { runTape } from '../../../../sims/run/run.ts';
-import { shrink } from '../../../../sims/run/shrink.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
+import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import { planOf, ran, sagaDraft } from './fixture.ts';
 
 const EXAMPLES: readonly WorkflowExample[] = ['order-payment-shipment', 'access-revocation', 'procurement'];
@@ -45,7 +45,7 @@ describe.each(SAGA_MUTATIONS)('$id: $title', ({ id, example = 'order-payment-shi
     const shortest = shrink(system, { act: plan, scenario: found.scenario, tape: found.tape }, first, true);
     if (shortest === undefined) throw new Error('the same run no longer violates it');
     const { scenario, tape, act } = shortest.run;
-    const right = runTape(new SagaSystem(SAGA_FAMILY.withoutMutation(draft)), act, scenario, tape);
+    const right = runWithChoices(new SagaSystem(SAGA_FAMILY.withoutMutation(draft)), act, scenario, tape);
     expect(right.violations.map(({ property }) => property)).toEqual([]);
   });
 });

@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest';
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, actSchema } from '../../../../sims/composite/act.ts';
-import { MAIN_SCENARIOS } from '../../../../sims/composite/scenario.ts';
-import { Campaign } from '../../../../sims/run/campaign.ts';
-import type { Tape } from '../../../../sims/run/choices.ts';
-import { runTape } from '../../../../sims/run/run.ts';
+import { MAIN_SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
+import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
+import type { ChoiceSequence } from '../../../../sims/run/choices.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
 import { canComeUp, isRequired } from '../../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 import { sampleOf } from '../../../search.ts';
@@ -45,8 +45,8 @@ const ACTS: readonly (readonly [string, Act])[] = [
 ];
 const BOTH = [WITH_LOG, WITHOUT_LOG].flatMap((draft) => ACTS.map(([name, act]) => [draft, name, act] as const));
 
-const traceOf = (draft: string, act: Act, scenario: string, tape: Tape = {}): readonly Observation[] =>
-  runTape(composite(draft), act, scenarioNamed(scenario), tape).trace;
+const traceOf = (draft: string, act: Act, scenario: string, tape: ChoiceSequence = {}): readonly Observation[] =>
+  runWithChoices(composite(draft), act, scenarioNamed(scenario), tape).trace;
 const receiptsIn = (trace: readonly Observation[]) =>
   trace.flatMap((each) => (each.type === 'receipt' ? [each.state] : []));
 const postsIn = (trace: readonly Observation[]) =>

@@ -1,15 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { SIMULATED } from '../../../../sims/composite/mishaps.ts';
-import {
-  FAULT_CLASSES,
-  faultsFrom,
-  MAIN_SCENARIOS,
-  readScenario,
-  SCENARIOS,
-  type Scenario,
-  scenario,
-} from '../../../../sims/composite/scenario.ts';
-import { MENU } from '../../../../sims/run/choices.ts';
+import { MAIN_SCENARIOS, SCENARIOS, scenario } from '../../../../sims/composite/built-in-scenarios.ts';
+import { SIMULATED_FAULTS } from '../../../../sims/composite/faults.ts';
+import { faultsFrom } from '../../../../sims/composite/faults-option.ts';
+import { FAULT_CLASSES, readScenario, type Scenario } from '../../../../sims/composite/scenario.ts';
+import { TOTAL_WEIGHT } from '../../../../sims/run/choices.ts';
 import { scenarioNamed } from '../../fixture.ts';
 
 const BASE = scenarioNamed('everything');
@@ -67,7 +61,7 @@ describe('a scenario from outside', () => {
     const problem = problemOf({ ...BASE, faults: { ...BASE.faults, ...faults } });
     expect([problem?.pointer, problem?.reason]).toEqual([
       '/faults',
-      expect.stringMatching(new RegExp(`^${names} add up to (6[4-9]|7\\d) of ${MENU}$`)),
+      expect.stringMatching(new RegExp(`^${names} add up to (6[4-9]|7\\d) of ${TOTAL_WEIGHT}$`)),
     ]);
   });
 
@@ -94,13 +88,16 @@ describe('--faults', () => {
     },
   );
 
-  test.each(SIMULATED.map(({ name, key }) => [name, key] as const))('takes %s, which then happens', (name, key) => {
-    const read = faultsFrom(name);
-    expect(read.ok && read.value[0]?.faults[key]).toBeGreaterThan(0);
-  });
+  test.each(SIMULATED_FAULTS.map(({ name, key }) => [name, key] as const))(
+    'takes %s, which then happens',
+    (name, key) => {
+      const read = faultsFrom(name);
+      expect(read.ok && read.value[0]?.faults[key]).toBeGreaterThan(0);
+    },
+  );
 
   test('what it makes of faults is a scenario that reads back', () => {
-    const read = faultsFrom(SIMULATED.map(({ name }) => name).join(','));
+    const read = faultsFrom(SIMULATED_FAULTS.map(({ name }) => name).join(','));
     const [made] = read.ok ? read.value : [];
     expect(readScenario(JSON.parse(JSON.stringify(made)))).toEqual({ ok: true, value: made });
   });
@@ -108,7 +105,7 @@ describe('--faults', () => {
   test('refuses what is neither, and lists what there is', () => {
     const { reason, remedy } = refusalOf('loss,meteor');
     expect(reason).toContain('"meteor"');
-    for (const { name } of SIMULATED) expect(remedy).toContain(name);
+    for (const { name } of SIMULATED_FAULTS) expect(remedy).toContain(name);
   });
 
   test.each([

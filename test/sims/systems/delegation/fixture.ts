@@ -5,7 +5,8 @@ import { type DelegationDraft, GATE_FAMILY } from '../../../../model/delegation/
 import type { Example } from '../../../../model/delegation/mutations.ts';
 import { readTaskDocument } from '../../../../model/delegation/task-document.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
-import { Campaign, type FailingRun, scenarioOf } from '../../../../sims/run/campaign.ts';
+import type { FailingRun } from '../../../../sims/run/campaign/block-result.ts';
+import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
 import { type Delegation, delegationOf } from '../../../../sims/systems/delegation/delegation.ts';
 import { DELEGATION_SCENARIOS, type DelegationScenario } from '../../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';

@@ -6,8 +6,8 @@ import { DELEGATION_MUTATIONS, type Example } from '../../../../model/delegation
 import { eventWords } from '../../../../properties/event-words.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
-import { type Run, runTape } from '../../../../sims/run/run.ts';
-import { shrink } from '../../../../sims/run/shrink.ts';
+import { type Run, runWithChoices } from '../../../../sims/run/run.ts';
+import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import { CompiledDelegation } from '../../../../sims/systems/delegation/compiled-delegation.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
 import { DELEGATION_FIELD_CASES } from '../../../runs/authors/delegation-field-cases.ts';
@@ -40,7 +40,7 @@ function besideTwin({ violated, system, delegation }: Seen, property: PropertyId
   const shortest = shrink(system, { act: delegation, scenario: found.scenario, tape: found.tape }, property, true);
   if (shortest === undefined) throw new Error('the same run no longer violates it');
   const { run: wrong } = shortest;
-  const right = runTape(new DelegationSystem(twin), delegation, wrong.scenario, wrong.tape);
+  const right = runWithChoices(new DelegationSystem(twin), delegation, wrong.scenario, wrong.tape);
   return { wrong, right };
 }
 

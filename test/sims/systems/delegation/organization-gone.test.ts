@@ -1,6 +1,6 @@
 /** An organization that is gone returns once the run stands still, so that closure is judged, and its return hides nothing. */
 import { expect, test } from 'vitest';
-import { Campaign } from '../../../../sims/run/campaign.ts';
+import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { DELEGATION_SCENARIOS } from '../../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
 import { delegationDraft, PURCHASE } from './fixture.ts';

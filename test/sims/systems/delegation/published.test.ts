@@ -6,8 +6,8 @@ import { CompositeJudge } from '../../../../properties/judge.ts';
 import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
-import { runTape } from '../../../../sims/run/run.ts';
-import { traceLines } from '../../../../sims/run/trace-lines.ts';
+import { traceLines } from '../../../../sims/run/observations/trace-lines.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
 import { DELEGATION_SCENARIOS, type DelegationScenario } from '../../../../sims/systems/delegation/scenario.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
 import { delegationDraft, PURCHASE, ran } from './fixture.ts';
@@ -36,7 +36,7 @@ describe('runs of delegated tasks', () => {
     const choices = new SeededChoices(`bytes/${run}`);
     const simulator = system.simulation(PURCHASE, scenario);
     simulator.run(choices);
-    return { simulator, played: runTape(system, PURCHASE, scenario, choices.tape(simulator.sites)) };
+    return { simulator, played: runWithChoices(system, PURCHASE, scenario, choices.tape(simulator.sites)) };
   });
 
   it('have the same bytes everywhere', () => {

@@ -8,7 +8,7 @@ import { Space } from '../../../../../extras/own-models/engine/space.ts';
 import { Walk } from '../../../../../extras/own-models/engine/walk.ts';
 import type { Model, PartyEvent, Reaction } from '../../../../../model/system/model.ts';
 import { finished } from '../../../../../sims/model-checker/slices.ts';
-import { Campaign } from '../../../../../sims/run/campaign.ts';
+import { Campaign } from '../../../../../sims/run/campaign/campaign.ts';
 import { seedOr, sizeOf } from '../../../../search.ts';
 import { systemOf, UNLIMITED } from '../fixture.ts';
 import { definitionOf, drawnSystems, REFUSALS } from './drawn-systems.ts';

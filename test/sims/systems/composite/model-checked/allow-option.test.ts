@@ -1,6 +1,6 @@
 /** `--allow`: one table holds names, limits and the default. */
 import { describe, expect, it } from 'vitest';
-import { EXPLORED } from '../../../../../sims/composite/mishaps.ts';
+import { MODEL_CHECKED_FAULTS } from '../../../../../sims/composite/faults.ts';
 import {
   allowanceLines,
   allowedFrom,
@@ -35,13 +35,13 @@ describe('--allow', () => {
     expect(boundsOf('coordinator-crash=0,usual,stop')).toEqual({ ...usual, coordinatorCrashes: 0, stops: 1 });
   });
 
-  it.each(EXPLORED.map(({ name }) => name))('reads what it writes of %s', (name) => {
+  it.each(MODEL_CHECKED_FAULTS.map(({ name }) => name))('reads what it writes of %s', (name) => {
     expect(boundsOf(allowedText(boundsOf(name)))).toEqual(boundsOf(name));
     expect(allowanceLines().some((line) => line.trim().startsWith(name))).toBe(true);
   });
 
   it('names everything that there is if a name is wrong', () => {
-    for (const { name } of EXPLORED) expect(refusalOf('meteor=1')).toContain(name);
+    for (const { name } of MODEL_CHECKED_FAULTS) expect(refusalOf('meteor=1')).toContain(name);
   });
 
   it.each([

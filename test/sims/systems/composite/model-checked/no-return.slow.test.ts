@@ -2,10 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../../../model/observation.ts';
 import type { PropertyId } from '../../../../../properties/property.ts';
-import { MAIN_SCENARIOS, type Scenario } from '../../../../../sims/composite/scenario.ts';
-import { Campaign, scenarioOf } from '../../../../../sims/run/campaign.ts';
-import { runTimeline } from '../../../../../sims/run/run-timeline.ts';
-import { shrink } from '../../../../../sims/run/shrink.ts';
+import { MAIN_SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
+import type { Scenario } from '../../../../../sims/composite/scenario.ts';
+import { Campaign, scenarioOf } from '../../../../../sims/run/campaign/campaign.ts';
+import { shrink } from '../../../../../sims/run/shrinking/shrink.ts';
+import { runTimeline } from '../../../../../sims/run/timeline/run-timeline.ts';
 import { strictAct } from '../../../act-fixture.ts';
 import { composite } from '../../../fixture.ts';
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../../../sims/composite/engine-letters.ts';
 import type { Faults, Scenario } from '../../../../../sims/composite/scenario.ts';
-import { MENU, type Tape, TapeChoices } from '../../../../../sims/run/choices.ts';
-import { type Run, runTape } from '../../../../../sims/run/run.ts';
+import { type ChoiceSequence, ReplayedChoices, TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
+import { type Run, runWithChoices } from '../../../../../sims/run/run.ts';
 import { timingOf } from '../../../../../sims/systems/composite/simulated/timing.ts';
 import { stateName } from '../../../../model/walk.ts';
 import { ACT, composite, scenarioNamed } from '../../../fixture.ts';
@@ -13,20 +13,20 @@ const TIMING = timingOf(ACT, CALM);
 const SWEEPER = 'reference+abort_writers=and_sweeper';
 
 /** In a scenario with one fault of weight 1, this choice is that fault. */
-const STRIKES = MENU - 1;
+const STRIKES = TOTAL_WEIGHT - 1;
 const withFault = (fault: keyof Faults, more: Partial<Scenario> = {}): Scenario => ({
   ...CALM,
   faults: { ...CALM.faults, [fault]: 1 },
   ...more,
 });
 
-const runOf = (scenario: Scenario, tape: Tape = {}, draft = 'reference') =>
-  runTape(composite(draft), ACT, scenario, tape);
+const runOf = (scenario: Scenario, tape: ChoiceSequence = {}, draft = 'reference') =>
+  runWithChoices(composite(draft), ACT, scenario, tape);
 
 /** A run that nobody records or narrates. */
-function unrecorded(scenario: Scenario, tape: Tape = {}, draft = 'reference') {
+function unrecorded(scenario: Scenario, tape: ChoiceSequence = {}, draft = 'reference') {
   const simulator = composite(draft).simulation(ACT, scenario);
-  const choices = new TapeChoices(tape, simulator.sites);
+  const choices = new ReplayedChoices(tape, simulator.sites);
   return { simulator, choices, outcome: simulator.run(choices) };
 }
 
@@ -37,8 +37,8 @@ const stimuliOf = (run: Run, start: string) => stepsOf(run, start).map(({ stimul
 const endOf = ({ trace }: Run): number => trace.at(-1)?.at ?? Number.NaN;
 
 const CHILDREN = ['pay', 'book', 'notify'];
-const FIRST_PREPARE_IS_LOST: Tape = { 'message coordinator>book': [STRIKES] };
-const COORDINATOR_CRASHES: Tape = { 'crash coordinator': [STRIKES] };
+const FIRST_PREPARE_IS_LOST: ChoiceSequence = { 'message coordinator>book': [STRIKES] };
+const COORDINATOR_CRASHES: ChoiceSequence = { 'crash coordinator': [STRIKES] };
 
 test('An act that does not fit the draft is refused, with the place and the reason.', () => {
   expect(() => composite().simulation({ ...ACT, joinRule: 'QUORUM(2)' }, CALM)).toThrow(

@@ -1,8 +1,9 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { type FaultKey, POKE_WORDS, type Poke } from '../../../../../sims/composite/mishaps.ts';
-import { FAULT_CLASSES, SCENARIOS, type Scenario } from '../../../../../sims/composite/scenario.ts';
-import { MENU } from '../../../../../sims/run/choices.ts';
+import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
+import { type FaultKey, OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../../../sims/composite/faults.ts';
+import { FAULT_CLASSES, type Scenario } from '../../../../../sims/composite/scenario.ts';
+import { TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
 import { itemAt, type Menu, menusOf } from '../../../../../sims/systems/composite/simulated/menus.ts';
 import { timingOf } from '../../../../../sims/systems/composite/simulated/timing.ts';
 import { ACT, scenarioNamed } from '../../../fixture.ts';
@@ -16,7 +17,7 @@ const menusIn = (scenario: Scenario) => menusOf(scenario, timingOf(ACT, scenario
 const only = (faultClass: FaultKey) => 1 << FAULT_CLASSES.indexOf(faultClass);
 /** What the places of a menu mean where only these classes are on. */
 const placesOf = (menu: Menu<object>, on: number) =>
-  Array.from({ length: MENU }, (_, place) => itemAt(menu, place, on)?.fault);
+  Array.from({ length: TOTAL_WEIGHT }, (_, place) => itemAt(menu, place, on)?.fault);
 const faultsOf = (menu: Menu<object>, on: number) => placesOf(menu, on).filter((fault) => fault !== undefined);
 const anyMenu = fc
   .tuple(fc.constantFrom(...SCENARIOS), fc.constantFrom(...NAMES))
@@ -24,7 +25,7 @@ const anyMenu = fc
 
 describe('a menu', () => {
   property.prop([anyMenu, fc.nat(ALL)])('has 64 places, and no fault at place 0', (menu, on) => {
-    expect([menu.items.length, itemAt(menu, 0, on)]).toEqual([MENU, undefined]);
+    expect([menu.items.length, itemAt(menu, 0, on)]).toEqual([TOTAL_WEIGHT, undefined]);
   });
 
   property.prop([anyMenu, fc.nat(ALL)])(
@@ -81,7 +82,7 @@ describe('a menu', () => {
     expect(faultsOf(menus.logCall, ALL)).toHaveLength(logDelay + logOutage + replyLoss + replica + logGone);
     expect(faultsOf(menus.prepare, ALL)).toHaveLength(faults.refusal + faults.attack);
     expect(faultsOf(menus.timer, ALL)).toHaveLength(faults.clock);
-    for (const faultClass of Object.keys(POKE_WORDS) as Poke[])
+    for (const faultClass of Object.keys(OUTSIDE_FAULT_STIMULI) as OutsideFaultClass[])
       expect(faultsOf(menus.waitFor(faultClass), only(faultClass))).toHaveLength(faults[faultClass]);
   });
 });

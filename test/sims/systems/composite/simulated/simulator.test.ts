@@ -1,9 +1,9 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../../../../model/observation.ts';
-import { SCENARIOS } from '../../../../../sims/composite/scenario.ts';
-import { SeededChoices, TapeChoices } from '../../../../../sims/run/choices.ts';
-import { runTape } from '../../../../../sims/run/run.ts';
+import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
+import { ReplayedChoices, SeededChoices } from '../../../../../sims/run/choices.ts';
+import { runWithChoices } from '../../../../../sims/run/run.ts';
 import { byLevel, runsOf } from '../../../../level.ts';
 import { ACT, composite, composites, runRecorded, scenarioNamed, tapes, typesIn } from '../../../fixture.ts';
 
@@ -16,7 +16,7 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
   law.prop([tape], { numRuns: byLevel({ run: 50, full: 1000 }) })(
     'the reference violates nothing, whatever the tape',
     (drawn) => {
-      const outcome = simulator.run(new TapeChoices(drawn, simulator.sites));
+      const outcome = simulator.run(new ReplayedChoices(drawn, simulator.sites));
       expect(outcome.violated).toBe(0n);
       expect(outcome.quiet).toBe(true);
     },
@@ -24,7 +24,7 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
 
   law.prop([tape], { numRuns: runsOf(25) })('the same draft, act, scenario and tape give the same trace', (drawn) => {
     const used = runRecorded(simulator, drawn);
-    const fresh = runTape(composite(), ACT, simulator.scenario, drawn);
+    const fresh = runWithChoices(composite(), ACT, simulator.scenario, drawn);
     expect(fresh).toEqual(used);
     expect(JSON.stringify(fresh.trace)).toBe(JSON.stringify(used.trace));
   });
@@ -35,17 +35,17 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
       const seeded = new SeededChoices(seed);
       const outcome = simulator.run(seeded);
       const recorded = seeded.tape(simulator.sites);
-      expect(simulator.run(new TapeChoices(recorded, simulator.sites))).toEqual(outcome);
+      expect(simulator.run(new ReplayedChoices(recorded, simulator.sites))).toEqual(outcome);
       const run = runRecorded(simulator, recorded);
       expect(run.tape).toEqual(recorded);
-      expect(runTape(composite(), ACT, simulator.scenario, run.tape).trace).toEqual(run.trace);
+      expect(runWithChoices(composite(), ACT, simulator.scenario, run.tape).trace).toEqual(run.trace);
     },
   );
 
   law.prop([tape], { numRuns: runsOf(25) })('recording a run does not change it', (drawn) => {
-    const plain = simulator.run(new TapeChoices(drawn, simulator.sites));
+    const plain = simulator.run(new ReplayedChoices(drawn, simulator.sites));
     runRecorded(simulator, drawn);
-    expect(simulator.run(new TapeChoices(drawn, simulator.sites))).toEqual(plain);
+    expect(simulator.run(new ReplayedChoices(drawn, simulator.sites))).toEqual(plain);
   });
 
   test('an empty tape is a run without faults that ends EFFECTUATED', () => {
@@ -68,7 +68,7 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
 
 describe('log access', () => {
   const atomic = scenarioNamed('calm');
-  const steps = (logAccess: 'atomic' | 'split') => runTape(composite(), ACT, { ...atomic, logAccess }, {});
+  const steps = (logAccess: 'atomic' | 'split') => runWithChoices(composite(), ACT, { ...atomic, logAccess }, {});
 
   test('split takes more steps than atomic, and without faults both show the same to an auditor', () => {
     const one = steps('atomic');
@@ -82,7 +82,7 @@ describe('log access', () => {
   law.prop([tapes(composite().simulation(ACT, scenarioNamed('log')).sites)], { numRuns: runsOf(100) })(
     'atomic: the effect and its answer are neighbours, nothing comes between them',
     (drawn) => {
-      const { trace } = runTape(composite(), ACT, scenarioNamed('log'), drawn);
+      const { trace } = runWithChoices(composite(), ACT, scenarioNamed('log'), drawn);
       for (const [index, { type }] of trace.entries()) {
         if (type !== 'log.effective') continue;
         const next = trace.slice(index + 1).find((each) => each.type !== 'fault');
@@ -132,7 +132,7 @@ test('the sites of a scenario are a finite list without repetition, and nothing 
 });
 
 test('an act whose EH_C is not current ends ABORTED with EF-041 (CEF-COO-07)', () => {
-  const { trace } = runTape(composite(), { ...ACT, compositeHandle: 'EF-041' }, scenarioNamed('calm'), {});
+  const { trace } = runWithChoices(composite(), { ...ACT, compositeHandle: 'EF-041' }, scenarioNamed('calm'), {});
   expect(trace.filter(({ type }) => type === 'receipt')).toEqual([
     expect.objectContaining({ state: 'ABORTED', code: 'EF-041' }),
   ]);
@@ -143,7 +143,7 @@ test.each(['EF-023', 'EF-040', 'EF-041', 'EF-081'] as const)(
   'a child whose handle fails with %s aborts the composite, and the receipt says so (CEF-COO-25)',
   (verification) => {
     const children = ACT.children.map((each, index) => (index === 1 ? { ...each, verification } : each));
-    const { trace, violations } = runTape(composite(), { ...ACT, children }, scenarioNamed('calm'), {});
+    const { trace, violations } = runWithChoices(composite(), { ...ACT, children }, scenarioNamed('calm'), {});
     expect(trace.filter(({ type }) => type === 'receipt')).toEqual([
       expect.objectContaining({ state: 'ABORTED', code: verification }),
     ]);

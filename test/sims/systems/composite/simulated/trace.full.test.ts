@@ -9,9 +9,9 @@ import type { PropertyId } from '../../../../../properties/property.ts';
 import { judgementFor } from '../../../../../properties/property.ts';
 import { hasProperty } from '../../../../../properties/property-set.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
-import { SCENARIOS } from '../../../../../sims/composite/scenario.ts';
-import { type Tape, TapeChoices } from '../../../../../sims/run/choices.ts';
-import { Recorder } from '../../../../../sims/run/recorder.ts';
+import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
+import { type ChoiceSequence, ReplayedChoices } from '../../../../../sims/run/choices.ts';
+import { Recorder } from '../../../../../sims/run/observations/recorder.ts';
 import { Counters } from '../../../../../sims/system.ts';
 import type { Simulator } from '../../../../../sims/systems/composite/simulated/simulator.ts';
 import { sizeOf } from '../../../../search.ts';
@@ -37,7 +37,7 @@ function downAndActing(trace: readonly Observation[]): readonly Observation[] {
 describe.each(SCENARIOS.map((scenario) => [scenario.name, scenario] as const))('a trace of %s', (_, scenario) => {
   const simulator = composite().simulation(ACT, scenario);
   const tape = tapes(simulator.sites);
-  const played = (drawn: Tape) => runRecorded(simulator, drawn);
+  const played = (drawn: ChoiceSequence) => runRecorded(simulator, drawn);
 
   law.prop([tape], { numRuns: runsOf(20) })('is made of valid observations', (drawn) => {
     const { trace } = played(drawn);
@@ -142,7 +142,7 @@ describe('the compiled monitors of the simulator and the judge of recorded trace
       const counters = new Counters(PROPERTIES.length);
       const recorder = new Recorder();
       Object.assign(simulator, { counters, recorder });
-      const outcome = simulator.run(new TapeChoices(tape, simulator.sites));
+      const outcome = simulator.run(new ReplayedChoices(tape, simulator.sites));
       const verdicts = judged(composite(draft).trace(recorder, ACT), draft);
       for (const id of verdicts.violated) seen.add(id);
       expect(verdicts).toEqual({

@@ -1,0 +1,164 @@
+/**
+ * The joint monitor is the product automaton of several compiled monitors, so one table lookup steps them all. Its global and local
+ * states are the numbers of vectors with one state for each monitor, and 0 is the initial state. Only the transitions that runs really
+ * take are computed, and a million runs meet only some thousand states.
+ *
+ * The joint monitor does not keep a current state. Its caller does, with one global state for each composite and one local state for
+ * each child.
+ */
+import { isInScope } from '../property.ts';
+import { type CompiledMonitor, IGNORED_LETTER } from './compiled-monitor.ts';
+import { type Effect, Effects, EMPTY_KEY, NO_EFFECT, withVerdicts } from './effects.ts';
+import { type JointTransition, JointTransitions, NOT_FOUND } from './joint-transitions.ts';
+import { type Letter, standingOf } from './letter.ts';
+import { flagsOf, nextGlobal, nextLocal, VIOLATED } from './monitor-transition.ts';
+import { EFFECT, GLOBAL_SLOT, LETTER, LOCAL_SLOT, NO_CHILD_SLOT, RECORD_SIZE } from './observation-records.ts';
+import { StateVectors } from './state-vectors.ts';
+
+const INITIAL_STATE = 0;
+/** A violation replaces the monitor's global state by this value, and the monitor then takes no further step in that composite. */
+const STOPPED = -1;
+/** Runs with many children rarely take a transition twice, so a table of this size is dropped. */
+const MAX_TRANSITIONS = 1 << 21;
+
+/** A reader is one of the monitors that read a certain letter. */
+interface Reader {
+  readonly monitorIndex: number;
+  /** This is the letter's number in the monitor's own alphabet. */
+  readonly ownLetter: number;
+  /** This is false if the letter is about a child that the property does not cover, such as an optional one. */
+  readonly hasLocalState: boolean;
+}
+
+/** A set of monitors has one bit for each. V8 keeps 30 bits unboxed, so monitors beyond those share a bit with an earlier one. */
+const bitOf = (monitorIndex: number): number => 1 << (monitorIndex % 30);
+
+export class JointMonitor {
+  readonly monitors: readonly CompiledMonitor[];
+  private readonly effectNumbers = new Effects();
+  /** These are the lists `all` and `violating` of `Effects`, whose index is the number of an effect. */
+  readonly effects: Effect[] = this.effectNumbers.all;
+  readonly violating: number[] = this.effectNumbers.violating;
+
+  /** To allocate nothing, `step` leaves the next global state in `whole`, the next local state in `child`, and its verdicts in `effect`. */
+  whole = INITIAL_STATE;
+  child = INITIAL_STATE;
+  private latestEffect = NO_EFFECT;
+
+  private globals: StateVectors;
+  private locals: StateVectors;
+  private readonly transitions = new JointTransitions();
+  private readonly readersByLetter: (readonly Reader[] | undefined)[] = [];
+
+  constructor(monitors: readonly CompiledMonitor[]) {
+    this.monitors = monitors;
+    this.globals = new StateVectors(monitors.length);
+    this.locals = new StateVectors(monitors.length);
+  }
+
+  get effect(): Effect {
+    return this.effects[this.latestEffect] as Effect;
+  }
+
+  /** Steps all monitors. The caller numbers the letters. For a letter about no child, `local` is the initial state. */
+  step(global: number, local: number, letterNumber: number, letter: Letter): void {
+    const { transitions } = this;
+    let transition = transitions.find(global, local, letterNumber);
+    if (transition === NOT_FOUND) transition = this.compute(global, local, letterNumber, letter);
+    this.whole = transitions.nextGlobalOf(transition);
+    this.child = transitions.nextLocalOf(transition);
+    this.latestEffect = transitions.effectOf(transition);
+  }
+
+  /** Steps over the first `count` records of a run, and writes the effect into each. `observation-records.ts` describes both arrays. */
+  hearAll(records: Int32Array, count: number, states: Int32Array, letters: readonly Letter[]): void {
+    const { transitions } = this;
+    for (let record = 0; record < RECORD_SIZE * count; record += RECORD_SIZE) {
+      const letter = records[record + LETTER] as number;
+      const globalSlot = records[record + GLOBAL_SLOT] as number;
+      const localSlot = records[record + LOCAL_SLOT] as number;
+      const global = states[globalSlot] as number;
+      const local = states[localSlot] as number;
+      let transition = transitions.find(global, local, letter);
+      if (transition === NOT_FOUND) transition = this.compute(global, local, letter, letters[letter] as Letter);
+      states[globalSlot] = transitions.nextGlobalOf(transition);
+      states[localSlot] = transitions.nextLocalOf(transition);
+      states[NO_CHILD_SLOT] = INITIAL_STATE;
+      records[record + EFFECT] = transitions.effectOf(transition);
+    }
+  }
+
+  /** Frees the table if it has grown too large. This may be called only between runs, as `forget` may. */
+  trim(): void {
+    if (this.transitions.count >= MAX_TRANSITIONS) this.forget();
+  }
+
+  /** Drops all joint states and transitions, so that only the number of the initial state stays valid. */
+  forget(): void {
+    this.globals = new StateVectors(this.monitors.length);
+    this.locals = new StateVectors(this.monitors.length);
+    this.transitions.clear();
+  }
+
+  /** Returns the plain states that one monitor has within these joint states. The monitor must not have been violated. */
+  statesOf(monitorIndex: number, global: number, local: number): readonly [global: unknown, local: unknown] {
+    const monitor = this.monitors[monitorIndex] as CompiledMonitor;
+    return monitor.statesOf(this.globals.stateOf(global, monitorIndex), this.locals.stateOf(local, monitorIndex));
+  }
+
+  /** Returns the set of monitors whose states differ between two joint states, which are both local or both global. */
+  differingIn(state: number, otherState: number, areLocal: boolean): number {
+    const vectors = areLocal ? this.locals : this.globals;
+    let monitors = 0;
+    for (let index = 0; index < this.monitors.length; index++)
+      if (vectors.stateOf(state, index) !== vectors.stateOf(otherState, index)) monitors |= bitOf(index);
+    return monitors;
+  }
+
+  /** Returns the set of monitors that no violation has stopped in this global state. */
+  unviolatedIn(global: number): number {
+    let monitors = 0;
+    for (let index = 0; index < this.monitors.length; index++)
+      if (this.globals.stateOf(global, index) !== STOPPED) monitors |= bitOf(index);
+    return monitors;
+  }
+
+  /** Computes a new transition by stepping each monitor that reads the letter, and adds the transition to the table. */
+  private compute(global: number, local: number, letterNumber: number, letter: Letter): JointTransition {
+    const globalVector = this.globals.load(global);
+    const localVector = this.locals.load(local);
+    const readers = this.readersOf(letterNumber, letter);
+    let hasGlobalChanged = false;
+    let hasLocalChanged = false;
+    let effectKey = EMPTY_KEY;
+    for (let index = 0; index < readers.length; index++) {
+      const { monitorIndex, ownLetter, hasLocalState } = readers[index] as Reader;
+      const ownGlobal = globalVector[monitorIndex] as number;
+      if (ownGlobal === STOPPED) continue;
+      const ownLocal = hasLocalState ? (localVector[monitorIndex] as number) : INITIAL_STATE;
+      const transition = (this.monitors[monitorIndex] as CompiledMonitor).step(ownGlobal, ownLocal, ownLetter, letter);
+      const flags = flagsOf(transition);
+      globalVector[monitorIndex] = (flags & VIOLATED) === 0 ? nextGlobal(transition) : STOPPED;
+      hasGlobalChanged ||= globalVector[monitorIndex] !== ownGlobal;
+      /** A letter about the whole composite changes no local state. */
+      if (hasLocalState && letter.about !== 'composite' && nextLocal(transition) !== ownLocal) {
+        localVector[monitorIndex] = nextLocal(transition);
+        hasLocalChanged = true;
+      }
+      effectKey = withVerdicts(effectKey, monitorIndex, flags);
+    }
+    const localAfter = hasLocalChanged ? this.locals.numberOfBuffer() : local;
+    const globalAfter = hasGlobalChanged ? this.globals.numberOfBuffer() : global;
+    const effect = this.effectNumbers.numberOf(effectKey);
+    return this.transitions.add(global, local, letterNumber, globalAfter, localAfter, effect);
+  }
+
+  private readersOf(letterNumber: number, letter: Letter): readonly Reader[] {
+    this.readersByLetter[letterNumber] ??= this.monitors.flatMap((monitor, monitorIndex) => {
+      const ownLetter = monitor.addLetter(letter);
+      const hasLocalState = isInScope(monitor.property, standingOf(letter.about));
+      return ownLetter === IGNORED_LETTER ? [] : [{ monitorIndex, ownLetter, hasLocalState }];
+    });
+    return this.readersByLetter[letterNumber];
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * This is the transition table of the joint monitor, which every observation of every run looks up. It maps a global state, a local state
+ * and a letter to the two next states and an effect, all as numbers. Only this file knows how those numbers are packed.
+ *
+ * All transitions are in a hash table with open addressing. That table outgrows the processor's cache, so a lookup first tries a small
+ * direct-mapped cache of the transitions that were used last. An entry of either is four integers:
+ *
+ *     global state + 1, or 0 if free | letter and local state | next global state | effect and next local state
+ */
+
+/** A transition is the offset of its entry in the cache. It is valid only until the next call of `find` or `add`. */
+export type JointTransition = number;
+export const NOT_FOUND: JointTransition = -1;
+
+const ENTRY_SIZE = 4;
+const CACHE_SIZE = ENTRY_SIZE << 13;
+const LOCAL_BITS = 12;
+const MAX_LOCAL_STATES = 1 << LOCAL_BITS;
+const MAX_LETTERS = 4096;
+const MAX_EFFECTS = 2 ** (32 - LOCAL_BITS);
+
+function withLocal(upperPart: number, local: number): number {
+  return (upperPart << LOCAL_BITS) | local;
+}
+
+function hashOf(firstKey: number, secondKey: number): number {
+  const hash = Math.imul(firstKey, 0x9e3779b1) ^ Math.imul(secondKey, 0x85ebca6b);
+  return hash ^ (hash >>> 15);
+}
+
+/** Returns the offset of the entry with these keys, or else of the free entry in which they belong. */
+function offsetIn(table: Int32Array, firstKey: number, secondKey: number): number {
+  const mask = table.length - ENTRY_SIZE;
+  let at = hashOf(firstKey, secondKey) & mask;
+  while (table[at] !== 0 && (table[at] !== firstKey || table[at + 1] !== secondKey)) at = (at + ENTRY_SIZE) & mask;
+  return at;
+}
+
+function copyEntry(source: Int32Array, from: number, target: Int32Array, to: number): void {
+  for (let field = 0; field < ENTRY_SIZE; field++) target[to + field] = source[from + field] as number;
+}
+
+export class JointTransitions {
+  count = 0;
+  private table = new Int32Array(ENTRY_SIZE << 10);
+  private readonly cache = new Int32Array(CACHE_SIZE);
+
+  find(global: number, local: number, letter: number): JointTransition {
+    const { cache } = this;
+    const firstKey = global + 1;
+    const secondKey = withLocal(letter, local);
+    const at = hashOf(firstKey, secondKey) & (CACHE_SIZE - ENTRY_SIZE);
+    return cache[at] === firstKey && cache[at + 1] === secondKey ? at : this.loadIntoCache(at, firstKey, secondKey);
+  }
+
+  nextGlobalOf(transition: JointTransition): number {
+    return this.cache[transition + 2] as number;
+  }
+
+  nextLocalOf(transition: JointTransition): number {
+    return (this.cache[transition + 3] as number) & (MAX_LOCAL_STATES - 1);
+  }
+
+  effectOf(transition: JointTransition): number {
+    return (this.cache[transition + 3] as number) >>> LOCAL_BITS;
+  }
+
+  add(
+    global: number,
+    local: number,
+    letter: number,
+    nextGlobal: number,
+    nextLocal: number,
+    effect: number,
+  ): JointTransition {
+    if (letter >= MAX_LETTERS) throw new RangeError('more letters than a key has room for');
+    if (nextLocal >= MAX_LOCAL_STATES) throw new RangeError('more local states than a key has room for');
+    if (effect >= MAX_EFFECTS) throw new RangeError('more effects than a transition has room for');
+    if (++this.count * 2 * ENTRY_SIZE > this.table.length) this.grow();
+    const { table } = this;
+    const at = offsetIn(table, global + 1, withLocal(letter, local));
+    table[at] = global + 1;
+    table[at + 1] = withLocal(letter, local);
+    table[at + 2] = nextGlobal;
+    table[at + 3] = withLocal(effect, nextLocal);
+    return this.find(global, local, letter);
+  }
+
+  clear(): void {
+    this.table.fill(0);
+    this.cache.fill(0);
+    this.count = 0;
+  }
+
+  private loadIntoCache(to: number, firstKey: number, secondKey: number): JointTransition {
+    const from = offsetIn(this.table, firstKey, secondKey);
+    if (this.table[from] === 0) return NOT_FOUND;
+    copyEntry(this.table, from, this.cache, to);
+    return to;
+  }
+
+  private grow(): void {
+    const old = this.table;
+    this.table = new Int32Array(old.length * 2);
+    for (let from = 0; from < old.length; from += ENTRY_SIZE) {
+      if (old[from] === 0) continue;
+      copyEntry(old, from, this.table, offsetIn(this.table, old[from] as number, old[from + 1] as number));
+    }
+  }
+}

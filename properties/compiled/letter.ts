@@ -1,0 +1,39 @@
+/**
+ * This file defines the input alphabet of compiled monitors. A *letter* is an observation without its index, its time, and the names of
+ * its composite and child. Runs have few different letters, so a table can have a transition for each. A monitor that is compiled must
+ * therefore not read the omitted fields.
+ */
+import type { Role } from '../../model/names.ts';
+import type { Observation, ObservationBody } from '../../model/observation.ts';
+import type { Standing } from '../property.ts';
+
+export interface Letter {
+  /** This is the role of the party that has made the observation. */
+  readonly role: Role;
+  /** The body says what has happened, such as `{ type: 'posted' }`. */
+  readonly body: ObservationBody;
+  /** The observation is about the whole composite, or about a child of this kind. An `unprepared` child is required, but cannot prepare. */
+  readonly about: 'composite' | 'required' | 'unprepared' | 'optional';
+  /** The party is named only if the role does not identify it, as with a second coordinator. */
+  readonly party?: string;
+  /** The child is named only if monitors must tell children apart, as with the steps of a saga. */
+  readonly child?: string;
+}
+
+/** Returns the kind of child that a letter is about, in the form that a monitor's step takes. */
+export function standingOf(about: Letter['about']): Standing {
+  return about === 'composite' ? 'none' : about;
+}
+
+const observationsByLetter = new WeakMap<Letter, Observation>();
+
+/** Returns an observation of this letter that a monitor's function can take, with placeholders in the omitted fields. */
+export function observationOf(letter: Letter): Observation {
+  const known = observationsByLetter.get(letter);
+  if (known !== undefined) return known;
+  const { role, body, about, party = role, child = 'child' } = letter;
+  const childField = about === 'composite' ? {} : { child };
+  const observation = { ...body, seq: 0, at: 0, composite: 'composite', party, role, ...childField } as Observation;
+  observationsByLetter.set(letter, observation);
+  return observation;
+}

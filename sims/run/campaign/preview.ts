@@ -1,0 +1,57 @@
+/**
+ * A long campaign should show early that something is wrong. This class makes the first few runs of the campaign's plan in the current
+ * thread, and shrinks the first violation roughly, so that it can be printed at once. The campaign's result does not depend on it.
+ */
+import type { FailureSummary } from '../../../properties/results/result.ts';
+import type { AnyScenario, System } from '../../system.ts';
+import { failureOf } from '../failures/failure.ts';
+import { summaryOf } from '../failures/summary.ts';
+import { QUICK_SHRINK_BUDGET, shrink } from '../shrinking/shrink.ts';
+import type { FailingRun } from './block-result.ts';
+import { Campaign, type CampaignPlan, inputOf } from './campaign.ts';
+
+/** So many runs find the bug of most wrong drafts, and take a fraction of a second under a right one. */
+const RUNS_FOR_FAILURE = 400;
+/** If so many runs take no transition that the draft has changed, the user is warned. */
+const RUNS_FOR_EFFECT = 4_000;
+const BLOCK_RUNS = 20;
+
+export class CampaignPreview<Act, Scenario extends AnyScenario> {
+  private readonly system: System<Act, Scenario>;
+  private readonly plan: CampaignPlan<Act, Scenario>;
+  private readonly campaign: Campaign<Act, Scenario>;
+
+  constructor(system: System<Act, Scenario>, plan: CampaignPlan<Act, Scenario>) {
+    this.system = system;
+    this.plan = plan;
+    this.campaign = new Campaign(system, plan);
+  }
+
+  /** Makes the first runs of the plan, until one violates a required property. */
+  firstFailure(): FailureSummary | undefined {
+    for (let from = 0; from < RUNS_FOR_FAILURE; from += BLOCK_RUNS) {
+      const found = this.firstFailureAmong(this.campaign.block(from, BLOCK_RUNS, false).failing);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** Shrinks and summarizes the first of these runs that violates a required property. */
+  firstFailureAmong(failing: readonly FailingRun[]): FailureSummary | undefined {
+    const { system, plan } = this;
+    const required = system.properties.filter((property) => system.isRequired(property)).map(({ id }) => id);
+    const first = failing.find(({ property }) => required.includes(property));
+    if (first === undefined) return undefined;
+    const shrunk = shrink(system, inputOf(plan, first), first.property, false, QUICK_SHRINK_BUDGET);
+    return shrunk && summaryOf(system as System, shrunk, first.run, failureOf(system, shrunk));
+  }
+
+  /** Makes runs until one takes a transition that the draft has changed. If none does, the result is the system's warning about that. */
+  warningIfChangeHasNoEffect(plannedRuns: number): string | undefined {
+    for (let from = 0; from < Math.min(plannedRuns, RUNS_FOR_EFFECT); from += BLOCK_RUNS) {
+      if (this.system.withoutEffect?.() === undefined) return undefined;
+      this.campaign.block(from, BLOCK_RUNS, false);
+    }
+    return this.system.withoutEffect?.();
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * This class checks a run while it happens. It hands each observation to the monitors of all properties, and to the recorder if the run
+ * has one. The joint monitor is only a transition table, so the monitors' current states are kept here: a global state for each act, and
+ * a local state for each child of an act.
+ */
+import type { Effect } from '../../../properties/compiled/effects.ts';
+import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
+import type { Letter } from '../../../properties/compiled/letter.ts';
+import type { Counters } from '../../system.ts';
+import type { Letters } from './letters.ts';
+import { NO_CHILD, type Recorder } from './recorder.ts';
+import { RunVerdicts } from './run-verdicts.ts';
+
+const INITIAL_STATE = 0;
+/** This prime keeps the same letter at different children from getting the same hash. */
+const CHILD_HASH_FACTOR = 7919;
+
+export class OnlineMonitors extends RunVerdicts {
+  private readonly monitor: JointMonitor;
+  private readonly letters: Letters;
+  private readonly childrenPerAct: number;
+  private readonly globalStates: Int32Array;
+  /** The children of the first act come first, then those of the second act, and so on. */
+  private readonly localStates: Int32Array;
+
+  constructor(monitor: JointMonitor, letters: Letters, actCount: number, childrenPerAct = 0) {
+    super(monitor.monitors.length);
+    this.monitor = monitor;
+    this.letters = letters;
+    this.childrenPerAct = childrenPerAct;
+    this.globalStates = new Int32Array(actCount);
+    this.localStates = new Int32Array(actCount * childrenPerAct);
+  }
+
+  override reset(recorder: Recorder | undefined, counters: Counters): void {
+    super.reset(recorder, counters);
+    this.monitor.trim();
+    this.globalStates.fill(INITIAL_STATE);
+    this.localStates.fill(INITIAL_STATE);
+  }
+
+  /** `act` and `child` are indexes, and `child` may be `NO_CHILD`. The time `at` and the `cause` matter only to the recorder. */
+  observe(letter: number, act: number, child: number, at: number, cause: number): void {
+    const { monitor, letters } = this;
+    this.recorder?.add(letter, act, child, at, cause);
+    const childIndex = act * this.childrenPerAct + child;
+    const localState = child === NO_CHILD ? INITIAL_STATE : (this.localStates[childIndex] as number);
+    monitor.step(this.globalStates[act] as number, localState, letter, letters.all[letter] as Letter);
+    /** A step leaves the next global state in `whole`, and the next local state in `child`. */
+    this.globalStates[act] = monitor.whole;
+    if (child !== NO_CHILD) this.localStates[childIndex] = monitor.child;
+    const hash = (letters.hashes[letter] as number) + act + (child + 1) * CHILD_HASH_FACTOR;
+    this.add(hash, monitor.effect);
+  }
+
+  /** Returns, for each act, what the monitors would say if this letter were observed of that act now. No state changes. */
+  effectsIfObserved(letter: number): readonly Effect[] {
+    const { monitor, letters } = this;
+    return [...this.globalStates].map((globalState) => {
+      monitor.step(globalState, INITIAL_STATE, letter, letters.all[letter] as Letter);
+      return monitor.effect;
+    });
+  }
+}

@@ -1,0 +1,39 @@
+/** This base class has the defaults for the members of `System` that few systems need, so that a system defines only how it differs. */
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
+import type { WitnessCount } from '../../../properties/results/result.ts';
+import type { AnyScenario, Counters } from '../../system.ts';
+
+export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
+  /** A judgement tells the monitors which switches a draft has. Only the monitors of composites read those, so any switches do. */
+  readonly judgement: Judgement = judgementFor(REFERENCE_SWITCHES);
+
+  /** The violation of any property counts against the draft. */
+  isRequired(_property: Property): boolean {
+    return true;
+  }
+
+  /** Every property is checked. */
+  isLeftOut(_property: Property): boolean {
+    return false;
+  }
+
+  /** Every act is large enough to exercise every property. */
+  canComeUp(_property: Property, _act: Act): boolean {
+    return true;
+  }
+
+  /** Shrinking has no simpler act or scenario to try. */
+  simpler(_act: Act, _scenario: Scenario): readonly (readonly [Act, Scenario])[] {
+    return [];
+  }
+
+  /** A run has one copy of the act. */
+  sideBySide(_scenario: Scenario): number {
+    return 1;
+  }
+
+  witnesses(_counters: Counters): readonly WitnessCount[] {
+    return [];
+  }
+}
