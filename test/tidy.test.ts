@@ -54,12 +54,7 @@ const NODE_MODULES: readonly { readonly where: RegExp; readonly what: RegExp }[]
 ];
 
 /** Files outside the model that may name a type of XState: where a table's events are looked up. */
-const XSTATE_TYPES: readonly string[] = [
-  'scripts/machine-pictures.ts',
-  'sims/composite/compiled-draft.ts',
-  'sims/model-checker/assembly.ts',
-  'sims/model-checker/successors/state-space.ts',
-];
+const XSTATE_TYPES: readonly string[] = ['scripts/machine-pictures.ts', 'sims/composite/compiled-draft.ts'];
 
 const BANNED = [
   /\bMath\.random\b/,

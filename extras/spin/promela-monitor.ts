@@ -40,7 +40,7 @@ export function monitorOf(observer: Observer, letters: readonly HeardLetter[], s
   };
   /** Per whole, child and letter: the next states, by number. */
   const rows = new Map<string, { readonly whole: number; readonly child: number; readonly violated: number }>();
-  const reached = [[observer.initial, ...Array.from({ length: size }, () => 0)]];
+  const reached = [[observer.initialMemory, ...Array.from({ length: size }, () => 0)]];
   const known = new Set([String(reached[0])]);
   for (const memory of reached) {
     if (reached.length > MOST_MEMORY)
@@ -50,11 +50,14 @@ export function monitorOf(observer: Observer, letters: readonly HeardLetter[], s
       for (const [place, child] of (ofChild ? each : [0]).entries()) {
         const heard = observer.step(whole, child, letter);
         rows.set(`${numberIn(wholes, whole)} ${numberIn(children, child)} ${letter}`, {
-          whole: numberIn(wholes, heard.whole),
-          child: ofChild ? numberIn(children, heard.child) : -1,
+          whole: numberIn(wholes, heard.globalMemory),
+          child: ofChild ? numberIn(children, heard.localMemory) : -1,
           violated: heard.violated === NO_PROPERTIES ? 0 : 1,
         });
-        const next = [heard.whole, ...(ofChild ? each.with(place, heard.child).sort((a, b) => a - b) : each)];
+        const next = [
+          heard.globalMemory,
+          ...(ofChild ? each.with(place, heard.localMemory).sort((a, b) => a - b) : each),
+        ];
         if (known.has(String(next))) continue;
         known.add(String(next));
         reached.push(next);

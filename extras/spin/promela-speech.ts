@@ -27,7 +27,7 @@ export class Speech {
   number(ofChild: boolean, letterOf: (head: number) => number): number {
     const letters = Array.from({ length: this.voices }, (_, head) => letterOf(head)).flatMap((letter) =>
       this.groups.map((group) => ({
-        letter: letter >= 0 && ofChild ? this.observer.about(letter, group) : letter,
+        letter: letter >= 0 && ofChild ? this.observer.forGroup(letter, group) : letter,
         ofChild,
       })),
     );

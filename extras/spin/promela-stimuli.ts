@@ -11,7 +11,7 @@ import {
   type MachineRole,
   type Spontaneous,
 } from '../../sims/model-checker/assembly.ts';
-import type { Observer } from '../../sims/model-checker/observer.ts';
+import { type Observer, type Party, partyOfHead } from '../../sims/model-checker/observer.ts';
 import type { Speech } from './promela-speech.ts';
 import { askedBy, type SmallAsked, type SmallMachine, secondHalf, type Tables } from './promela-tables.ts';
 
@@ -89,8 +89,8 @@ const firing = ({ timers }: Assembly, { events }: SmallMachine) =>
 function atHead(exported: Exported, head: number): readonly string[] {
   const { assembly, observer, speech, tables } = exported;
   const composite = served(assembly, head);
-  const says = (letterOf: (side: 0 | 2) => number) =>
-    `first = ${speech.number(false, (voice) => letterOf(voice === 0 ? 0 : 2))}`;
+  const says = (letterOf: (party: Party) => number) =>
+    `first = ${speech.number(false, (voice) => letterOf(partyOfHead(voice)))}`;
   const who = [`side = HEAD`, head > 0 && `h = ${head}`];
   const reacts = (event: number) => [...who, `event = ${event}`];
   const then = (which: number, event: number) => `then = ${1 + assembly.heads * event + which}`;
@@ -104,7 +104,7 @@ function atHead(exported: Exported, head: number): readonly string[] {
       const event = tables.head.event(heardAt(each));
       const second = assembly.composites !== 2 && assembly.heads === 2;
       const does = [spend, `revoked[${composite}] = 1`, ...reacts(event), second && then(1, event)];
-      const letter = speech.number(false, () => observer.said('engine', 0, { type: 'revoked' }, false));
+      const letter = speech.number(false, () => observer.emitted('engine', 0, { type: 'revoked' }, false));
       return [
         option(
           [enough, !isEdited(assembly, 'head') && `!revoked[${composite}]`],
@@ -174,7 +174,7 @@ function atLog(exported: Exported): readonly string[] {
   const { assembly, observer, speech, tables } = exported;
   const registers = assembly.composites === 2 && assembly.sharedRegister !== true ? [0, 1] : [0];
   const says = (speaker: 'engine' | 'log', type: 'log.down' | 'log.up' | 'crashed') =>
-    `first = ${speech.number(false, () => observer.said(speaker, 0, { type }, false))}`;
+    `first = ${speech.number(false, () => observer.emitted(speaker, 0, { type }, false))}`;
   return assembly.spontaneous
     .filter(({ at }) => at === 'log')
     .flatMap((each) => {
@@ -251,7 +251,7 @@ function atChild(exported: Exported, i: number): readonly string[] {
     );
   const delivered = toChild.flatMap((message, number) => {
     const [current, revoked] = [false, true].map((isRevoked) =>
-      assembly.heardByChild(message, kind, isRevoked).map((event) => child.event(event)),
+      assembly.eventsAtChild(message, kind, isRevoked).map((event) => child.event(event)),
     ) as [number[], number[]];
     const isSame = current.join() === revoked.join();
     const deliver = (event: number, guard: string | false) => {
@@ -303,7 +303,7 @@ function atChild(exported: Exported, i: number): readonly string[] {
               `timers[${i}] = 0`,
               `down[${i}] = 1`,
               ...reacts(event),
-              says(observer.crashed(1)),
+              says(observer.crashed('child')),
             ],
             each.name,
           ),
@@ -312,12 +312,12 @@ function atChild(exported: Exported, i: number): readonly string[] {
         return [
           option(
             [`down[${i}]`, enough],
-            [spend, `down[${i}] = 0`, ...reacts(event), says(observer.restarted(1))],
+            [spend, `down[${i}] = 0`, ...reacts(event), says(observer.restarted('child'))],
             each.name,
           ),
         ];
       case 'revoke handle': {
-        const letter = says(observer.said('engine', 0, { type: 'revoked' }, true));
+        const letter = says(observer.emitted('engine', 0, { type: 'revoked' }, true));
         const does = [spend, `handle_revoked[${i}] = 1`, ...reacts(event), letter];
         const isNew = !isEdited(assembly, 'child') && `!handle_revoked[${i}]`;
         return [
@@ -326,7 +326,7 @@ function atChild(exported: Exported, i: number): readonly string[] {
         ];
       }
       default: {
-        const letter = each.effect === 'stop' && says(observer.said('engine', 0, { type: 'stopped' }, true));
+        const letter = each.effect === 'stop' && says(observer.emitted('engine', 0, { type: 'stopped' }, true));
         return [
           option([enough, isUp, hears('child', `child[${i}]`, event)], [spend, ...reacts(event), letter], each.name),
         ];
@@ -338,14 +338,14 @@ function atChild(exported: Exported, i: number): readonly string[] {
     ...firing(assembly, child).map(({ timer, index, event }) =>
       option(
         [isUp, `(timers[${i}] >> ${index}) & 1`],
-        [`timers[${i}] = timers[${i}] & ~${1 << index}`, ...reacts(event), says(observer.fired(1, index))],
+        [`timers[${i}] = timers[${i}] & ~${1 << index}`, ...reacts(event), says(observer.fired('child', index))],
         timer,
       ),
     ),
     option([isUp, `pending[${i}] != 0`], [`access = pending[${i}]`, `pending[${i}] = 0`, ...who, 'goes = ASKS']),
     ...toLeg.flatMap((message, number) =>
       assembly
-        .heardByLeg(message)
+        .eventsAtLeg(message)
         .flatMap((event) =>
           heads.map((head) => atLeg(head, leg.event(event), `(to_leg[${i}] >> ${number}) & 1`, false)),
         ),
@@ -360,7 +360,7 @@ function lossesAt(exported: Exported, i: number): readonly string[] {
   const { assembly, observer, speech, tables } = exported;
   if (assembly.loss === undefined) return [];
   const [enough, spend] = spent(exported, assembly.loss);
-  const lost = speech.number(true, () => observer.said('engine', 0, { type: 'fault', fault: 'message lost' }, true));
+  const lost = speech.number(true, () => observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true));
   return (['to_child', 'to_leg'] as const).flatMap((link) =>
     (link === 'to_child' ? tables.toChild : tables.toLeg).map((message, number) =>
       option(

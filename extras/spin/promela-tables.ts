@@ -66,7 +66,7 @@ export function tablesOf(assembly: Assembly): Tables {
     ...known(tables.head),
     ...happening('head'),
     ...(assembly.revocation === undefined ? [] : [assembly.revocation]),
-    ...assembly.folds.map(({ event }) => event),
+    ...assembly.triggers.map(({ event }) => event),
   ]);
   const orders = [...happening('leg'), ...sentBy(head, 'tell').map(({ order }): EventObject => ({ type: order }))];
   const toChildAnyway = [
@@ -84,11 +84,11 @@ export function tablesOf(assembly: Assembly): Tables {
     const child = small(tables.child, childHears ?? [], startsOf(kinds));
     const toChild = messagesOf(assembly, leg, 'child');
     const toLeg = messagesOf(assembly, child, 'leg');
-    const nextLeg = distinct([...orders, ...toLeg.flatMap(assembly.heardByLeg)]);
+    const nextLeg = distinct([...orders, ...toLeg.flatMap(assembly.eventsAtLeg)]);
     const nextChild = distinct([
       ...toChildAnyway,
       ...toChild.flatMap((message) =>
-        kinds.flatMap((kind) => [false, true].flatMap((revoked) => assembly.heardByChild(message, kind, revoked))),
+        kinds.flatMap((kind) => [false, true].flatMap((revoked) => assembly.eventsAtChild(message, kind, revoked))),
       ),
     ]);
     if (nextLeg.length === leg.events.length && nextChild.length === child.events.length) {
@@ -162,7 +162,7 @@ function sentBy<T extends Output['type']>({ outputs }: SmallMachine, type: T): r
 }
 
 function messagesOf(assembly: Assembly, machine: SmallMachine, to: 'child' | 'leg'): readonly Message[] {
-  const sent = sentBy(machine, 'send').map(({ message }) => [assembly.kindOf(message, to), message] as const);
+  const sent = sentBy(machine, 'send').map(({ message }) => [assembly.messageKey(message, to), message] as const);
   /** The first message of each kind, as on a link. */
   return [...new Map(sent.toReversed()).values()].toReversed();
 }
@@ -174,13 +174,13 @@ function accessesOf(assembly: Assembly, machine: SmallMachine, caller: Caller): 
     access,
     asked: askedBy(assembly, access, caller),
     outcomes: assembly.outcomes(caller, access),
-    unknown: assembly.unknown(access),
+    unknown: assembly.timeoutReply(access),
   }));
 }
 
 /** As events of the log. An access that depends on EH_C has one entry for each case. */
 export function askedBy(assembly: Assembly, access: LogAccess, caller: Caller): readonly SmallAsked[] {
-  const [current, revoked] = [false, true].map((isRevoked) => assembly.asked(access, caller, isRevoked));
+  const [current, revoked] = [false, true].map((isRevoked) => assembly.eventsAtLog(access, caller, isRevoked));
   if (current === undefined || revoked === undefined || JSON.stringify(current) === JSON.stringify(revoked))
     return current ?? [];
   return [

@@ -7,6 +7,7 @@ import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused } from '../../model/machine/table.ts';
 import { canLoseItsValue, LOG_REPLIES, type LogReply, type Output } from '../../model/outputs.ts';
 import type { Assembly } from '../../sims/model-checker/assembly.ts';
+import { type Party, partyOfHead } from '../../sims/model-checker/observer.ts';
 import { ENGINE } from './promela-engine.ts';
 import { monitorOf } from './promela-monitor.ts';
 import { Speech } from './promela-speech.ts';
@@ -102,7 +103,7 @@ function sizes({ assembly, tables, speech, conditions, strays }: Exported, compo
     define('LATER', LOG_REPLIES.length),
     define('WITHOUT_VALUE', LOG_REPLIES.indexOf('CAS.refused_no_value')),
     define('ACCESSES', tables.accesses.length),
-    define('FOLDS', assembly.folds.length),
+    define('FOLDS', assembly.triggers.length),
     define('HEAD_CRASH', `(${tables.head.events.findIndex(({ type }) => type === 'CRASH')})`),
     ...(['head', 'leg', 'child', 'log', 'operator'] as const).flatMap((kind) => [
       define(`${kind.toUpperCase()}_EVENTS`, tables[kind].events.length),
@@ -147,10 +148,10 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
       case 'send': {
         if (kind === 'operator') return number('send', tables.child.event(output.message));
         const to = kind === 'leg' ? 'child' : 'leg';
-        const sent = assembly.kindOf(output.message, to);
+        const sent = assembly.messageKey(output.message, to);
         return number(
           'send',
-          links.findIndex((message) => assembly.kindOf(message, to) === sent),
+          links.findIndex((message) => assembly.messageKey(message, to) === sent),
         );
       }
       case 'call': {
@@ -166,7 +167,7 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
       case 'tell':
         return number('tell', tables.leg.event({ type: output.order }));
       case 'observe': {
-        const said = speech.number(ofChild, (head) => observer.said(kind, head, output.observation, ofChild));
+        const said = speech.number(ofChild, (head) => observer.emitted(kind, head, output.observation, ofChild));
         return said === 0 ? [] : number('say', said);
       }
       case 'answer':
@@ -213,11 +214,14 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
     const reply = outputs.find((output) => output.type === 'answer')?.reply;
     const seen = outputs.flatMap((output) => (output.type === 'observe' ? [output.observation] : []));
     if (seen.length > 1) throw new MachineRefused('decision-log: the export to Promela has one observation at a time');
-    const letter = seen.map((observation) => observer.said('log', 0, observation, false))[0] ?? -1;
+    const letter = seen.map((observation) => observer.emitted('log', 0, observation, false))[0] ?? -1;
     return {
       reply: reply === undefined ? LOG_REPLIES.length : LOG_REPLIES.indexOf(reply),
       says: speech.number(false, () => letter),
-      shows: assembly.sharedRegister === true && letter >= 0 ? speech.number(false, () => observer.foreign(letter)) : 0,
+      shows:
+        assembly.sharedRegister === true && letter >= 0
+          ? speech.number(false, () => observer.asForeignWrite(letter))
+          : 0,
     };
   });
   const flags = (name: string, outcome: string, about: string) =>
@@ -226,9 +230,9 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
       accesses.map(({ outcomes }) => (outcomes.some((each) => each === outcome) ? 1 : 0)),
       about,
     );
-  const saidBy = (caller: string, letterOf: (side: 0 | 1 | 2 | 3) => number) =>
+  const saidBy = (caller: string, letterOf: (party: Party) => number) =>
     speech.number(caller === 'child', (head) =>
-      letterOf(caller === 'child' ? 1 : caller === 'operator' ? 3 : head === 0 ? 0 : 2),
+      letterOf(caller === 'child' || caller === 'operator' ? caller : partyOfHead(head)),
     );
   const replyTo = (machine: SmallMachine) =>
     LOG_REPLIES.map((type) =>
@@ -346,11 +350,11 @@ function factsText({ assembly, conditions, speech, tables }: Exported): readonly
     return isSo === true ? 1 : 0;
   };
   const first = Array.from({ length: assembly.composites ?? 1 }, () => conditions.map(holdsAtFirst)).flat();
-  const orders = leg.events.map((event: EventObject) => assembly.toldTo(event.type));
+  const orders = leg.events.map((event: EventObject) => assembly.recipientsOf(event.type));
   return [
     array(
       'fold',
-      assembly.folds.flatMap(({ fact, event }) => [
+      assembly.triggers.flatMap(({ fact, event }) => [
         head.event(event),
         assembly.facts.findIndex(({ name }) => name === fact),
       ]),

@@ -145,11 +145,11 @@ export function tellingSchedule(
   const { rule, clauses } = property(id);
   const { assembly, nameOf } = searchableIn(sides[falls === 0 ? 1 : 0].draft, setting);
   const parting = divergenceOf(new StateSpace(assembly(judgedIn(setting))), way, nameOf);
-  const trace = withCausesInSteps(way).slice(0, way.at + 1);
+  const trace = withCausesInSteps(way).slice(0, way.lastIndex + 1);
   const { properties, judgement } = sides[falls];
   const timeline = violationTimeline(trace, { property: property(id), properties, judgement, clock: 'steps' });
   const ownSteps = way.steps.slice(parting?.common ?? way.steps.length);
-  const sharedEvents = way.trace.length - ownSteps.flatMap(({ said }) => said).length;
+  const sharedEvents = way.trace.length - ownSteps.flatMap(({ observations }) => observations).length;
   const replayed = { trace: [...way.trace.slice(0, sharedEvents), ...(parting?.instead ?? [])] };
   return {
     property: id,
@@ -166,7 +166,7 @@ const withoutFields = (steps: string): string => steps.replace(/\bPREPARE\{[^}]*
 
 /** Within a step, each observation leads to the next one. A run shows the timers that have led to one of its steps. */
 function withCausesInSteps({ trace, steps }: Path): readonly Observation[] {
-  const followers = new Set(steps.flatMap(({ said }) => said.slice(1).map(({ seq }) => seq)));
+  const followers = new Set(steps.flatMap(({ observations }) => observations.slice(1).map(({ seq }) => seq)));
   return withCauses(trace).map((each) =>
     each.cause === undefined && followers.has(each.seq) ? { ...each, cause: each.seq - 1 } : each,
   );

@@ -10,7 +10,7 @@ import { ambiguity } from '../../model/registry/index.ts';
 import type { PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import type { FindingResult, FindingsResult } from '../../properties/results/findings.ts';
-import { scheduleLines } from '../../sims/model-checker/verification-result.ts';
+import { scheduleLines } from '../../sims/model-checker/counterexamples/failure.ts';
 import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
 import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';

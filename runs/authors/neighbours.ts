@@ -11,7 +11,7 @@ import {
   type SwitchName,
 } from '../../model/composite/switches.ts';
 import type { NeighboursResult } from '../../properties/results/findings.ts';
-import { scheduleLines } from '../../sims/model-checker/verification-result.ts';
+import { scheduleLines } from '../../sims/model-checker/counterexamples/failure.ts';
 import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';

@@ -11,8 +11,10 @@ import type { Property, PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import type { Searchable } from '../../sims/model-checker/assembly.ts';
-import { type Path, pathToViolation } from '../../sims/model-checker/counterexamples/path.ts';
-import { checkingClosure, FAIR, openEnds } from '../../sims/model-checker/liveness/closure.ts';
+import type { Path } from '../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../sims/model-checker/counterexamples/reconstruction.ts';
+import { checkingClosure, closureCounterexamples } from '../../sims/model-checker/liveness/closure.ts';
+import { FAIR } from '../../sims/model-checker/liveness/fairness.ts';
 import { PLAIN_SEARCH, type SearchOptions } from '../../sims/model-checker/search/options.ts';
 import { exploring } from '../../sims/model-checker/search/search.ts';
 import { finished, type Slices } from '../../sims/model-checker/slices.ts';
@@ -105,7 +107,11 @@ export function* exploringScene(
       states,
       upTo: verdict === 'not judged' ? 0 : null,
       exercised: verdict === 'held' || verdict === 'violated' ? [end.id] : [],
-      fallen: openEnds(closure).map(([way, endless]) => ({ property: end.id, way: sendable(way), endless })),
+      fallen: closureCounterexamples(closure).map(({ path, afterwards }) => ({
+        property: end.id,
+        way: sendable(path),
+        endless: [afterwards],
+      })),
       cameUp: tables.some((each) => cameUp(changes, each)),
     };
   }
@@ -121,7 +127,7 @@ export function* exploringScene(
     skipsCovered,
     ...wanted,
   });
-  onTables?.(rows.reactions);
+  onTables?.(rows.machines);
   return {
     states: explored.states,
     upTo: explored.ended === 'complete' ? null : explored.depth - 1,
@@ -130,9 +136,9 @@ export function* exploringScene(
       property: found.id as PropertyId,
       way: sendable(pathToViolation(rows, found, symmetry, searchable.nameOf)),
     })),
-    cameUp: cameUp(changes, rows.reactions),
+    cameUp: cameUp(changes, rows.machines),
   };
 }
 
 /** A scene is sent from one thread to another, and the tables that a path refers to cannot be. */
-const sendable = ({ path: _, ...way }: Path): Path => way;
+const sendable = ({ states: _, ...way }: Path): Path => way;

@@ -8,8 +8,7 @@ import { classified } from '../../reports/policy/plan-members.ts';
 import { type Act, misfitOf } from '../../sims/composite/act.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { ClosureScope } from '../../sims/model-checker/liveness/closure.ts';
-import type { Limits } from '../../sims/model-checker/verification.ts';
-import type { Verified } from '../../sims/model-checker/verification-result.ts';
+import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
 import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import {

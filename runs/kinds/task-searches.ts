@@ -3,7 +3,7 @@
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { TASK_THEOREMS } from '../../properties/theorems.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import type { Limits } from '../../sims/model-checker/verification.ts';
+import type { Limits } from '../../sims/model-checker/verification-result.ts';
 import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/model-checked/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/model-checked/verification.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';

@@ -3,7 +3,7 @@
 import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
 import { proofText } from '../../reports/index.ts';
-import type { FoundTrace } from '../../sims/model-checker/verification-result.ts';
+import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
 import { narrowed, proving } from '../../sims/prover/proving.ts';
 import { usageError } from '../input-error.ts';
 import { integerFrom } from '../inputs/documents.ts';

@@ -2,8 +2,8 @@
 
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { verificationText } from '../../reports/index.ts';
-import type { Progress } from '../../sims/model-checker/search/options.ts';
-import type { FoundTrace } from '../../sims/model-checker/verification-result.ts';
+import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
+import type { Progress } from '../../sims/model-checker/slices.ts';
 import { integerFrom } from '../inputs/documents.ts';
 import { modelKindOf } from '../kinds/index.ts';
 import type { Search, Verifier } from '../kinds/searches.ts';
@@ -56,7 +56,7 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const value = reported?.(found) ?? found;
   const { interrupted, traces } = value;
   const result: VerificationResult = { ...value.result, ...(model && { model }), ...(unchecked && { unchecked }) };
-  const failures = [...(value.walks ?? []), ...(value.failingRuns ?? [])];
+  const failures = [...(value.savedPaths ?? []), ...(value.failingRuns ?? [])];
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const report = { kind: 'verification', result, interrupted } as const;

@@ -1,7 +1,7 @@
 /** What commands do with their results at the edge: save failures, write reports, draw a seed. */
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import type { FoundTrace } from '../../sims/model-checker/verification-result.ts';
+import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
 import { failurePath, tracePath, writeWhole } from '../files.ts';
 import { badInput, orThrow, problemsText, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';

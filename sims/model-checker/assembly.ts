@@ -1,9 +1,8 @@
 /**
- * What is explored: one or two heads with a leg per child, the children and a log, all as machines; the messages
- * between a child and its legs, as a set that only grows; and events that happen by themselves, limited by budgets. Two
- * heads work on the same composite or on one each. An assembly is data; `reactions.ts` and `rows.ts` compute its steps.
+ * An assembly is the input of the model checker. It describes a system as data: the machines of the parties, how a
+ * message becomes an event at its receiver, and which events and faults may happen by themselves. `sims/systems/` builds
+ * the assemblies of composites and delegated tasks, and `successors/` computes their steps.
  */
-
 import { absent } from '../../model/machine/absent.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
@@ -12,57 +11,141 @@ import type { Group, LogAccess, LogReply, Message } from '../../model/outputs.ts
 import type { Property } from '../../properties/property.ts';
 import type { Observer } from './observer.ts';
 
-/** Fixed properties of a child. Children of the same kind are interchangeable. */
+/** The five machines of an assembly. A coordinator is one head, plus one leg for each child. */
+export type MachineRole = 'head' | 'leg' | 'child' | 'log' | 'operator';
+
+export interface Assembly {
+  readonly head: RoleSource;
+  readonly leg: RoleSource;
+  readonly child: RoleSource;
+  readonly log: RoleSource;
+  readonly operator?: RoleSource;
+  /** The monitors, which check every step. Without them, only the facts of states can be checked. */
+  readonly observer?: Observer;
+
+  readonly children: number;
+  /** The kind of each child. By default all children are alike. */
+  readonly kinds?: readonly ChildKind[];
+  /** The number of coordinators. Two coordinators either compete for one composite, or have one composite each. */
+  readonly heads: 1 | 2;
+  /** The default is 1. Two composites have the same children at the same sinks, and each has its own coordinator. */
+  readonly composites?: 1 | 2;
+  /** The names that traces use for the second coordinator, and for a child and its leg if they are two parties. */
+  readonly partyNames?: { readonly second?: string; readonly child?: string; readonly leg?: string };
+  /**
+   * The names of all timers. An armed timer may fire at any moment. A leg shares the set of armed timers with its child,
+   * so a leg may have timers only if there is one head, and only under names that the child does not use.
+   */
+  readonly timers: readonly string[];
+  /**
+   * The machines that a draft has edited. The model checker skips some events that the built-in machines are known to
+   * ignore, such as the crash of a head that has finished. An edited machine gets those events too.
+   */
+  readonly edited?: readonly MachineRole[];
+
+  readonly facts: readonly Fact[];
+  /** After every step, a head gets the first of these events whose fact holds and that it handles, until none is left. */
+  readonly triggers: readonly { readonly fact: string; readonly event: EventObject }[];
+  /** Returns the groups of children whose legs receive this order from their head. */
+  readonly recipientsOf: (order: string) => readonly Group[];
+
+  readonly spontaneous: readonly Spontaneous[];
+  /** How often each kind of fault may happen on one path, at all parties together. */
+  readonly budgets: Readonly<Record<string, number>>;
+  /** The event that a head gets first when it restarts after the composite's handle was revoked. */
+  readonly revocation?: EventObject;
+
+  /** Two messages with the same key count as the same message. */
+  readonly messageKey: (message: Message, to: 'child' | 'leg') => string;
+  /** Returns the events that a message may arrive as at a child. The search tries each of them. */
+  readonly eventsAtChild: (message: Message, kind: ChildKind, isRevoked: boolean) => readonly EventObject[];
+  readonly eventsAtLeg: (message: Message) => readonly EventObject[];
+  /**
+   * By default a message stays in the network, and may arrive any number of times. With `once`, a delivery consumes the
+   * message, even if the receiver ignores it or is down. That is the harder case for liveness.
+   */
+  readonly delivery?: 'once';
+  /**
+   * The budget that a lost message uses. Without it a message is never lost, but it may be delayed for ever. That makes
+   * a difference only to liveness, where a delayed message must arrive in the end and a lost one must be sent again.
+   */
+  readonly loss?: string;
+  /** The types of the messages that a draft adds. They may reach a child, even if a fault has the same name. */
+  readonly addedMessages?: readonly string[];
+  /** Models a faulty sink, which applies a decision for one composite to its pending act of the other composite too. */
+  readonly endsWhateverIsPending?: boolean;
+
+  /**
+   * How many steps an access to the log takes.
+   * - `atomic`: the access is answered in the step that requests it. An access that follows an answer is a new step.
+   * - `late`: the request is one step, and the effect with its answer is another, as in a simulated run.
+   * - `split`: request, effect and answer are three steps, and a request survives a crash of its caller.
+   */
+  readonly logAccess: 'atomic' | 'late' | 'split';
+  /** Returns the events that an access may arrive as at the log's machine. The search tries each of them. */
+  readonly eventsAtLog: (access: LogAccess, caller: Caller, isRevoked: boolean) => readonly LogEvent[];
+  /** Returns how an access may end. The search tries each outcome. */
+  readonly outcomes: (caller: Caller, access: LogAccess) => readonly Outcome[];
+  /** Returns the reply that the caller's machine gets if no answer arrives. */
+  readonly timeoutReply: (access: LogAccess) => LogReply;
+  /** Whether two composites share one register of the log (AMB-22). */
+  readonly sharedRegister?: boolean;
+}
+
+/** The properties of a child that never change. Children of the same kind are interchangeable. */
 export interface ChildKind {
   readonly group: Group;
-  /** Verdict of the real verification of its handle. */
+  /** The result of verifying the child's handle. */
   readonly verification: Verification;
-  /** The composite that the child belongs to; absent: the first. */
+  /** The composite that the child belongs to. The default is 0. */
   readonly composite?: 0 | 1;
-  /** The sink of the child, if that matters. */
+  /** The child's sink. It is given only where it matters, since children at different sinks are not interchangeable. */
   readonly sink?: number;
-  /** The state of the children's table at which this one begins; absent: the first. */
+  /** The state of the child's machine in which the child begins. The default is 0. */
   readonly start?: number;
 }
 
-/** Between `from` and `to` children of the given groups carry one of the tags, on themselves or on their legs. */
-export interface Count {
-  readonly tags: readonly string[];
-  readonly from: number;
-  readonly to: number;
-  /** Absent: all children. */
-  readonly over?: readonly Group[];
-}
-
-/** A condition on all children together: every one of the counts holds. */
+/** A fact is a named condition on all children together, such as "every child has voted yes". It holds if all of its counts do. */
 export interface Fact {
   readonly name: string;
   readonly counts: readonly Count[];
 }
 
-export type MachineRole = 'head' | 'leg' | 'child' | 'log' | 'operator';
+/** A count holds if between `from` and `to` children have one of the tags, on their own state or on their leg's. */
+export interface Count {
+  readonly tags: readonly string[];
+  readonly from: number;
+  readonly to: number;
+  /** The groups whose children are counted. By default all children are. */
+  readonly over?: readonly Group[];
+}
 
-/** An event that may happen at any moment unless the machine ignores it. */
+/** An event that no party sends, such as a crash. It may happen whenever the machine that gets it does not ignore it. */
 export interface Spontaneous {
   readonly name: string;
+  /** The machine to which it happens. */
   readonly at: MachineRole;
-  /** Absent if no machine receives an event. */
+  /** The event that the machine gets, if it gets one. */
   readonly event?: EventObject;
-  /** Replaces `event` if the composite handle was revoked. */
+  /** Replaces `event` once the composite's handle is revoked. */
   readonly eventOnceRevoked?: EventObject;
-  /** The event can only happen at this head. */
+  /** Restricts the event to this head and its legs. */
   readonly head?: 0 | 1;
-  /** The event can only happen to children of these groups. */
+  /** Restricts the event to the children of these groups. */
   readonly of?: readonly Group[];
-  /** Name of a fact that must hold. */
+  /** The name of a fact that must hold. */
   readonly when?: string;
-  /** Name of the budget that one such step uses. */
+  /** The name of the budget that each occurrence uses. An event with a budget is a fault. */
   readonly budget?: string;
   /**
-   * `start`: a head gets it only once. `crash`: stops the party's timers and blocks every stimulus until the `restart`; machines that model their own
-   * crashes need neither. `revoke handle`: revokes this child's handle. `revoke composite`: revokes EH_C; every head
-   * receives the event. `log down`, `log up`: no party reaches the log in between. `log crash`: the log restarts at
-   * once. `stop`: a legal stop of this child.
+   * What happens besides the machine's reaction (`successors/faults.ts`).
+   * - `start`: the head cannot get this event again.
+   * - `crash`, `restart`: the party loses its timers, and gets no event in between.
+   * - `revoke handle`: the child's handle is revoked.
+   * - `revoke composite`: the composite's handle is revoked, and all of its heads get the event.
+   * - `log down`, `log up`: no party reaches the log in between.
+   * - `log crash`: the log crashes and restarts at once.
+   * - `stop`: the monitors observe a legal stop of the child.
    */
   readonly effect?:
     | 'start'
@@ -76,120 +159,52 @@ export interface Spontaneous {
     | 'stop';
 }
 
-/**
- * How an access to the log may end without an answer. `unreachable`: it does nothing, and the caller learns nothing.
- * `reply lost`: it takes effect, if it has any, and the caller learns nothing. `reply to a change lost`: the same, only
- * if it has an effect. `refused without value`: it is too late, and the log does not say what it holds.
- */
-export type Outcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
-
+/** A machine that can access the log. */
 export type Caller = 'head' | 'child' | 'operator';
 
-/** An access as events of the log. If there are several, the one whose fact holds is used. */
+/** An event of the log's machine, which may depend on a fact. */
 export interface LogEvent {
   readonly event: EventObject;
-  /** A fact that must hold, or must not hold. */
+  /** The name of a fact that must hold. */
   readonly when?: string;
+  /** The name of a fact that must not hold. */
   readonly unless?: string;
 }
 
-export interface Assembly {
-  readonly children: number;
-  readonly heads: 1 | 2;
-  /** With 2, each head works on its own composite, and both have the same children at the same sinks. Absent: 1. */
-  readonly composites?: 1 | 2;
-  /** Whether two composites share one register of the log (AMB-22). */
-  readonly sharedRegister?: boolean;
-  /** Whether a decision that reaches a sink also ends other pending acts there. */
-  readonly endsWhateverIsPending?: boolean;
-  /** The kind of each child; absent if all are alike. */
-  readonly kinds?: readonly ChildKind[];
-  /**
-   * The parties' timers. An armed timer may fire at any moment. A leg may have timers if there is one head, and if
-   * they are not named like those of its child.
-   */
-  readonly timers: readonly string[];
-  /** The types of the messages that a draft adds. They may arrive, whatever their names mean in a composite. */
-  readonly addedMessages?: readonly string[];
-  /**
-   * The places whose machines a draft has edited. A search leaves out steps that the built-in machines are known not to
-   * feel, such as a crash of a head that has finished. At these places it takes them.
-   */
-  readonly edited?: readonly MachineRole[];
-  /**
-   * Absent: a message stays, and may arrive again and again. `once`: it arrives once, also at a party that ignores it or is
-   * down, and is gone then. That is the harder case for liveness.
-   */
-  readonly delivery?: 'once';
-  readonly head: RoleSource;
-  readonly leg: RoleSource;
-  readonly child: RoleSource;
-  readonly log: RoleSource;
-  readonly operator?: RoleSource;
-  /** Conditions on the children, and on their legs of one head. */
-  readonly facts: readonly Fact[];
-  /** Sent to the head in this order after every step, while one of them holds and the head handles it. */
-  readonly folds: readonly { readonly fact: string; readonly event: EventObject }[];
-  readonly spontaneous: readonly Spontaneous[];
-  /** How often each budget may be used, by all parties together. */
-  readonly budgets: Readonly<Record<string, number>>;
-  /**
-   * Name of the budget that a lost message uses. Without it messages are never lost, only delayed, possibly for ever; if
-   * every message is owed (A5), no repeats are needed.
-   */
-  readonly loss?: string;
-  /** The groups whose legs receive an order of a head. */
-  readonly toldTo: (order: string) => readonly Group[];
-  /**
-   * Messages of one kind count as the same message. It may arrive as one event, or as one of several that the
-   * environment chooses from.
-   */
-  readonly kindOf: (message: Message, to: 'child' | 'leg') => string;
-  readonly heardByChild: (message: Message, kind: ChildKind, revoked: boolean) => readonly EventObject[];
-  readonly heardByLeg: (message: Message) => readonly EventObject[];
-  /**
-   * `atomic`: an access takes effect and is answered in the step that requested it; an access that follows an answer is
-   * a separate step. `late`: the request is a step, its effect and the answer are another one, as in a simulated run.
-   * `split`: request, effect and reply are three steps, and a request survives a crash of its caller.
-   */
-  readonly logAccess: 'atomic' | 'late' | 'split';
-  /** An access as events of the log, and the caller's event if no answer arrives. */
-  readonly asked: (access: LogAccess, caller: Caller, revoked: boolean) => readonly LogEvent[];
-  readonly unknown: (access: LogAccess) => LogReply;
-  readonly outcomes: (caller: Caller, access: LogAccess) => readonly Outcome[];
-  /** The first event of a head that restarts after EH_C was revoked. */
-  readonly revocation?: EventObject;
-  /**
-   * Names of parties in observations, if they are not those of a composite: the second coordinator; the child and its leg
-   * if these are two parties.
-   */
-  readonly called?: { readonly second?: string; readonly child?: string; readonly leg?: string };
-  /** Judges every step. Absent if only states are judged. */
-  readonly observer?: Observer;
+/**
+ * How an access to the log ends.
+ * - `unreachable`: the access has no effect, and the caller gets no answer.
+ * - `reply lost`: the access takes effect, and the caller gets no answer.
+ * - `reply to a change lost`: as `reply lost`, but only for an access that changes the register.
+ * - `refused without value`: the log refuses a write, and does not say which value it holds.
+ */
+export type Outcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
+
+/** One act under one draft and within bounds. It gives an assembly for any choice of properties to check. */
+export interface Searchable {
+  /** The act and its bounds. They go into the id of a failure, so that failures of different searches differ. */
+  readonly setting: object;
+  readonly assembly: (properties: readonly Property[]) => Assembly;
+  /** Returns the name of the child with this index. */
+  readonly nameOf: (child: number) => string;
 }
 
-export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, place: MachineRole): boolean =>
-  edited?.includes(place) === true;
+export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, role: MachineRole): boolean =>
+  edited?.includes(role) === true;
 
-/** Whether a head crashes also in a state that has no handler for it. */
+/** Whether a head may crash even in a state that has no handler for a crash. */
 export const crashesAnywhere = (assembly: Pick<Assembly, 'edited'>): boolean =>
   isEdited(assembly, 'head') || isEdited(assembly, 'leg');
 
-/** One act under one draft within bounds, which can be searched for any of its properties. */
-export interface Searchable {
-  /** The act and its bounds. They are a part of a failure's id, so that failures of different searches differ. */
-  readonly setting: object;
-  readonly assembly: (properties: readonly Property[]) => Assembly;
-  /** The name of the child at a place. */
-  readonly nameOf: (place: number) => string;
-}
-
 /** The members of an assembly that has one head and no log. */
-export const withoutLog = (): Pick<Assembly, 'heads' | 'log' | 'logAccess' | 'asked' | 'unknown' | 'outcomes'> => ({
+export const withoutLog = (): Pick<
+  Assembly,
+  'heads' | 'log' | 'logAccess' | 'eventsAtLog' | 'timeoutReply' | 'outcomes'
+> => ({
   heads: 1,
   log: absent('no log'),
   logAccess: 'atomic',
-  asked: () => [],
-  unknown: () => 'READ.unknown',
+  eventsAtLog: () => [],
+  timeoutReply: () => 'READ.unknown',
   outcomes: () => ['answered'],
 });

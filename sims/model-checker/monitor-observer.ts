@@ -1,62 +1,76 @@
-/** Monitors as the observer of an exploration, for every system whose observations are letters. */
-
+/**
+ * This file wraps the monitors of a system as an `Observer`. It serves the systems that have one head and no log, such as
+ * delegated tasks, so most of the observations that the engine could add do not exist here. A composite has its own
+ * observer in `sims/systems/composite/model-checked/observer.ts`.
+ */
 import type { Role } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
 import type { Letter } from '../../properties/compiled/letter.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { Alphabet } from '../run/observations/alphabet.ts';
-import type { Heard, Observer, Said, Side, Speaker } from './observer.ts';
+import {
+  type MonitorResult,
+  NOT_OBSERVED,
+  type ObservationId,
+  type ObservationSource,
+  type Observer,
+  type RecordedObservation,
+} from './observer.ts';
 
-interface Listening {
-  /** The observation before the first step. */
-  readonly prologue: number;
-  /** The observation at the end of a run. */
-  readonly end: number;
-  readonly roleOf: (speaker: Speaker) => Role;
-  /** -1 if a timer that fires is not observed. */
-  readonly fired: (side: Side, timer: number) => number;
+interface SystemObservations extends Pick<Observer, 'prologue' | 'fired'> {
+  /** The observation that ends a run. */
+  readonly end: ObservationId;
+  /** Returns the role that a trace shows for a machine of the assembly. */
+  readonly roleOf: (source: ObservationSource) => Role;
 }
 
-const NOTHING = -1;
-
-export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: Listening): Observer {
+/** `alphabet` numbers the observations of the system, and has all of its monitors joined into one. */
+export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: SystemObservations): Observer {
   const { judge, letters } = alphabet;
-  const observation = (letter: number, seq: number, child?: string) =>
-    alphabet.observation(letter, seq, seq, { act: 0, child });
-  const step = (whole: number, child: number, number: number): Heard => {
-    judge.step(whole, child, number, letters.all[number] as Letter);
+
+  const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
+    judge.step(globalMemory, localMemory, id, letters.all[id] as Letter);
     const { exercised, violated, unjudged } = judge.effect.sets;
-    return { whole: judge.whole, child: judge.child, exercised, violated, unjudged };
+    return { globalMemory: judge.whole, localMemory: judge.child, exercised, violated, unjudged };
   };
-  const lengths = new Map<string, number>();
-  /** Keyed by object: a table returns the same object for a row every time, and each row belongs to one speaker. */
-  const spoken = new Map<ObservationBody, number>();
+
+  /** The model checker has no clock, so the position of an observation is also its time. */
+  const observation = (id: ObservationId, seq: number, child?: string) =>
+    alphabet.observation(id, seq, seq, { act: 0, child });
+
+  /** A transition emits the same object every time, and belongs to one machine, so the object can be the key. */
+  const idsOfBodies = new Map<ObservationBody, ObservationId>();
+  const emitted: Observer['emitted'] = (source, _head, body, isAboutChild) => {
+    const id = idsOfBodies.get(body) ?? alphabet.letter(roleOf(source), body, isAboutChild);
+    idsOfBodies.set(body, id);
+    return id;
+  };
+
+  const knownCounts = new Map<string, number>();
+  const countRegistrySteps = (observations: readonly RecordedObservation[]): number => {
+    const key = observations.map(({ id }) => id).join();
+    const count = knownCounts.get(key) ?? registrySteps(observations.map(({ id }, seq) => observation(id, seq))).length;
+    knownCounts.set(key, count);
+    return count;
+  };
+
   return {
     properties: judge.monitors.map(({ property }) => property.id),
-    initial: step(0, 0, prologue).whole,
+    initialMemory: step(0, 0, prologue).globalMemory,
     prologue,
     step,
     memories: judge,
-    said: (speaker, _head, body, ofChild) => {
-      const known = spoken.get(body) ?? alphabet.letter(roleOf(speaker), body, ofChild);
-      spoken.set(body, known);
-      return known;
-    },
-    about: (number) => number,
-    foreign: (number) => number,
+    emitted,
+    forGroup: (id) => id,
+    asForeignWrite: (id) => id,
     delivered: () => [],
     fired,
-    crashed: () => NOTHING,
-    restarted: () => NOTHING,
-    invoked: () => NOTHING,
-    answered: () => NOTHING,
-    ended: (whole) => step(whole, 0, end),
-    length: (said: readonly Said[]) => {
-      const key = said.map((each) => each.letter).join();
-      const known = lengths.get(key) ?? registrySteps(said.map((each, seq) => observation(each.letter, seq))).length;
-      lengths.set(key, known);
-      return known;
-    },
+    crashed: () => NOT_OBSERVED,
+    restarted: () => NOT_OBSERVED,
+    invoked: () => NOT_OBSERVED,
+    answered: () => NOT_OBSERVED,
+    ended: (globalMemory) => step(globalMemory, 0, end),
+    countRegistrySteps,
     observation,
   };
 }

@@ -1,73 +1,87 @@
 /**
- * The interface of an observer of an exploration: it receives letters and returns states of its memory, all as
- * integers.
+ * The observer is the model checker's view of the monitors, which check the properties. It gives every observation an
+ * integer id, and it advances the memory of all monitors by one observation at a time. That memory is a part of the state:
+ * each composite has one integer for it, and so has each child.
  */
-
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 import type { Group, LogAccess, LogReply } from '../../model/outputs.ts';
 import type { PropertySet } from '../../properties/property-set.ts';
 
-/**
- * The effect of an observation on the memories of the whole and of one child, and its result, with one bit per
- * property.
- */
-export interface Heard {
-  readonly whole: number;
-  readonly child: number;
-  readonly exercised: PropertySet;
-  readonly violated: PropertySet;
-  readonly unjudged: PropertySet;
-}
+/** Stands for an observation without its time, and without the name of the child that it is about. */
+export type ObservationId = number;
 
-export type Speaker = 'head' | 'leg' | 'child' | 'log' | 'operator' | 'engine';
+/** Takes the place of an id where the monitors of a system do not observe such an event. */
+export const NOT_OBSERVED: ObservationId = -1;
 
-/** A party with timers and access to the log: a head, a child, the second head, the operator. */
-export type Side = 0 | 1 | 2 | 3;
+/** An observation comes from a machine, or from the engine if it reports a fault. */
+export type ObservationSource = 'head' | 'leg' | 'child' | 'log' | 'operator' | 'engine';
 
-/** One letter of a step, whether it is about the child of the step, and its composite. */
-export interface Said {
-  readonly letter: number;
-  readonly ofChild: boolean;
+/** A party can have timers, crash, and access the log. A leg is no party: it belongs to its head. */
+export type Party = 'head' | 'second head' | 'child' | 'operator';
+
+export const partyOfHead = (head: number): Party => (head === 0 ? 'head' : 'second head');
+export const headOfParty = (party: Party): number => (party === 'second head' ? 1 : 0);
+
+/** An observation that a step has made. */
+export interface RecordedObservation {
+  readonly id: ObservationId;
+  /** Whether it is about the child that the step is about, and not about the composite. */
+  readonly isAboutChild: boolean;
   readonly composite: number;
 }
 
-/** Looks into the memory of independent monitors. Each result is a set of monitors, as bits. */
-export interface MonitorMemories {
-  differingIn(memory: number, other: number, ofChild: boolean): number;
-  unviolatedIn(memoryOfWhole: number): number;
+/** What the monitors remember after one observation, and what they have found in it. */
+export interface MonitorResult {
+  readonly globalMemory: number;
+  readonly localMemory: number;
+  /** The properties whose situation has come up. */
+  readonly exercised: PropertySet;
+  readonly violated: PropertySet;
+  /** The properties for which the observations allow both verdicts. */
+  readonly unjudged: PropertySet;
 }
 
-/** Letters are numbers; -1 means no observation. */
+/** Looks at the single monitors within a joint memory. Each result has one bit for each monitor. */
+export interface MonitorMemories {
+  differingIn(memory: number, other: number, isLocal: boolean): number;
+  unviolatedIn(globalMemory: number): number;
+}
+
 export interface Observer {
-  /** Names of the bits. */
+  /** The ids of the properties, in the order of their bits in a `PropertySet`. */
   readonly properties: readonly string[];
-  /** The initial memory of the whole; that of a child is 0. */
-  readonly initial: number;
-  /** The observation before the first step. */
-  readonly prologue: number;
-  step(whole: number, child: number, letter: number): Heard;
+  /** The observation that begins every trace, such as "the composite is issued". */
+  readonly prologue: ObservationId;
+  /** The global memory after the prologue. A local memory begins at 0. */
+  readonly initialMemory: number;
+  /** Advances the monitors. `localMemory` is that of the child that the observation is about, or else 0. */
+  step(globalMemory: number, localMemory: number, id: ObservationId): MonitorResult;
+  /** Tells the monitors that the run ends here, with these assumptions, and with all others met. */
+  ended(globalMemory: number, assumptions: { readonly A7: boolean; readonly up: boolean }): MonitorResult;
+  /** The reduction of covered states needs this. */
   readonly memories?: MonitorMemories;
-  /** What the monitor with this bit remembers. */
-  statesOf?(bit: number, whole: number, child: number): readonly [whole: unknown, child: unknown];
-  /** `head`: which coordinator speaks, if one does. */
-  said(speaker: Speaker, head: number, observation: ObservationBody, ofChild: boolean): number;
-  /** The letter for a child of this group. */
-  about(letter: number, group: Group): number;
-  /** The letter for a write that another composite made into a shared register. */
-  foreign(letter: number): number;
-  /** The observations of a child when an event of its machine is delivered as a message. */
-  delivered(childEvent: number): readonly number[];
-  fired(side: Side, timer: number): number;
-  crashed(side: Side): number;
-  restarted(side: Side): number;
-  invoked(side: Side, access: LogAccess): number;
-  answered(side: Side, access: LogAccess, reply: LogReply): number;
-  /** The result for a run that ends with this memory of the whole and with every assumption met except possibly A7. */
-  ended(whole: number, end: { readonly A7: boolean; readonly up: boolean }): Heard;
+  /** Returns what one monitor remembers. The prover needs this. */
+  statesOf?(monitor: number, globalMemory: number, localMemory: number): readonly [global: unknown, local: unknown];
+
+  /** Returns the id of what a machine or the engine reports. `head` tells the two coordinators apart. */
+  emitted(source: ObservationSource, head: number, body: ObservationBody, isAboutChild: boolean): ObservationId;
+  /** Returns the id of the same observation about a child of this group. */
+  forGroup(id: ObservationId, group: Group): ObservationId;
+  /** Returns the id under which a composite observes this write of the other composite to their shared register. */
+  asForeignWrite(id: ObservationId): ObservationId;
   /**
-   * The number of registry steps in the observations of a step, or of a part of it. `isEnd`: no observation follows.
+   * Returns what is observed when a message reaches a child as this event. The first id is that of a received decision,
+   * and is `NOT_OBSERVED` for any other message.
    */
-  length(said: readonly Said[], isEnd: boolean): number;
-  /** A letter as an observation. `child`: name of the child that it is about. */
-  observation(letter: number, seq: number, child: string | undefined, composite: number): Observation;
+  delivered(childEvent: number): readonly ObservationId[];
+  fired(party: Party, timer: number): ObservationId;
+  crashed(party: Party): ObservationId;
+  restarted(party: Party): ObservationId;
+  invoked(party: Party, access: LogAccess): ObservationId;
+  answered(party: Party, access: LogAccess, reply: LogReply): ObservationId;
+
+  /** Counts the registry steps in these observations. `isEndOfTrace` says that no observation follows them. */
+  countRegistrySteps(observations: readonly RecordedObservation[], isEndOfTrace: boolean): number;
+  /** Turns an id into the observation at position `seq` of a trace. `child` is the name of the child that it is about. */
+  observation(id: ObservationId, seq: number, child: string | undefined, composite: number): Observation;
 }

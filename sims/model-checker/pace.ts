@@ -1,19 +1,21 @@
-/** Long passes over a graph, which pause now and then so that Ctrl-C is heard. */
-import type { Progress } from './search/options.ts';
-import type { Slices } from './slices.ts';
+/**
+ * A long pass over a graph must pause now and then, so that the command can react to Ctrl-C. Unlike work in `Slices`, such
+ * a pass has no partial result. `Pace` offers loops that pause, and `unlessDropped` runs a pass as `Slices`.
+ */
+import type { Progress, Slices } from './slices.ts';
 
-/** Work that its caller may drop at any pause. It has a result only at its end. */
+/** A pass yields at each pause, where its caller may abandon it. */
 export type Pausing<Result> = Generator<undefined, Result, undefined>;
 
 const ITEMS_BETWEEN_PAUSES = 4_096;
-/** Work that is interrupted may still end within so many pauses, so that a small graph gets its verdicts. */
+/** After an interruption, a pass may go on for so many pauses, so that a small graph still gets its verdicts. */
 const PAUSES_OF_GRACE = 32;
 
-/** Counts the items of all passes together, since many short passes take as long as a long one. */
+/** A pace counts the items of all loops together, since many short loops take as long as one long loop. */
 export class Pace {
   private items = 0;
 
-  /** Counts one item. */
+  /** Counts one item, and says whether the loop should yield now. */
   isPauseDue(): boolean {
     return ++this.items % ITEMS_BETWEEN_PAUSES === 0;
   }
@@ -51,7 +53,7 @@ export class Pace {
   }
 }
 
-/** Reports `progress` at each pause. The result is undefined if the work was dropped after an interruption. */
+/** Runs a pass, and reports `progress` at each pause. The result is undefined if an interruption has made it abandon the pass. */
 export function* unlessDropped<Result>(
   work: Pausing<Result | undefined>,
   progress: Progress,

@@ -1,23 +1,35 @@
-/** Long work in slices. Each reports its progress; a caller that sends `true` back interrupts it and gets the result so far. */
-import type { Progress } from './search/options.ts';
+/**
+ * Long work is written as a generator, so that the command can show progress and react to Ctrl-C. The generator yields a
+ * report after each slice of its work. If the caller sends `true` back, the generator stops and returns what it has so far.
+ */
 
-export type Slices<Result, Slice = Progress> = Generator<Slice, Result, boolean | undefined>;
+export interface Progress {
+  /** The name of the current work, unless it is the main search. */
+  readonly phase?: string;
+  readonly states: number;
+  /** The number of states that are found, but not expanded yet. */
+  readonly waiting: number;
+  readonly depth: number;
+  readonly bytes: number;
+}
 
-/** Does all slices at once. */
+export type Slices<Result, Report = Progress> = Generator<Report, Result, boolean | undefined>;
+
+/** Runs the work to its end, and ignores its reports. */
 export function finished<Result>(slices: Generator<unknown, Result, undefined>): Result {
   for (let slice = slices.next(); ; slice = slices.next()) if (slice.done === true) return slice.value;
 }
 
-/** The same work with other reports. */
+/** Does the same work, and converts each of its reports. */
 export function* reporting<Result, Inner, Outer>(
   slices: Slices<Result, Inner>,
-  report: (slice: Inner) => Outer,
+  convert: (report: Inner) => Outer,
 ): Slices<Result, Outer> {
   let slice = slices.next();
-  while (slice.done !== true) slice = slices.next(yield report(slice.value));
+  while (slice.done !== true) slice = slices.next(yield convert(slice.value));
   return slice.value;
 }
 
-/** Turns the numbers that a phase yields into reports. */
+/** Wraps work that reports only a count, so that it reports `Progress` under the name of a phase. */
 export const counting = <Result>(phase: string, slices: Slices<Result, number>): Slices<Result> =>
   reporting(slices, (states) => ({ phase, states, waiting: 0, depth: 0, bytes: 0 }));

@@ -1,45 +1,76 @@
-/** The result of an exploration for people: why it ended, and each violation as a schedule and as a trace. */
-
-import { actDigest } from '../../model/composite/digest.ts';
+/** This file defines what a verification returns, and turns the results of searches into the parts of a report. */
+import { withNames } from '../../properties/party-names.ts';
 import type { Property } from '../../properties/property.ts';
-import type { FailureSummary, VerificationResult } from '../../properties/results/result.ts';
-import { scheduleWithOutcomes, seenIn } from '../../properties/sentences.ts';
+import type { VerificationResult } from '../../properties/results/result.ts';
+import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import type { Failure } from '../run/failures/failure.ts';
-import { type NamedDraft, traceLines } from '../run/observations/trace-lines.ts';
-import type { Path } from './counterexamples/path.ts';
-import { type CheckedSystem, wayTimeline } from './counterexamples/timeline.ts';
+import type { NamedDraft } from '../run/observations/trace-lines.ts';
+import { type FoundTrace, failureOf, type ReportedFailure } from './counterexamples/failure.ts';
+import type { CheckedSystem } from './counterexamples/timeline.ts';
 import type { SavedPath } from './explorer/saved-path.ts';
-import type { SearchOptions, SearchResult } from './search/options.ts';
-
-/** A schedule that violates a property, as the lines of a trace. */
-export interface FoundTrace {
-  readonly id: string;
-  readonly lines: readonly string[];
-}
+import { type Closure, closureCounterexamples } from './liveness/closure.ts';
+import type { SearchOptions } from './search/options.ts';
+import type { SearchResult } from './search/result.ts';
+import type { Reductions } from './successors/state-space.ts';
 
 export interface Verified {
-  /** By property: the warning, among those of the result, that it may be unable to fail. */
-  readonly vacuous?: ReadonlyMap<string, string> | undefined;
+  /** What the report shows, and what `--json` prints. */
   readonly result: VerificationResult;
+  /** The trace file of each failure. */
   readonly traces: readonly FoundTrace[];
-  /** The same schedules as files for `replay`, where a trace alone cannot be judged. */
-  readonly walks?: readonly SavedPath[];
-  /** The failure files of what only seeded runs have found. */
+  /** The same failures as files for `finality replay`, for a system whose traces cannot be checked by themselves. */
+  readonly savedPaths?: readonly SavedPath[];
+  /** The failure files of the violations that only seeded runs have found. */
   readonly failingRuns?: readonly Failure[];
   readonly interrupted: boolean;
-  /** For the author of a change that never came up: a description of it. */
+  /** By the id of a property that may be unable to fail: the warning about that, which `result` has too. */
+  readonly vacuous?: ReadonlyMap<string, string> | undefined;
+  /** If the draft changes something that has never come up, this tells its author so. */
   readonly withoutEffect?: string | undefined;
 }
 
+export type Limits = Pick<SearchOptions, 'mostStates' | 'mostBytes'>;
+
+/** The reason why a liveness property has no verdict if the user has turned its check off. */
+export const NO_CLOSURE = 'left out by --no-closure';
+
+/** Whether the search is complete, and every required property has held. */
+export const allHold = ({ result, interrupted }: Verified): boolean =>
+  !interrupted &&
+  result.bounded === null &&
+  result.properties.every(({ required, verdict }) => !required || verdict === 'held');
+
+/** Returns the verdict on a safety property. Only a complete search can say that a property holds. */
+export function verdictOf(id: string, { violated, exercised, ended }: SearchResult): PropertyVerdict {
+  if (violated.some((violation) => violation.id === id)) return 'violated';
+  if (ended !== 'complete') return 'not judged';
+  return exercised.includes(id) ? 'held' : 'not exercised';
+}
+
+/** Returns the members of a report that describe the search itself. */
+export function searchFigures(
+  searched: SearchResult,
+  options: Limits & Reductions & Pick<SearchOptions, 'order' | 'symmetry'>,
+) {
+  const { states, edges, changingEdges, depth, bytes } = searched;
+  const reductions = [
+    ...(options.symmetry ? ['symmetry'] : []),
+    ...(options.deadMessages ? ['messages that no party reacts to'] : []),
+  ];
+  const bounded = boundedBecause(searched, options);
+  return { reductions, order: options.order, bounded, states, edges, changingEdges, depth, bytes };
+}
+
+/** Says why a search has stopped early, or returns null if it has done all that it was asked to do. */
 export function boundedBecause(
   { ended, states }: Pick<SearchResult, 'ended' | 'states'>,
-  { mostStates, mostBytes }: Pick<SearchOptions, 'mostStates' | 'mostBytes'>,
+  { mostStates, mostBytes }: Limits,
 ): string | null {
   switch (ended) {
     case 'complete':
     case 'found':
       return null;
-    case 'ample':
+    case 'violated':
       return `left after ${states} states, as something is violated already`;
     case 'states':
       return `more than ${mostStates} states`;
@@ -50,49 +81,15 @@ export function boundedBecause(
   }
 }
 
-/**
- * `subject`: what was explored, and how far. It is part of the id, so that failures of different explorations have
- * different ids.
- */
-export function failureOf(
-  draft: NamedDraft & CheckedSystem,
-  subject: object,
+/** Says why a check of closure has no verdict, or returns null if it has one. */
+export const whyClosureIsNotJudged = ({ verdict }: Closure): string | null =>
+  verdict === 'not judged' ? 'the graph of all ways has too many states to be judged' : null;
+
+export const failuresOfClosure = (
+  system: NamedDraft & CheckedSystem,
   property: Property,
-  way: Path,
-  seen: readonly string[],
-): { readonly summary: FailureSummary; readonly trace: FoundTrace } {
-  const { id, rule, clauses } = property;
-  const cut = way.trace.slice(0, way.at + 1);
-  const content = { draft: draft.name, property: id, ...subject, schedule: cut };
-  const digest = actDigest(content as never).slice('sha256:'.length, 'sha256:'.length + 10);
-  const name = `${id}-${digest}`;
-  return {
-    summary: {
-      id: name,
-      property: id,
-      rule,
-      clauses,
-      draft: draft.name,
-      scenario: 'every schedule within the bounds',
-      seen: seen.length > 0 ? seen : seenIn(property, cut),
-      schedule: scheduleWithOutcomes(cut),
-      steps: way.length,
-      replay: `finality check .finality/failures/${name}.trace.ndjson`,
-      run: null,
-      ...(way.path === undefined
-        ? {}
-        : { timeline: { ...wayTimeline(way.path, way, draft, property), ...(seen.length > 0 && { goesOn: true }) } }),
-    },
-    trace: { id: name, lines: traceLines(draft, cut) },
-  };
-}
-
-/** The registry steps of a path in words, up to the end of the violation. */
-export const scheduleLines = ({ trace, at }: Path): readonly string[] =>
-  scheduleWithOutcomes(trace.slice(0, at + 1)).map(({ text }) => text);
-
-/** Whether the search is complete, and every required property has held. */
-export const allHold = ({ result, interrupted }: Verified): boolean =>
-  !interrupted &&
-  result.bounded === null &&
-  result.properties.every(({ required, verdict }) => !required || verdict === 'held');
+  closure: Closure,
+): readonly ReportedFailure[] =>
+  closureCounterexamples(closure).map(({ path, afterwards }) =>
+    failureOf(system, closure.setting, property, path, [withNames(afterwards, system.names)]),
+  );

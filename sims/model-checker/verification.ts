@@ -1,82 +1,88 @@
-/** Every schedule of an act up to a bound, judged by every property: step by step, and then whether everything ends. */
-
-import { withNames } from '../../properties/party-names.ts';
+/**
+ * This file is `finality verify` for a delegated task, a saga or a protocol. It searches all states for violations of the
+ * safety properties, searches again for a shortest path to each violation, and then checks the liveness properties. A
+ * composite adds proofs and seeded runs to these steps, in `sims/systems/composite/model-checked/verification.ts`.
+ */
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { ExploredProperty, VerificationResult } from '../../properties/results/result.ts';
-import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
-import { type Path, pathOfSteps, pathToViolation } from './counterexamples/path.ts';
+import { failureOf } from './counterexamples/failure.ts';
+import { type Path, pathOfSteps } from './counterexamples/path.ts';
+import { pathToViolation } from './counterexamples/reconstruction.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
-import { type Closure, checkingClosure, closureWords, FAIR, openEnds } from './liveness/closure.ts';
-import type { Fairness } from './liveness/fair-cycles.ts';
+import { type Closure, checkingClosure, closureText } from './liveness/closure.ts';
+import { FAIR, type Fairness } from './liveness/fairness.ts';
 import { coverageOf } from './search/coverage.ts';
-import { PLAIN_SEARCH, type SearchOptions, type SearchResult } from './search/options.ts';
+import { PLAIN_SEARCH, type SearchOptions } from './search/options.ts';
 import { exploring } from './search/search.ts';
 import type { Slices } from './slices.ts';
 import { type Reductions, StateSpace } from './successors/state-space.ts';
-import { boundedBecause, failureOf, type Verified } from './verification-result.ts';
+import {
+  failuresOfClosure,
+  type Limits,
+  searchFigures,
+  type Verified,
+  verdictOf,
+  whyClosureIsNotJudged,
+} from './verification-result.ts';
 
+/** What is to be verified. */
 export interface Verifiable {
   readonly system: NamedDraft & CheckedSystem;
-  /** Of the act. */
+  /** The name of the act and its bounds, for the report. */
   readonly name: string;
   readonly bounds: VerificationResult['bounds'];
+  /** What the main search explores. */
   readonly searched: Searchable;
-  /** The properties that are judged step by step. */
   readonly safety: readonly Property[];
-  /** The properties that ask for an end. Each is judged alone, because one that stays open hides the others. */
-  readonly ends: readonly Property[];
-  /** Where those are judged, and the same in words. */
+  /** Each of these is checked in a graph of its own, because one that never closes would hide the others. */
+  readonly liveness: readonly Property[];
+  /** The settings in which liveness is checked, the same in words, and the limit for each graph. */
   readonly closure: { readonly settings: readonly Searchable[]; readonly where: string; readonly mostStates: number };
   readonly fairness?: Fairness;
-  /** A safety property that also asks for an end, which the child's own timers must bring about. */
-  readonly alone?: { readonly property: Property; readonly settings: readonly Searchable[] };
-  /** Why a property that has not come up is not required; null if it is. */
+  /** A safety property that must also close when the other side falls silent, so that only the child's timers fire. */
+  readonly closesByTimers?: { readonly property: Property; readonly settings: readonly Searchable[] };
+  /** Says why a property need not be exercised, or returns null if it must be. */
   readonly excuse: (property: Property) => string | null;
 }
 
-export type Limits = Pick<SearchOptions, 'mostStates' | 'mostBytes'>;
-type Options = Limits & Pick<SearchOptions, 'symmetry'> & Reductions;
-
-export const NO_CLOSURE = 'left out by --no-closure';
-
-export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Partial<Options>): Slices<Verified> {
+export function* verifyingAssembly(
+  verifiable: Verifiable,
+  limits: Limits & Partial<Reductions & Pick<SearchOptions, 'symmetry'>>,
+): Slices<Verified> {
   const { system, searched, safety, closure } = verifiable;
   const options = { ...PLAIN_SEARCH, deadMessages: true, ...limits };
-  const rows = new StateSpace(searched.assembly(safety), options);
-  const explored = yield* exploring(rows, options);
-  const interrupted = explored.ended === 'interrupted';
-  const fallen = interrupted ? [] : explored.violated.map(({ id }) => id);
-  const ways = yield* findingShortestPaths(searched, safety, fallen, options);
-  const ends = new Map<Property, Closure>();
-  const mostGraphStates = Math.min(closure.mostStates, options.mostStates);
-  for (const property of interrupted ? [] : verifiable.ends)
-    ends.set(property, yield* checkingClosure(closure.settings, property, mostGraphStates, verifiable.fairness));
-  const { alone } = verifiable;
-  if (alone !== undefined && !interrupted && !fallen.includes(alone.property.id)) {
-    const end = yield* checkingClosure(alone.settings, alone.property, mostGraphStates, { ...FAIR, isAlone: true });
-    if (end.verdict === 'violated' || end.verdict === 'not judged') ends.set(alone.property, end);
-  }
-  /** A search looks at steps, so it does not see a property that the initial states violate. */
-  const { observer } = rows.assembly;
-  const initially = observer?.step(0, 0, observer.prologue).violated ?? NO_PROPERTIES;
-  const atFirst = safety.filter((_, bit) => hasProperty(initially, bit));
-  const found = [
-    ...ways.map(([property, way]) => failureOf(system, searched.setting, property, way, [])),
-    ...atFirst.map((property) =>
-      failureOf(system, searched.setting, property, pathOfSteps([], rows, 0, searched.nameOf), ['at the start']),
+  const space = new StateSpace(searched.assembly(safety), options);
+  const result = yield* exploring(space, options);
+  const interrupted = result.ended === 'interrupted';
+  const violatedIds = interrupted ? [] : result.violated.map(({ id }) => id);
+  const counterexamples = yield* findingShortestPaths(searched, safety, violatedIds, options);
+  const closures = interrupted
+    ? new Map<Property, Closure>()
+    : yield* checkingLiveness(verifiable, violatedIds, Math.min(closure.mostStates, options.mostStates));
+
+  // The search checks steps, so it does not see a property that the initial state already violates.
+  const { observer } = space.assembly;
+  const inPrologue = observer?.step(0, 0, observer.prologue).violated ?? NO_PROPERTIES;
+  const violatedInitially = safety.filter((_, index) => hasProperty(inPrologue, index));
+
+  const failures = [
+    ...counterexamples.map(({ property, path }) => failureOf(system, searched.setting, property, path, [])),
+    ...violatedInitially.map((property) =>
+      failureOf(system, searched.setting, property, pathOfSteps(space, [], searched.nameOf, 0), ['at the start']),
     ),
-    ...[...ends].flatMap(([property, end]) => failuresOfClosure(system, property, end)),
+    ...[...closures].flatMap(([property, checked]) => failuresOfClosure(system, property, checked)),
   ];
-  const judged = (property: Property): ExploredProperty => {
+  const reportOn = (property: Property): ExploredProperty => {
     const { id } = property;
-    const end = ends.get(property);
-    if (end !== undefined) return { property: id, required: true, excuse: whyOpen(end), verdict: end.verdict };
-    const stepwise = atFirst.includes(property) ? 'violated' : verdictOf(id, explored);
-    const verdict = safety.includes(property) ? stepwise : 'not judged';
-    const excuse = verdict === 'violated' || explored.exercised.includes(id) ? null : verifiable.excuse(property);
+    const checked = closures.get(property);
+    if (checked !== undefined)
+      return { property: id, required: true, excuse: whyClosureIsNotJudged(checked), verdict: checked.verdict };
+    const safetyVerdict = violatedInitially.includes(property) ? 'violated' : verdictOf(id, result);
+    const verdict = safety.includes(property) ? safetyVerdict : 'not judged';
+    const excuse = verdict === 'violated' || result.exercised.includes(id) ? null : verifiable.excuse(property);
     return { property: id, required: excuse === null, excuse, verdict };
   };
   return {
@@ -84,61 +90,49 @@ export function* verifyingAssembly(verifiable: Verifiable, limits: Limits & Part
       draft: system.name,
       composite: verifiable.name,
       bounds: verifiable.bounds,
-      ...searchResult(explored, options),
-      properties: system.properties.map(judged),
-      closure: closureWords([...ends.values()][0], closure.where),
-      /** An assembly need not have a head and a log. */
-      coverage: coverageOf(rows.reactions, explored.took).filter(({ transitions }) => transitions > 0),
-      failures: found.map(({ summary }) => summary),
+      ...searchFigures(result, options),
+      properties: system.properties.map(reportOn),
+      closure: closureText([...closures.values()][0], closure.where),
+      // A system without a head or a log has empty machines for them, which the report leaves out.
+      coverage: coverageOf(space.machines, result.transitions).filter(({ transitions }) => transitions > 0),
+      failures: failures.map(({ summary }) => summary),
     },
-    traces: found.map(({ trace }) => trace),
+    traces: failures.map(({ trace }) => trace),
     interrupted,
   };
 }
 
-/** A search in the order of registry steps, which ends once each of the properties `until` has fallen. */
+/** `violatedIds` are the safety properties that the main search has found violated. */
+function* checkingLiveness(
+  { liveness, closure, fairness, closesByTimers }: Verifiable,
+  violatedIds: readonly string[],
+  mostStates: number,
+): Slices<ReadonlyMap<Property, Closure>> {
+  const closures = new Map<Property, Closure>();
+  for (const property of liveness)
+    closures.set(property, yield* checkingClosure(closure.settings, property, mostStates, fairness));
+  if (closesByTimers !== undefined && !violatedIds.includes(closesByTimers.property.id)) {
+    const { property, settings } = closesByTimers;
+    const checked = yield* checkingClosure(settings, property, mostStates, { ...FAIR, onlyChildTimersFire: true });
+    // If this check finds nothing wrong, the property keeps its verdict from the main search.
+    if (checked.verdict === 'violated' || checked.verdict === 'not judged') closures.set(property, checked);
+  }
+  return closures;
+}
+
+/** Searches in the order of registry steps, until it has a shortest path to a violation of each property in `until`. */
 export function* findingShortestPaths(
   { assembly, nameOf }: Searchable,
   properties: readonly Property[],
   until: readonly string[],
   options: SearchOptions & Reductions,
-): Slices<readonly (readonly [Property, Path])[]> {
+): Slices<readonly { readonly property: Property; readonly path: Path }[]> {
   if (until.length === 0) return [];
-  const rows = new StateSpace(assembly(properties), options);
-  const { violated } = yield* exploring(rows, { ...options, order: 'registry steps', until });
-  return violated.flatMap((found) =>
+  const space = new StateSpace(assembly(properties), options);
+  const { violated } = yield* exploring(space, { ...options, order: 'registry steps', until });
+  return violated.flatMap((violation) =>
     properties
-      .filter(({ id }) => id === found.id)
-      .map((each) => [each, pathToViolation(rows, found, options.symmetry, nameOf)] as const),
+      .filter(({ id }) => id === violation.id)
+      .map((property) => ({ property, path: pathToViolation(space, violation, options.symmetry, nameOf) })),
   );
 }
-
-export function searchResult(explored: SearchResult, options: Options & Pick<SearchOptions, 'order'>) {
-  const { states, edges, changingEdges, depth, bytes } = explored;
-  const reductions = [
-    ...(options.symmetry ? ['symmetry'] : []),
-    ...(options.deadMessages ? ['messages that no party reacts to'] : []),
-  ];
-  const bounded = boundedBecause(explored, options);
-  return { reductions, order: options.order, bounded, states, edges, changingEdges, depth, bytes };
-}
-
-export function verdictOf(id: string, { violated, exercised, ended }: SearchResult): PropertyVerdict {
-  if (violated.some((found) => found.id === id)) return 'violated';
-  if (ended !== 'complete') return 'not judged';
-  return exercised.includes(id) ? 'held' : 'not exercised';
-}
-
-export const whyOpen = ({ verdict }: Closure): string | null =>
-  verdict === 'not judged' ? 'the graph of all ways has too many states to be judged' : null;
-
-export const failuresOfClosure = (system: NamedDraft & CheckedSystem, property: Property, closure: Closure) =>
-  openEnds(closure).map(([way, seen]) =>
-    failureOf(
-      system,
-      closure.setting,
-      property,
-      way,
-      seen.map((line) => withNames(line, system.names)),
-    ),
-  );

@@ -125,12 +125,12 @@ export class Attempt {
   private note(setting: string, moves: Moves, fixpoint: Fixpoint, isSummed: boolean): void {
     const { views } = fixpoint;
     this.views.set(setting, (this.views.get(setting) ?? 0) + views.length);
-    this.tables.push(moves.reactions);
+    this.tables.push(moves.machines);
     for (const id of exercisedIn(moves, fixpoint)) this.exercised.add(id);
     if (!isSummed || this.summarize === undefined) return;
     /** Without a log, the head says what has been decided. */
     const wholeOf = ({ heads, shared }: View): number => (moves.problem.ghost === undefined ? heads : shared);
-    const pairs = new Map(views.map((view) => [wholeOf(view) * moves.locals.all.length + view.local, view]));
+    const pairs = new Map(views.map((view) => [wholeOf(view) * moves.locals.values.length + view.local, view]));
     for (const view of pairs.values()) {
       const [given, state] = this.summarize(moves, view);
       this.summary.set(given, (this.summary.get(given) ?? new Set<string>()).add(state));

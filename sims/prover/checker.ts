@@ -90,7 +90,7 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
 /** The moves by which a head of this whole may react to a fold, each with the views that its children may have then. */
 function foldsAmong(moves: Moves, members: readonly View[]): readonly (readonly [Move, ReadonlySet<View>])[] {
   const found: (readonly [Move, ReadonlySet<View>])[] = [];
-  for (let head = 0; head < moves.reactions.assembly.heads; head++) {
+  for (let head = 0; head < moves.machines.assembly.heads; head++) {
     let left = members;
     for (const [fold, { fact }] of moves.folds.entries()) {
       const reactions = moves.ofFold(members[0] as View, head, fold);

@@ -122,7 +122,7 @@ export class Fixpoint {
     const view = nodes[0] as Node;
     const changeOf = (move: Move): Change => ({ move, heads: move.heads, isOfAnotherChild: false });
     changes.push(...moves.ofWhole(view).map(changeOf));
-    return moves.heads.value(view.heads).flatMap((_, head) => {
+    return moves.heads.get(view.heads).flatMap((_, head) => {
       let handled = 0;
       return moves.folds.flatMap(({ fact }, fold) => {
         const results = moves.ofFold(view, head, fold);

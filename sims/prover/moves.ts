@@ -4,28 +4,36 @@
  */
 import type { Group } from '../../model/outputs.ts';
 import { Memo } from '../../properties/int-tables.ts';
-import { BY_A7 } from '../model-checker/liveness/fair-cycles.ts';
+import { OWED_BY_A7 } from '../model-checker/liveness/fairness.ts';
+import { partyOfHead } from '../model-checker/observer.ts';
+import { cached, Interner } from '../model-checker/state/interner.ts';
 import {
   type GlobalState,
   type HeadState,
-  Interner,
   keyOfGlobalState,
   keyOfHeads,
   keyOfLocalState,
   type LocalState,
-  remembered,
 } from '../model-checker/state/state.ts';
-import { firesAt, isIgnored, STRAY_LANDS, type Step, type Stimuli } from '../model-checker/successors/actions.ts';
-import { suffers } from '../model-checker/successors/faults.ts';
-import { type PartialStep, partOf, sideOfHead, withHead } from '../model-checker/successors/partial-step.ts';
-import type { Reactions } from '../model-checker/successors/reactions.ts';
+import {
+  type Action,
+  isOrphanedWriteAction,
+  isTimerActionOf,
+  plainAction,
+} from '../model-checker/successors/action.ts';
+import { applyEffect } from '../model-checker/successors/faults.ts';
+import { type FollowUp, keyOfFollowUps } from '../model-checker/successors/follow-ups.ts';
+import { negated } from '../model-checker/successors/guard.ts';
+import { isIgnored, type Machines } from '../model-checker/successors/machines.ts';
+import { compositeStateOf, type PartialStep, withHead } from '../model-checker/successors/partial-step.ts';
 import { StateSpace } from '../model-checker/successors/state-space.ts';
+import { StepOutputs } from '../model-checker/successors/step-outputs.ts';
 import type { Carrier, Condition, Problem, Remembered, Situation, View } from './problem.ts';
 
 /** The parts of a view after a step, with the messages that it has sent. Only the parts that the step reads mean something. */
 export interface Move extends View {
   readonly name: string;
-  /** As `WHEN` of a row. */
+  /** The guard of the step. */
   readonly when: number;
   /** What the legs of all children have to carry out; 0: nothing. */
   readonly orders: number;
@@ -52,15 +60,16 @@ export class BeyondViews extends Error {}
 
 export class Moves {
   readonly problem: Problem;
-  readonly reactions: Reactions;
+  readonly machines: Machines;
   readonly initial: readonly View[];
   /** In the order in which a head gets them. `fact`: the index of its condition. */
   readonly folds: readonly { readonly fact: number; readonly event: number }[];
   readonly heads = new Interner<GlobalState['heads']>(keyOfHeads);
   readonly shared = new Interner<GlobalState>(keyOfGlobalState);
   readonly locals = new Interner<LocalState>(keyOfLocalState);
-  private readonly programs = new Interner<readonly number[]>((items, ints) => ints.addAll(items));
-  private readonly stimuli: Stimuli;
+  private readonly programs = new Interner<readonly FollowUp[]>(keyOfFollowUps);
+  private readonly space: StateSpace;
+  private readonly outputs: StepOutputs;
   private readonly first: GlobalState;
   private readonly childMoves = new Memo<readonly Move[]>();
   private readonly arrivals = new Memo<readonly Move[]>();
@@ -72,32 +81,30 @@ export class Moves {
     const { assembly, monitors, ghost } = problem;
     const own = new StateSpace(assembly(ghost === undefined ? monitors : [...monitors, ghost]));
     this.problem = problem;
-    this.reactions = own.reactions;
-    this.stimuli = own.stimuli;
-    this.first = own.wholeOf(own.initialWhole);
-    this.folds = own.assembly.folds.map(({ fact, event }) => ({
-      fact: own.facts.number(fact),
-      event: own.reactions.head.event(event),
-    }));
-    this.programs.number([]);
-    this.initial = own.initialTuples.map((tuple) => this.viewOf(this.first, own.tupleOf(tuple)));
+    this.machines = own.machines;
+    this.space = own;
+    this.outputs = new StepOutputs(own.machines);
+    this.first = own.globalStateIn(own.initial);
+    this.folds = own.triggers.inOrder;
+    this.programs.idOf([]);
+    this.initial = own.localStatesIn(own.initial).map((tuple) => this.viewOf(this.first, tuple));
   }
 
   /** Accesses whose callers are gone become a set. */
-  viewOf({ heads, composites, operator, strays: all, logDown }: GlobalState, tuple: LocalState): View {
+  viewOf({ heads, composites, operator, orphanedWrites: all, logDown }: GlobalState, tuple: LocalState): View {
     const { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory } = tuple;
     const strays = all.length < 2 ? all : [...new Set(all)];
     return {
-      heads: this.heads.number(heads),
-      shared: this.shared.number({
+      heads: this.heads.idOf(heads),
+      shared: this.shared.idOf({
         heads: this.first.heads,
         composites,
         operator,
-        strays,
-        used: this.first.used,
+        orphanedWrites: strays,
+        budgetsUsed: this.first.budgetsUsed,
         logDown,
       }),
-      local: this.locals.number({ kind, legs, child, toChild: 0, toLeg: 0, timers, pending, down, revoked, memory }),
+      local: this.locals.idOf({ kind, legs, child, toChild: 0, toLeg: 0, timers, pending, down, revoked, memory }),
       toChild,
       toLeg,
     };
@@ -105,16 +112,19 @@ export class Moves {
 
   /** The moves of a view's child and of its legs. They neither read nor change the heads. */
   ofChild({ shared, local, toChild, toLeg }: View): readonly (readonly Move[])[] {
-    const { stimuli } = this;
+    const { childActions } = this.space;
     const lists = [
-      this.childMoves.of(shared, local, 0, () => this.movesOf(stimuli.ofChild(this.at(shared, local)), true)),
+      this.childMoves.of(shared, local, 0, () => this.movesOf(childActions.enabledIn(this.at(shared, local)), true)),
     ];
     /** Positive: the bit of a message to the child. Negative: of one to its leg. */
     const arrive = (bit: number): void => {
       const moves = this.arrivals.of(shared, local, bit, () => {
-        const tuple = { ...this.locals.value(local), toChild: Math.max(0, bit), toLeg: Math.max(0, -bit) };
-        const at = this.reactions.start(this.shared.value(shared), tuple);
-        return this.movesOf(bit > 0 ? stimuli.arrivalsAtChild(at) : stimuli.arrivalsAtLeg(at), false);
+        const tuple = { ...this.locals.get(local), toChild: Math.max(0, bit), toLeg: Math.max(0, -bit) };
+        const at = this.machines.beginStep(this.shared.get(shared), tuple);
+        return this.movesOf(
+          bit > 0 ? childActions.network.deliveriesToChild(at) : childActions.network.deliveriesToLegs(at),
+          false,
+        );
       });
       if (moves.length > 0) lists.push(moves);
     };
@@ -127,16 +137,16 @@ export class Moves {
   ofWhole({ heads, shared }: View): readonly Move[] {
     return this.wholeMoves.of(heads, shared, 0, () => {
       const at = this.at(shared, 0, heads);
-      const { strays } = at.whole;
-      const again = strays.map((stray, index): Step => {
-        const twice = { ...at, whole: { ...at.whole, strays: strays.toSpliced(index, 0, stray) } };
-        return {
-          name: 'one of several stray accesses takes effect',
-          results: this.reactions.accesses.takesEffectAlone(twice, index),
-        };
+      const strays = at.global.orphanedWrites;
+      const again = strays.map((stray, index): Action => {
+        const twice = { ...at, global: { ...at.global, orphanedWrites: strays.toSpliced(index, 0, stray) } };
+        return plainAction(
+          'one of several stray accesses takes effect',
+          this.space.reactions.logAccesses.advanceOrphan(twice, index),
+        );
       });
-      const steps = [...this.stimuli.ofWhole(at), ...this.unfeltCrashes(at), this.ending(at)];
-      const isStray = ({ name }: Step): boolean => name.endsWith(STRAY_LANDS);
+      const steps = [...this.space.globalActions.enabledIn(at), ...this.unfeltCrashes(at), this.ending(at)];
+      const isStray = ({ name }: Action): boolean => isOrphanedWriteAction(name);
       return [
         ...this.movesOf(
           steps.filter((step) => !isStray(step)),
@@ -149,13 +159,16 @@ export class Moves {
 
   /** What a head does on the fold with this index. Empty if it ignores the fold. */
   ofFold({ heads, shared }: View, head: number, fold: number): readonly Move[] {
-    const { reactions } = this;
+    const { machines } = this;
     const event = this.folds[fold]?.event as number;
-    const { state, down } = this.heads.value(heads)[head] as HeadState;
-    if (down || isIgnored(reactions.head, state, event)) return [];
+    const { state, down } = this.heads.get(heads)[head] as HeadState;
+    if (down || isIgnored(machines.head, state, event)) return [];
     return this.wholeMoves.of(heads, shared, 1 + 2 * fold + head, () => {
-      const name = `the coordinator gets ${reactions.head.events[event]?.type}`;
-      return this.movesOf([{ name, results: reactions.folds(this.at(shared, 0, heads), head, event) }], false);
+      const name = `the coordinator gets ${machines.head.events[event]?.type}`;
+      return this.movesOf(
+        [plainAction(name, this.space.reactions.toTrigger(this.at(shared, 0, heads), head, event))],
+        false,
+      );
     });
   }
 
@@ -163,14 +176,14 @@ export class Moves {
   carryOut(orders: number, shared: number, local: number): Move {
     return this.carried.of(orders, shared, local, () => {
       let at = this.at(shared, local);
-      for (const item of this.programs.value(orders)) {
-        if (item >= 0 && !this.reactions.isFor(item, at.tuple.kind)) continue;
-        const before = at.whole;
-        at = this.reactions.carriesOut(at, item);
-        if (item >= 0 && at.whole !== before && at.violated === 0n)
+      for (const item of this.programs.get(orders)) {
+        if (!this.space.reactions.isRecipient(item, at.local.kind)) continue;
+        const before = at.global;
+        at = this.space.reactions.toFollowUp(at, item);
+        if (item.kind !== 'observation' && at.global !== before && at.violated === 0n)
           throw new BeyondViews('a leg that carries out an order observes something about the whole composite');
       }
-      return this.moveOf({ name: '', results: [] }, at, false);
+      return this.moveOf(plainAction('', []), at, false);
     });
   }
 
@@ -180,7 +193,7 @@ export class Moves {
    */
   witnessAmong(members: readonly View[], { head, none, some }: Situation): View | undefined {
     for (const { heads, children } of this.momentsOf(members)) {
-      const tags = this.reactions.head.tags[this.heads.value(heads)[0]?.state as number];
+      const tags = this.machines.head.tags[this.heads.get(heads)[0]?.state as number];
       if (!head.every((tag) => tags?.has(tag) === true)) continue;
       const fitting = children.filter(({ local }) => !none.some((carrier) => this.is(local, 0, carrier)));
       const supplied = some.map((carrier) => fitting.find(({ local }) => this.is(local, 0, carrier)));
@@ -211,15 +224,15 @@ export class Moves {
 
   /** A local part before the orders of a move, and after each of them. */
   private stagesOf(orders: number, shared: number, local: number): readonly number[] {
-    const items = this.programs.value(orders);
+    const items = this.programs.get(orders);
     const afterFirst = (count: number): number =>
-      this.carryOut(this.programs.number(items.slice(0, count)), shared, local).local;
+      this.carryOut(this.programs.idOf(items.slice(0, count)), shared, local).local;
     return [local, ...items.map((_, last) => afterFirst(last + 1))];
   }
 
   is(local: number, head: number, { over, tags, lacks }: Carrier): boolean {
-    const { child, legs } = this.locals.value(local);
-    const carried = [this.reactions.child.tags[child], this.reactions.leg.tags[legs[head] as number]];
+    const { child, legs } = this.locals.get(local);
+    const carried = [this.machines.child.tags[child], this.machines.leg.tags[legs[head] as number]];
     return (
       over.includes(this.groupOf(local)) &&
       tags.some((tag) => carried.some((own) => own?.has(tag))) !== (lacks === true)
@@ -227,15 +240,15 @@ export class Moves {
   }
 
   groupOf(local: number): Group {
-    return this.reactions.groupOf(this.locals.value(local));
+    return this.machines.groupOf(this.locals.get(local));
   }
 
   remembered({ shared, local }: View): Remembered {
-    const memory = this.shared.value(shared).composites[0]?.memory as number;
-    const states = this.reactions.assembly.observer?.statesOf?.(
+    const memory = this.shared.get(shared).composites[0]?.memory as number;
+    const states = this.machines.assembly.observer?.statesOf?.(
       this.problem.monitors.length,
       memory,
-      this.locals.value(local).memory,
+      this.locals.get(local).memory,
     );
     if (states === undefined) throw new RangeError('the observer does not tell what it remembers');
     return [...states, this.groupOf(local)];
@@ -255,65 +268,68 @@ export class Moves {
   }
 
   /** A search leaves out a crash that a built-in machine ignores, since nothing follows from it. But monitors see it. */
-  private unfeltCrashes(at: PartialStep): readonly Step[] {
-    const { reactions } = this;
-    return reactions.assembly.spontaneous.flatMap((each) => {
+  private unfeltCrashes(at: PartialStep): readonly Action[] {
+    const { machines } = this;
+    return machines.assembly.spontaneous.flatMap((each) => {
       const { name, effect, event } = each;
-      const step = (head: number): Step => ({
-        name,
-        results: [
-          withHead(suffers(reactions, at, sideOfHead(head), each), head, { down: at.whole.heads[head]?.down === true }),
-        ],
-        fault: true,
-      });
+      const step = (head: number): Action => {
+        const crashed = applyEffect(this.space.reactions, at, each, partyOfHead(head));
+        return plainAction(name, [withHead(crashed, head, { down: at.global.heads[head]?.down === true })], true);
+      };
       if (effect === 'log crash') return step(0);
-      if (effect !== 'crash' || each.at !== 'head' || event === undefined || this.stimuli.isFeltByHead(each)) return [];
-      return at.whole.heads.flatMap(({ state, down }, head) =>
-        !down && isIgnored(reactions.head, state, reactions.head.event(event)) ? step(head) : [],
+      if (
+        effect !== 'crash' ||
+        each.at !== 'head' ||
+        event === undefined ||
+        this.space.globalActions.happensEvenIfIgnored(each)
+      )
+        return [];
+      return at.global.heads.flatMap(({ state, down }, head) =>
+        !down && isIgnored(machines.head, state, machines.head.event(event)) ? step(head) : [],
       );
     });
   }
 
   /** Some monitors also judge the end of a run, which may come at any moment. */
-  private ending(at: PartialStep): Step {
-    const end = this.reactions.assembly.observer?.ended(partOf(at).memory, { A7: true, up: true });
-    return { name: 'the run ends', results: [{ ...at, violated: end?.violated ?? at.violated }], fault: true };
+  private ending(at: PartialStep): Action {
+    const end = this.machines.assembly.observer?.ended(compositeStateOf(at).memory, { A7: true, up: true });
+    return plainAction('the run ends', [{ ...at, violated: end?.violated ?? at.violated }], true);
   }
 
   private at(shared: number, local: number, heads?: number): PartialStep {
-    const whole = this.shared.value(shared);
-    return this.reactions.start(
-      heads === undefined ? whole : { ...whole, heads: this.heads.value(heads) },
-      this.locals.value(local),
+    const whole = this.shared.get(shared);
+    return this.machines.beginStep(
+      heads === undefined ? whole : { ...whole, heads: this.heads.get(heads) },
+      this.locals.get(local),
     );
   }
 
-  private movesOf(steps: readonly Step[], mayBeOwed: boolean): readonly Move[] {
+  private movesOf(steps: readonly Action[], mayBeOwed: boolean): readonly Move[] {
     return steps.flatMap((step) => {
-      const { results, fault, name } = step;
-      const isSure = results.some(({ when }) => results.some((other) => other.when + when === 0));
+      const { results, isFault, name } = step;
+      const isSure = results.some(({ guard }) => results.some((other) => other.guard === negated(guard)));
       /** An order may start a leg's timer anew. */
-      const isOwed = mayBeOwed && isSure && fault !== true && !name.endsWith(firesAt('', 'leg'));
+      const isOwed = mayBeOwed && isSure && !isFault && !isTimerActionOf(name, 'leg');
       return results.map((at) => this.moveOf(step, at, isOwed));
     });
   }
 
-  private moveOf({ name, fault }: Step, at: PartialStep, isOwed: boolean): Move {
-    const { heads, shared, local, toChild, toLeg } = this.viewOf(at.whole, at.tuple);
+  private moveOf({ name, isFault }: Action, at: PartialStep, isOwed: boolean): Move {
+    const { heads, shared, local, toChild, toLeg } = this.viewOf(at.global, at.local);
     return {
       heads,
       shared,
       local,
       toChild,
       toLeg,
-      name: remembered(this.names, name, () => name),
-      when: at.when,
-      orders: at.program.length === 0 ? 0 : this.programs.number(at.program),
+      name: cached(this.names, name, () => name),
+      when: at.guard,
+      orders: at.followUps.length === 0 ? 0 : this.programs.idOf(at.followUps),
       broken: Number(at.violated) | Number(at.unjudged),
       exercised: Number(at.exercised),
-      isCalm: fault !== true && !(at.isUnanswered && this.problem.goal?.owesAnswers === true),
-      owed: !isOwed ? 'never' : BY_A7.has(name) ? 'until started' : 'always',
-      armed: this.stimuli.armedIn(at),
+      isCalm: !isFault && !(at.isUnanswered && this.problem.goal?.owesAnswers === true),
+      owed: !isOwed ? 'never' : OWED_BY_A7.has(name) ? 'until started' : 'always',
+      armed: this.outputs.startedTimers(at),
     };
   }
 }

@@ -2,8 +2,8 @@
 import type { Tables } from '../../model/composite/changed-transitions.ts';
 import type { Property } from '../../properties/property.ts';
 import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
+import type { FoundTrace } from '../model-checker/counterexamples/failure.ts';
 import type { Slices } from '../model-checker/slices.ts';
-import type { FoundTrace } from '../model-checker/verification-result.ts';
 import type { Failure } from '../run/failures/failure.ts';
 import { Attempt, idsOf, type ProofSetting, type Summary, type Unproved } from './attempt.ts';
 import type { CrossCheck, CrossChecked } from './cross-check.ts';

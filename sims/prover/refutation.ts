@@ -2,12 +2,13 @@
 import type { Property } from '../../properties/property.ts';
 import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Searchable } from '../model-checker/assembly.ts';
+import { type FoundTrace, failureOf } from '../model-checker/counterexamples/failure.ts';
 import { checkingClosure } from '../model-checker/liveness/closure.ts';
-import type { Fairness } from '../model-checker/liveness/fair-cycles.ts';
+import type { Fairness } from '../model-checker/liveness/fairness.ts';
 import { PLAIN_SEARCH } from '../model-checker/search/options.ts';
 import type { Slices } from '../model-checker/slices.ts';
-import { failuresOfClosure, findingShortestPaths } from '../model-checker/verification.ts';
-import { type FoundTrace, failureOf } from '../model-checker/verification-result.ts';
+import { findingShortestPaths } from '../model-checker/verification.ts';
+import { failuresOfClosure } from '../model-checker/verification-result.ts';
 import type { Failure } from '../run/failures/failure.ts';
 
 export interface BoundedSearch {
@@ -48,7 +49,7 @@ export function* refuting(
         safety.map(({ id }) => id),
         OPTIONS,
       );
-      const failures = ways.map(([property, way]) => failureOf(system, searched.setting, property, way, []));
+      const failures = ways.map(({ property, path }) => failureOf(system, searched.setting, property, path, []));
       for (const end of properties.filter(
         ({ id, kind }) => kind === 'liveness' && fairness !== undefined && !found.has(id),
       ))

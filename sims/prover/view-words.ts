@@ -17,9 +17,9 @@ export const statePaths = (table: MachineTable, state: number): readonly string[
   pathsOf(JSON.parse(table.keys[state] as string)[0]);
 
 export function viewText(moves: Moves, view: View): string {
-  const { reactions, problem } = moves;
-  const { child: childName = 'child', leg: legName = 'its leg' } = reactions.assembly.called ?? {};
-  const { child, legs, down } = moves.locals.value(view.local);
+  const { machines, problem } = moves;
+  const { child: childName = 'child', leg: legName = 'its leg' } = machines.assembly.partyNames ?? {};
+  const { child, legs, down } = moves.locals.get(view.local);
   const named = (party: string, table: MachineTable, state: number): string =>
     `${party} ${statePaths(table, state).join(' and ')}`;
   const messages = (link: Channel, bits: number): readonly string[] =>
@@ -28,17 +28,17 @@ export function viewText(moves: Moves, view: View): string {
         .filter((each) => typeof each === 'string')
         .join(' '),
     );
-  const hasLog = reactions.log.events.length > 0;
+  const hasLog = machines.log.events.length > 0;
   const whole = [
-    ...(hasLog ? moves.shared.value(view.shared).composites : []).map(({ log }) => named('log', reactions.log, log)),
-    ...moves.heads.value(view.heads).map(({ state }) => named('coordinator', reactions.head, state)),
+    ...(hasLog ? moves.shared.get(view.shared).composites : []).map(({ log }) => named('log', machines.log, log)),
+    ...moves.heads.get(view.heads).map(({ state }) => named('coordinator', machines.head, state)),
   ];
   const group = moves.groupOf(view.local);
-  const sent = new Set([...messages(reactions.toChild, view.toChild), ...messages(reactions.toLeg, view.toLeg)]);
+  const sent = new Set([...messages(machines.toChild, view.toChild), ...messages(machines.toLeg, view.toLeg)]);
   return [
     ...(problem.isAlone ? [] : whole),
-    `${group === 'preparing' ? '' : `${group} `}${named(childName, reactions.child, child)}${down ? ', down' : ''}`,
-    ...legs.map((leg) => named(legName, reactions.leg, leg)),
+    `${group === 'preparing' ? '' : `${group} `}${named(childName, machines.child, child)}${down ? ', down' : ''}`,
+    ...legs.map((leg) => named(legName, machines.leg, leg)),
     `perhaps under way: ${[...sent].join(', ') || 'nothing'}`,
   ].join('; ');
 }

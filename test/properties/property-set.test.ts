@@ -5,7 +5,7 @@ import { hasProperty, indexesIn, propertySet } from '../../properties/property-s
 import { property } from '../../properties/registry.ts';
 import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { CompiledDraft } from '../../sims/composite/compiled-draft.ts';
-import { pathToViolation } from '../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH } from '../../sims/model-checker/search/options.ts';
 import { explore } from '../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';

@@ -13,8 +13,8 @@ function wordsOfWalks(name: string): readonly string[] {
   const random = seedrandom('1');
   const words: string[] = [];
   for (let walk = 0; walk < 150; walk++)
-    for (let state = walks.start, step = 0; step < 30; step++) {
-      const choices = walks.choicesAt(state);
+    for (let state = walks.stateAfter([]), step = 0; step < 30; step++) {
+      const choices = walks.inState(state);
       words.push(...choices.flatMap((choice) => choice.words.split(', ')));
       /** Every other walk lets the coordinator commit. */
       const taken =

@@ -26,18 +26,18 @@ export function tunedExploration(explorable: Explorable): Exploration & { readon
   const nearest = new NearestViolation(places);
   return {
     places,
-    at: (taken) => places.at(taken),
+    at: (taken) => places.pageAfter(taken),
     ahead: (taken, budget) => nearest.from(taken, budget),
-    saved: (taken) => savedPathOf(explorable, places.walks.along(taken) ?? []),
+    saved: (taken) => savedPathOf(explorable, places.choices.stepsOf(taken) ?? []),
     words: wordsOf(places),
   };
 }
 
 /** A protocol of one's own brings its rules and its participants, and its ids may be the same as ours. */
-function wordsOf({ explorable: { scene, system }, walks }: Explorer): Exploration['words'] {
-  const { role, keys, initial } = scene.rows.reactions.child;
+function wordsOf({ explorable: { context, system } }: Explorer): Exploration['words'] {
+  const { role, keys, initial } = context.space.machines.child;
   if (role !== 'participant') return { meaningOf };
-  const participants = Array.from({ length: walks.start.length - 1 }, (_, place) => scene.nameOf(place));
+  const participants = Array.from({ length: context.space.assembly.children }, (_, child) => context.nameOf(child));
   const parties = ['coordinator', ...participants].map((party) => system.names?.[party] ?? party);
   return {
     meaningOf: (id: string) => system.properties.find((each) => each.id === id)?.rule,

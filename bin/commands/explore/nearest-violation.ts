@@ -26,23 +26,23 @@ export class NearestViolation {
 
   /** `taken`: the numbers of steps that are possible. */
   from(taken: readonly number[], budget: number): ViolationAhead {
-    const { walks, explorable } = this.places;
-    const steps = walks.along(taken) ?? [];
-    const state = steps.at(-1)?.next ?? walks.start;
+    const { choices, explorable } = this.places;
+    const steps = choices.stepsOf(taken) ?? [];
+    const state = choices.stateAfter(steps);
     const found = this.ways.get(state.join()) ?? this.search(state, budget);
     if ('kind' in found) return found;
     for (const index of found.keys()) this.ways.set((found[index - 1]?.next ?? state).join(), found.slice(index));
-    const violated = (found.at(-1)?.violated ?? NO_PROPERTIES) & explorable.scene.required;
-    const properties = explorable.scene.rows.assembly.observer?.properties ?? [];
+    const violated = (found.at(-1)?.violated ?? NO_PROPERTIES) & explorable.context.required;
+    const properties = explorable.context.space.assembly.observer?.properties ?? [];
     return {
       kind: 'found',
-      steps: walks.numbersOf([...steps, ...found]).slice(taken.length),
+      steps: choices.indexesOf([...steps, ...found]).slice(taken.length),
       violates: properties.filter((_, index) => hasProperty(violated, index)),
     };
   }
 
   private search(start: Int32Array, budget: number): readonly Successor[] | ViolationAhead {
-    const { walks, explorable } = this.places;
+    const { choices, explorable } = this.places;
     const seen = new Set([start.join()]);
     let left = budget;
     let level: readonly Visit[] = [{ state: start }];
@@ -50,10 +50,10 @@ export class NearestViolation {
       const next: Visit[] = [];
       for (const before of level) {
         if (left <= 0) return { kind: 'unknown', depth, canGoFurther: budget < BUDGETS.further };
-        for (const by of walks.successors.of(before.state)) {
+        for (const by of choices.successors.of(before.state)) {
           left--;
           const visit = { state: by.next, before, by };
-          if ((by.violated & explorable.scene.required) !== NO_PROPERTIES) return stepsTo(visit);
+          if ((by.violated & explorable.context.required) !== NO_PROPERTIES) return stepsTo(visit);
           const key = by.next.join();
           if (!seen.has(key)) next.push(visit);
           seen.add(key);

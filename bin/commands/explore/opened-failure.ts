@@ -32,8 +32,8 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
       const opened = await firstAnswer('explore', (explorer) => explorer.openedWalk(walk.open, walk.saved));
       return opened === undefined ? cannotOpen() : parsed(opened);
     }
-    const { steps, parted } = retakeSteps(walk.explorable, walk.saved.schedule);
-    return parsed({ ...along(walk.explorable, steps), origin: originOfWalk(walk.saved, parted?.step) });
+    const { steps, diverged } = retakeSteps(walk.explorable, walk.saved.schedule);
+    return parsed({ ...along(walk.explorable, steps), origin: originOfWalk(walk.saved, diverged?.step) });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
@@ -45,7 +45,7 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
 
 function along(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
   const exploration = tunedExploration(explorable);
-  return { exploration, taken: exploration.places.walks.numbersOf(steps) };
+  return { exploration, taken: exploration.places.choices.indexesOf(steps) };
 }
 
 function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Parsed<OpenedFailure> {
@@ -55,15 +55,15 @@ function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Pa
   const { act: issued, bounds, trace } = asExploration(system.draft, act, scenario, shown);
   const followedWith = (replica: boolean) => {
     const explorable = compositeExplorable(system.draft, issued, { ...bounds, replica });
-    const { successors } = new StepChoices(explorable.scene);
-    return { explorable, followed: matchTrace(explorable.scene, successors, trace, MOST_FOLLOWED) };
+    const { successors } = new StepChoices(explorable.context);
+    return { explorable, followed: matchTrace(explorable.context, successors, trace, MOST_FOLLOWED) };
   };
   const alone = followedWith(false);
   /** No observation says which node of the log has answered. */
-  const isElsewhere = alone.followed?.upTo !== trace.length && scenario.faults.replica > 0;
+  const isElsewhere = alone.followed?.matched !== trace.length && scenario.faults.replica > 0;
   const { explorable, followed } = isElsewhere ? followedWith(true) : alone;
   if (followed === undefined)
     return refused('/recorded', 'it would take too many states to find this schedule', 'replay it instead');
   const steps = followed.steps.map(({ step }) => step);
-  return parsed({ ...along(explorable, steps), origin: originOf(id, isFixed, trace[followed.upTo]) });
+  return parsed({ ...along(explorable, steps), origin: originOf(id, isFixed, trace[followed.matched]) });
 }

@@ -26,7 +26,7 @@ const faultOfHearing = ({ act, verification }: PartyEvent): string =>
 
 const sayAccess = (access: LogAccess): string => (access.operation === 'read' ? 'read' : `CAS ${access.value}`);
 
-type Rules = Pick<Assembly, 'budgets' | 'loss' | 'asked' | 'outcomes'>;
+type Rules = Pick<Assembly, 'budgets' | 'loss' | 'eventsAtLog' | 'outcomes'>;
 
 export interface Times {
   /** The latency of a step that has none of its own, and how long a party or the log stays away, in ms. */
@@ -85,11 +85,11 @@ export class Happenings {
   }
 
   accesses(party: string, caller: Caller, accesses: readonly LogAccess[]): void {
-    const { asked, outcomes } = this.assembly;
+    const { eventsAtLog, outcomes } = this.assembly;
     for (const access of accesses) {
       const [usual] = outcomes(caller, access);
       for (const outcome of outcomes(caller, access))
-        for (const [way, each] of asked(access, caller, false).entries()) {
+        for (const [way, each] of eventsAtLog(access, caller, false).entries()) {
           if (
             (outcome === 'unreachable' && way > 0) ||
             (outcome === 'refused without value' && access.operation === 'read')
@@ -109,7 +109,7 @@ export class Happenings {
   strays(kind: Caller, accesses: readonly LogAccess[]): void {
     for (const access of accesses.filter(({ operation }) => operation === 'cas'))
       for (const stage of ['request', 'write'] as const)
-        for (const [way, each] of this.assembly.asked(access, kind, false).entries()) {
+        for (const [way, each] of this.assembly.eventsAtLog(access, kind, false).entries()) {
           if (stage === 'write' && way > 0) continue;
           const stray: Stray = { access, stage, kind };
           const name = `the ${stage} ${each.event.type} of a ${kind} that has stopped waiting takes effect`;

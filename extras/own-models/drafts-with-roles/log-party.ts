@@ -70,10 +70,10 @@ const isDecision = (output: Output): boolean =>
 
 export class LogParty implements Behaviour<State> {
   private readonly steps: Steps;
-  private readonly asked: Assembly['asked'];
+  private readonly asked: Assembly['eventsAtLog'];
   private readonly heads: readonly string[];
 
-  constructor(steps: Steps, asked: Assembly['asked'], heads: readonly string[]) {
+  constructor(steps: Steps, asked: Assembly['eventsAtLog'], heads: readonly string[]) {
     this.steps = steps;
     this.asked = asked;
     this.heads = heads;

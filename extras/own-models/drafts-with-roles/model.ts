@@ -26,13 +26,9 @@ import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { SECOND } from '../../../sims/composite/engine-letters.ts';
 import type { Scenario } from '../../../sims/composite/scenario.ts';
 import { type Caller, type ChildKind, isEdited } from '../../../sims/model-checker/assembly.ts';
-import {
-  compositeRules,
-  hasOperator,
-  SWEEP,
-  tellsRetriesApart,
-} from '../../../sims/systems/composite/model-checked/assembly.ts';
+import { compositeRules, tellsRetriesApart } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { hasOperator, SWEEP } from '../../../sims/systems/composite/model-checked/spontaneous-events.ts';
 import { isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import type { Judging } from '../engine/judging.ts';
@@ -136,7 +132,7 @@ class Composition {
       ),
       ...children.map(({ id, chart }, place) => this.party(chart, id, { place })),
       ...(hasOperator(draft, setting.bounds) || open !== undefined ? [this.party('operator', 'operator', {})] : []),
-      { id: LOG, role: 'log', behaviour: new LogParty(this.stepsOf('log'), assembly.asked, heads), speaks: true },
+      { id: LOG, role: 'log', behaviour: new LogParty(this.stepsOf('log'), assembly.eventsAtLog, heads), speaks: true },
     ];
     for (const kind of ['head', 'child'] as const) happenings.strays(kind, this.accessesOf(kind));
     for (const each of assembly.spontaneous) {
@@ -245,7 +241,7 @@ class Composition {
 
   /** That of every leg if no place is given. */
   private inboxOf(place?: number): Inbox {
-    const { kindOf, heardByChild, heardByLeg } = this.assembly;
+    const { messageKey: kindOf, eventsAtChild: heardByChild, eventsAtLeg: heardByLeg } = this.assembly;
     const kind = place === undefined ? undefined : this.children[place]?.kind;
     const key = JSON.stringify(kind ?? 'leg');
     const inbox =
@@ -320,7 +316,7 @@ class Composition {
             }))
           : [],
       folds: foldsIn(draft, parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }),
-      toldTo: assembly.toldTo,
+      toldTo: assembly.recipientsOf,
       timers: new Map(
         timers.map((timer, index) => [timer, mode === 'run' ? (this.durations[first + index] as number) : 1]),
       ),
@@ -328,7 +324,7 @@ class Composition {
       isAtOnce: (access) =>
         bounds.logAccess === 'atomic' &&
         assembly.outcomes(kind as Caller, access).join() === 'answered' &&
-        assembly.asked(access, kind as Caller, false).length === 1,
+        assembly.eventsAtLog(access, kind as Caller, false).length === 1,
       client: added.clientOf(id),
       edited: assembly.edited ?? [],
       checksRetries: kind === 'child' && isEdited(assembly, 'child') && !tellsRetriesApart(draft),

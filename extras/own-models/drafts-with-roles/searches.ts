@@ -81,8 +81,8 @@ export function* searching(
   const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
   const verified = yield* verifyingOpen(systemOfSearch(draft, search), { ...options, liveness: mode === 'ends' });
   const composite = { act, allow: allowedText(bounds), logAccess: bounds.logAccess, mode, onlyOwn, ownFaults };
-  const walks = (verified.walks ?? []).map((walk) => ({ ...walk, setting: { ...walk.setting, composite } }));
-  return { ...verified, walks };
+  const walks = (verified.savedPaths ?? []).map((walk) => ({ ...walk, setting: { ...walk.setting, composite } }));
+  return { ...verified, savedPaths: walks };
 }
 
 const savedSchema = compositeSettingSchema.extend({

@@ -12,8 +12,8 @@ import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import { sampledFailure } from '../../../sims/model-checker/counterexamples/sampled-failure.ts';
 import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
-import { NO_CLOSURE } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import { NO_CLOSURE } from '../../../sims/model-checker/verification-result.ts';
 import { sampling } from '../../../sims/run/campaign/sample.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { missingBound } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
@@ -121,7 +121,7 @@ export function* verifyingOpenDraft(
   const all = [...done.values()];
   const isShown = (id: string) => properties.some(({ property, verdict }) => property === id && verdict === 'violated');
   const bySearch = all
-    .flatMap(({ result, traces, walks = [] }) =>
+    .flatMap(({ result, traces, savedPaths: walks = [] }) =>
       result.failures.map((summary, index) => ({ summary, trace: traces[index], walk: walks[index] })),
     )
     .toSorted((a, b) => a.summary.steps - b.summary.steps);
@@ -172,7 +172,7 @@ export function* verifyingOpenDraft(
       failures: [...(tuned?.result.failures ?? []), ...found.map(({ summary }) => summary)],
     },
     traces: [...(tuned?.traces ?? []), ...found.flatMap(({ trace }) => trace ?? [])],
-    walks: found.flatMap(({ walk }) => walk ?? []),
+    savedPaths: found.flatMap(({ walk }) => walk ?? []),
     interrupted: interrupted || inRuns.interrupted,
     withoutEffect: tuned?.withoutEffect,
   };

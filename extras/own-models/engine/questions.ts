@@ -3,7 +3,7 @@
  * question under a swap is computed once, for all conditions that read the same parties.
  */
 import { ABSENT, IntLists } from '../../../properties/int-tables.ts';
-import { grown } from '../../../sims/model-checker/state/state-store.ts';
+import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { Standings } from './conditions.ts';
 import type { Swap } from './renaming.ts';
 

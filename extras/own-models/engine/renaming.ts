@@ -2,7 +2,7 @@
 import { renamed } from '../../../model/system/data.ts';
 import type { Member } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { grown } from '../../../sims/model-checker/state/state-store.ts';
+import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
 import { ARM, DISARM, type Op, RESTART, SAY, type Tables } from './tables.ts';

@@ -4,9 +4,9 @@ import { installStandIns } from '../../../model/machine/ambient.ts';
 import { GrowsWithoutEnd } from '../../../model/system/model.ts';
 import { IntLists } from '../../../properties/int-tables.ts';
 import { indexesIn, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import type { Ended } from '../../../sims/model-checker/search/options.ts';
+import type { Ended } from '../../../sims/model-checker/search/result.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { grown } from '../../../sims/model-checker/state/state-store.ts';
+import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { CachedClaim } from './conditions.ts';
 import { KnownSuccessors } from './known-successors.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
@@ -142,7 +142,7 @@ export class Search {
       const isBounded = this.expandSome(state, levelEnd);
       const { size } = visited;
       if (size > options.mostStates) this.ended = 'states';
-      else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'ample';
+      else if (this.isWrong && (!isBounded || size > (options.ample?.states ?? size))) this.ended = 'violated';
       else if (batch % SLICE === 0 || rows.length - rowsBeforeSlice >= ROWS_IN_SLICE) {
         rowsBeforeSlice = rows.length;
         const { depth, bytes } = this;

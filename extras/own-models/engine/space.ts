@@ -4,7 +4,7 @@
  */
 import type { Effect } from '../../../properties/compiled/effects.ts';
 import { NO_PROPERTIES, type PropertySet, propertySet } from '../../../properties/property-set.ts';
-import { grown } from '../../../sims/model-checker/state/state-store.ts';
+import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { CompiledModel } from './compiled.ts';
 import { type CachedClaim, Conditions, type Standings } from './conditions.ts';
 import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';

@@ -5,7 +5,7 @@
 import { dataText, renamed } from '../../../model/system/data.ts';
 import type { Member } from '../../../model/system/model.ts';
 import { ABSENT, Memo } from '../../../properties/int-tables.ts';
-import { grown } from '../../../sims/model-checker/state/state-store.ts';
+import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import { hashOf } from '../../../sims/run/observations/letters.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';

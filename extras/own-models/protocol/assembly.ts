@@ -47,7 +47,7 @@ export function protocolAssembly(
     /** Timers have the names that the author gives them. */
     timers: Object.keys(protocol.timers) as readonly string[] as readonly Timer[],
     facts: factsOf(protocol, participants),
-    folds: [],
+    triggers: [],
     budgets: isCounted
       ? Object.fromEntries([...protocol.mishaps.map(({ name }) => name), LOSS].map((name) => [name, 1]))
       : {},
@@ -56,10 +56,10 @@ export function protocolAssembly(
     spontaneous: happenings.map((each) =>
       isCounted && protocol.mishaps.includes(each) ? { ...spontaneous(each), budget: each.name } : spontaneous(each),
     ),
-    toldTo: () => ['preparing'],
-    kindOf: ({ type }) => type,
-    heardByChild: ({ type }) => [{ type }],
-    heardByLeg: ({ type }) => [{ type }],
+    recipientsOf: () => ['preparing'],
+    messageKey: ({ type }) => type,
+    eventsAtChild: ({ type }) => [{ type }],
+    eventsAtLeg: ({ type }) => [{ type }],
     observer: monitorObserver(compiled, {
       prologue: compiled.letter('engine', { type: 'protocol.begun', participants }),
       end: compiled.letter('engine', { type: 'protocol.ended' }),

@@ -11,17 +11,17 @@ export const protocolSettingSchema = z.strictObject({ participants: z.int().min(
 
 export function protocolExplorable(system: ProtocolSystem, participants: number): Explorable {
   const { protocol } = system.sent;
-  const rows = new StateSpace(protocolAssembly(protocol, participants, system.properties), { deadMessages: true });
+  const space = new StateSpace(protocolAssembly(protocol, participants, system.properties), { deadMessages: true });
   const mishaps = new Set(protocol.mishaps.map(({ name }) => name));
   return {
     system,
     subject: system.nameOf({ participants }),
     setting: { participants },
-    scene: {
-      rows,
+    context: {
+      space,
       nameOf: participantName,
       required: propertySet([...system.properties.keys()]),
-      isLuck: ({ name }) => mishaps.has(name),
+      isUnbudgetedFault: ({ name }) => mishaps.has(name),
     },
   };
 }

@@ -51,7 +51,7 @@ function problemOf(protocol: ClosedProtocol): Problem {
   return {
     assembly: (monitors) => ({
       ...protocolAssembly(protocol, 1, monitors),
-      called: { child: 'participant', leg: 'its memory' },
+      partyNames: { child: 'participant', leg: 'its memory' },
     }),
     conditions: [...conditionsIn(protocol).values()].map(conditionOf),
     isAlone: false,
@@ -61,9 +61,9 @@ function problemOf(protocol: ClosedProtocol): Problem {
   };
 }
 
-const summarize: Summary = ({ reactions, heads, locals }, view) => [
-  `coordinator ${statePaths(reactions.head, heads.value(view.heads)[0]?.state as number).join(' and ')}, a participant`,
-  statePaths(reactions.child, locals.value(view.local).child).join(' and '),
+const summarize: Summary = ({ machines, heads, locals }, view) => [
+  `coordinator ${statePaths(machines.head, heads.get(view.heads)[0]?.state as number).join(' and ')}, a participant`,
+  statePaths(machines.child, locals.get(view.local).child).join(' and '),
 ];
 
 function searchWith(system: ProtocolSystem, participants: number): BoundedSearch {

@@ -41,7 +41,7 @@ function* verifyingAsWritten(
     bounds: protocol.mishaps.map(({ name }) => ({ name, value: 'any number of times' })),
     searched: searchable('any number'),
     safety: system.properties.filter(({ kind }) => kind === 'safety'),
-    ends: system.properties.filter(({ kind }) => kind === 'liveness'),
+    liveness: system.properties.filter(({ kind }) => kind === 'liveness'),
     closure: { settings: [searchable('each once')], where: 'with each fault once', mostStates: MOST_GRAPH_STATES },
     fairness: FAIR,
     excuse: () => null,

@@ -6,7 +6,7 @@ import type { MachineTable } from '../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { Message, Output } from '../../../model/outputs.ts';
 import type { ChildKind } from '../../../sims/model-checker/assembly.ts';
-import type { Speaker } from '../../../sims/model-checker/observer.ts';
+import type { ObservationSource } from '../../../sims/model-checker/observer.ts';
 import { Facts } from '../../../sims/model-checker/state/facts.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
@@ -89,8 +89,8 @@ export class TimedSimulator implements Simulation {
       assembly.facts,
       kinds.map(({ group }) => group),
     );
-    this.folds = assembly.folds.map(({ fact, event }) => ({
-      bit: 1 << this.facts.number(fact),
+    this.folds = assembly.triggers.map(({ fact, event }) => ({
+      bit: 1 << this.facts.indexOf(fact),
       event: this.tableOf('head').event(event),
     }));
     this.happenings = [...this.parties.keys()].flatMap((party) => this.happeningsOf(party));
@@ -158,7 +158,7 @@ export class TimedSimulator implements Simulation {
       .map(({ name, event, when, budget }) => ({
         party,
         event: event === undefined ? null : this.tableOf(part).event(event),
-        when: when === undefined ? 0 : 1 << this.facts.number(when),
+        when: when === undefined ? 0 : 1 << this.facts.indexOf(when),
         isMishap: budget !== undefined,
         fault: MESSAGE_FAULTS.length + mishaps.indexOf(name),
         isIgnorable: budget !== undefined && ignorable.includes(budget),
@@ -236,8 +236,8 @@ export class TimedSimulator implements Simulation {
     const message = this.messages[what] as Message;
     const heard =
       kind === TO_LEG
-        ? assembly.heardByLeg(message)
-        : assembly.heardByChild(message, this.kinds[place] as ChildKind, false);
+        ? assembly.eventsAtLeg(message)
+        : assembly.eventsAtChild(message, this.kinds[place] as ChildKind, false);
     const event = this.fateAmong(heard, party * 2 + 1);
     if (event === undefined) return;
     this.narrator?.stimulus(this.now, `${message.type} reaches ${name}`);
@@ -259,7 +259,7 @@ export class TimedSimulator implements Simulation {
     const [party, timer] = [Math.floor(slot / timers.length), slot % timers.length];
     const { name, part, place } = this.parties[party] as Party;
     this.narrator?.stimulus(this.now, `timer ${timers[timer]} fires at ${name}`);
-    this.sayLetter(observer.fired(place < 0 ? 0 : 1, timer), place);
+    this.sayLetter(observer.fired(place < 0 ? 'head' : 'child', timer), place);
     this.step(party, this.tableOf(part).event({ type: `TIMER.${timers[timer]}` }));
   }
 
@@ -299,9 +299,9 @@ export class TimedSimulator implements Simulation {
       const leg = this.tableOf('leg').tags[this.states[1 + place] as number];
       const child = this.tableOf('child').tags[this.states[1 + children + place] as number];
       const has = (tag: string) => leg?.has(tag) === true || child?.has(tag) === true;
-      this.classes[place + 1] = this.facts.classesOf(has, this.kinds[place]?.group);
+      this.classes[place + 1] = this.facts.testsPassedBy(has, this.kinds[place]?.group);
     }
-    this.holding = this.facts.over(this.places, this.classes);
+    this.holding = this.facts.holdingIn(this.places, this.classes);
   }
 
   private react(party: number, event: number): boolean {
@@ -339,7 +339,7 @@ export class TimedSimulator implements Simulation {
   private orderOf(order: string): { readonly event: number; readonly legs: readonly number[] } {
     const known = this.orders.get(order);
     if (known !== undefined) return known;
-    const groups = this.timed.assembly.toldTo(order);
+    const groups = this.timed.assembly.recipientsOf(order);
     const legs = this.kinds.flatMap(({ group }, place) => (groups.includes(group) ? [1 + place] : []));
     const found = { event: this.tableOf('leg').event({ type: order }), legs };
     this.orders.set(order, found);
@@ -369,13 +369,13 @@ export class TimedSimulator implements Simulation {
 
   // ---- observations ----------------------------------------------------------------------------------------------------
 
-  private say(speaker: Speaker, body: ObservationBody, place: number): void {
-    this.sayLetter(this.timed.assembly.observer.said(speaker, 0, body, place >= 0), place);
+  private say(speaker: ObservationSource, body: ObservationBody, place: number): void {
+    this.sayLetter(this.timed.assembly.observer.emitted(speaker, 0, body, place >= 0), place);
   }
 
   private sayLetter(letter: number, place: number): void {
     const { observer } = this.timed.assembly;
-    this.hear(place < 0 ? letter : observer.about(letter, (this.kinds[place] as ChildKind).group), place);
+    this.hear(place < 0 ? letter : observer.forGroup(letter, (this.kinds[place] as ChildKind).group), place);
   }
 
   private hear(letter: number, place: number): void {

@@ -44,7 +44,7 @@ export function sagaAssembly(
   const all = plan.steps.map(group);
   const planned = (kind: { readonly group: Group }): PlannedStep | undefined =>
     plan.steps.find((each) => group(each) === kind.group);
-  const { facts, folds } = factsOf(plan);
+  const { facts, triggers } = factsOf(plan);
   return {
     children: plan.steps.length,
     ...withoutLog(),
@@ -56,21 +56,21 @@ export function sagaAssembly(
     timers: timers.map(({ name }) => name),
     addedMessages: messages,
     facts,
-    folds,
+    triggers,
     budgets: { ...bounds },
     spontaneous: spontaneousIn(plan),
-    toldTo: (order) => {
+    recipientsOf: (order) => {
       const step = order.slice(order.indexOf('.') + 1) as Group;
       return order.includes('.') ? [step] : all;
     },
-    kindOf: (message) => JSON.stringify(message),
-    heardByChild: (message, kind) => [
+    messageKey: (message) => JSON.stringify(message),
+    eventsAtChild: (message, kind) => [
       ...heardByProvider(message, planned(kind)),
       ...(bounds.errors > 0 ? faultsOf(message, planned(kind)) : []),
       ...selfCompensationOf(message, planned(kind)),
     ],
-    heardByLeg: (message) => [message, ...(bounds.bounces > 0 ? bouncesOf(message) : [])],
-    called: { leg: 'orchestrator' },
+    eventsAtLeg: (message) => [message, ...(bounds.bounces > 0 ? bouncesOf(message) : [])],
+    partyNames: { leg: 'orchestrator' },
     observer: {
       ...monitorObserver(compiled, {
         prologue: compiled.begun(),
@@ -79,7 +79,7 @@ export function sagaAssembly(
           speaker === 'child' || speaker === 'engine' || speaker === 'operator' ? speaker : 'coordinator',
         fired: (_side, timer) => fired[timer] as number,
       }),
-      about: (letter, step) => compiled.ofStep(letter, step),
+      forGroup: (letter, step) => compiled.ofStep(letter, step),
     },
   };
 }
@@ -92,7 +92,7 @@ const count = (tags: readonly string[], over: readonly Group[], from = over.leng
 });
 
 /** What the orchestrator sees of all steps together, in the order in which it reacts. */
-function factsOf({ steps }: SagaPlan): Pick<Assembly, 'facts' | 'folds'> {
+function factsOf({ steps }: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
   const all = steps.map(group);
   const seen = (event: PlanEvent, ...counts: readonly Count[]) => ({ fact: { name: factName(event), counts }, event });
   const some = (...tags: readonly string[]) => count(tags, all, 1);
@@ -116,7 +116,7 @@ function factsOf({ steps }: SagaPlan): Pick<Assembly, 'facts' | 'folds'> {
     }),
   ];
   const facts: readonly Fact[] = found.map(({ fact }) => fact);
-  return { facts, folds: found.map(({ fact, event }) => ({ fact: fact.name, event })) };
+  return { facts, triggers: found.map(({ fact, event }) => ({ fact: fact.name, event })) };
 }
 
 const WAITS = 'waits for the owner';

@@ -152,8 +152,8 @@ export class SagaSystem
   protected compile(draft: SagaDraft, plan: SagaPlan): Made {
     const compiled = new CompiledSaga(plan, SAGA_PROPERTIES);
     const assembly = sagaAssembly(draft, compiled, SAGA_BOUNDS);
-    const { heardByChild, heardByLeg } = sagaAssembly(draft, compiled, { ...SAGA_BOUNDS, errors: 1, bounces: 1 });
-    return { compiled, assembly, faulty: { ...assembly, heardByChild, heardByLeg }, tables: tablesOf(assembly) };
+    const { eventsAtChild, eventsAtLeg } = sagaAssembly(draft, compiled, { ...SAGA_BOUNDS, errors: 1, bounces: 1 });
+    return { compiled, assembly, faulty: { ...assembly, eventsAtChild, eventsAtLeg }, tables: tablesOf(assembly) };
   }
 }
 

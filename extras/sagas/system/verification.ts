@@ -4,13 +4,9 @@ import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import {
-  type Limits,
-  NO_CLOSURE,
-  type Verifiable,
-  verifyingAssembly,
-} from '../../../sims/model-checker/verification.ts';
+import { type Verifiable, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import { type Limits, NO_CLOSURE } from '../../../sims/model-checker/verification-result.ts';
 import type { SagaDraft } from '../model/draft.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { sagaAssembly } from './assembly.ts';
@@ -43,7 +39,7 @@ export function verifyingSaga(
     bounds: Object.entries(bounds).map(([name, value]) => ({ name, value: String(value) })),
     searched: searchableSaga(draft, plan, bounds),
     safety: SAFETY,
-    ends: closure ? CLOSE : [],
+    liveness: closure ? CLOSE : [],
     closure: {
       settings: [searchableSaga(draft, plan, NO_MISHAPS)],
       where: 'without faults',

@@ -80,7 +80,7 @@ export function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness
 export function telling(
   id: string,
   falls: 0 | 1,
-  { result, walks }: Verified,
+  { result, savedPaths: walks }: Verified,
   systems: Pair<OpenSystem>,
 ): readonly TellingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);

@@ -5,7 +5,7 @@ import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { verifyingSaga } from '../../../extras/sagas/system/verification.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
-import type { Limits } from '../../../sims/model-checker/verification.ts';
+import type { Limits } from '../../../sims/model-checker/verification-result.ts';
 import type { FamilyComparison } from '../../authors/comparison.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
 import { familyChange } from '../../inputs/drafts/draft-change.ts';

@@ -1,49 +1,53 @@
 /**
- * Replays a schedule of one draft on another one, as far as possible: where the two differ, and what the other draft
- * does there.
+ * `finality compare` shows a counterexample of one draft beside what another draft does in the same schedule. This file
+ * takes the steps of a path in the other draft's state space, and finds the first step that is observed differently there.
  */
-
 import type { Observation } from '../../../model/observation.ts';
+import type { Searchable } from '../assembly.ts';
+import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { successorsOf } from '../successors/successors.ts';
-import type { Path, PathStep } from './path.ts';
+import type { Path } from './path.ts';
 import { observationsOf } from './step-words.ts';
 
 export interface Divergence {
-  /** Number of steps that both drafts take. */
+  /** The number of steps that are the same under both drafts. */
   readonly common: number;
-  /**
-   * Observations of the other draft in place of the next one. Empty if the step is impossible there or shows nothing.
-   */
+  /** What the other draft shows in place of the next step. It is empty if the action is not enabled there, or shows nothing. */
   readonly instead: readonly Observation[];
 }
 
-/** Null if the other draft takes all steps. */
-export function divergenceOf(rows: StateSpace, { steps }: Path, nameOf: (place: number) => string): Divergence | null {
-  let states: readonly Int32Array[] = [rows.initial];
-  for (const [common, step] of steps.entries()) {
-    const possible = states.flatMap((state) =>
-      successorsOf(rows, state).filter(({ name, child }) => name === step.name && child === step.child),
+/** `space` belongs to the other draft. Returns null if that draft can take all steps with the same observations. */
+export function divergenceOf(space: StateSpace, { steps }: Path, nameOf: Searchable['nameOf']): Divergence | null {
+  // Results of an action may look the same and lead to different states, so all of those states are followed.
+  let states: readonly StateVector[] = [space.initial];
+  for (const [index, step] of steps.entries()) {
+    const expected = step.observations.map(contentOf);
+    const candidates = states
+      .flatMap((state) => successorsOf(space, state))
+      .filter(({ name, child }) => name === step.name && child === step.child)
+      .map((successor) => {
+        const observations = observationsOf({ space, nameOf }, successor);
+        return { next: successor.next, observations, matching: commonPrefixLength(observations, expected) };
+      });
+    const exact = candidates.filter(
+      ({ observations, matching }) => matching === expected.length && observations.length === expected.length,
     );
-    const wanted = step.said.map(body);
-    const same = possible.filter((each) => alike(observationsOf({ rows, nameOf }, each), wanted) === wanted.length);
-    const exact = same.filter(({ said }) => said.length === wanted.length);
     if (exact.length === 0) {
-      const nearest = possible
-        .map((each) => observationsOf({ rows, nameOf }, each))
-        .toSorted((a, b) => alike(b, wanted) - alike(a, wanted))[0];
-      return { common, instead: nearest ?? [] };
+      const [closest] = candidates.toSorted((a, b) => b.matching - a.matching);
+      return { common: index, instead: closest?.observations ?? [] };
     }
-    states = [...new Map(exact.map(({ next }) => [next.join(), next])).values()];
+    states = [...new Map(exact.map(({ next }) => [keyOfVector(next), next])).values()];
   }
   return null;
 }
 
-/** The length of the common beginning. */
-function alike(seen: readonly Observation[], wanted: readonly string[]): number {
-  const differs = wanted.findIndex((each, index) => seen[index] === undefined || body(seen[index]) !== each);
-  return differs < 0 ? wanted.length : differs;
+function commonPrefixLength(actual: readonly Observation[], expected: readonly string[]): number {
+  const firstDifference = expected.findIndex(
+    (content, index) => actual[index] === undefined || contentOf(actual[index]) !== content,
+  );
+  return firstDifference < 0 ? expected.length : firstDifference;
 }
 
-/** Compares observations without their position. */
-const body = (observation: PathStep['said'][number]): string => JSON.stringify({ ...observation, seq: 0, at: 0 });
+/** Returns an observation as a string that leaves out its position and time. */
+const contentOf = (observation: Observation): string => JSON.stringify({ ...observation, seq: 0, at: 0 });

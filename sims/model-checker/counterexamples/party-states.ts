@@ -1,49 +1,46 @@
-/** Where the parties stand along a path that a search has found. */
+/** A timeline shows the state of each party's machine beside the events. This file reads those states from a path. */
 import type { PartyState, StatesAfterStep } from '../../run/timeline/party-states.ts';
-import type { StateSpace } from '../successors/state-space.ts';
+import type { StateVector } from '../state/state-vector.ts';
+import type { PathStates, PathStep } from './path.ts';
 
-/** A path as states; the children keep their places. */
-export interface PathStates {
-  readonly rows: StateSpace;
-  /** The initial state, then the state after each step. */
-  readonly states: readonly Int32Array[];
-  readonly nameOf: (place: number) => string;
-}
-
-/** `steps`: what each step showed. `act`: which of two composites. */
-export function standingsOf(
-  path: PathStates,
-  steps: readonly { readonly said: readonly unknown[] }[],
-  act: number,
+/**
+ * Returns the states of the parties of one composite, at the beginning and after each step. In each element, `to` is the
+ * number of observations in the trace up to that moment.
+ */
+export function partyStatesAlong(
+  states: PathStates,
+  steps: readonly PathStep[],
+  composite: number,
 ): readonly StatesAfterStep[] {
-  let to = path.rows.reactions.composites;
-  return path.states.map((state, index) => {
-    to += steps[index - 1]?.said.length ?? 0;
-    return { to, parties: standingIn(path, state, act) };
+  // The trace begins with one prologue for each composite.
+  let observationCount = states.space.machines.compositeCount;
+  return states.vectors.map((state, index) => {
+    observationCount += steps[index - 1]?.observations.length ?? 0;
+    return { to: observationCount, parties: partyStatesIn(states, state, composite) };
   });
 }
 
-function standingIn({ rows, nameOf }: PathStates, state: Int32Array, act: number): readonly PartyState[] {
-  const { reactions } = rows;
-  const { operator, composites, assembly } = reactions;
-  const { called, sharedRegister } = assembly;
-  const whole = rows.wholeOf(state[0] as number);
-  const heads = composites === 1 ? whole.heads : whole.heads.slice(act, act + 1);
-  const register = whole.composites[sharedRegister === true ? 0 : act];
-  return [
-    ...heads.map((head, which) => ({
-      party: which === 0 ? 'coordinator' : (called?.second ?? 'second coordinator'),
-      table: reactions.head,
+function partyStatesIn({ space, nameOf }: PathStates, state: StateVector, composite: number): readonly PartyState[] {
+  const { machines } = space;
+  const { partyNames, sharedRegister } = space.assembly;
+  const global = space.globalStateIn(state);
+  const coordinators = global.heads
+    .filter((_, head) => machines.compositeOfHead(head) === composite)
+    .map((head, index) => ({
+      party: index === 0 ? 'coordinator' : (partyNames?.second ?? 'second coordinator'),
+      table: machines.head,
       state: head.state,
-    })),
-    { party: 'log', table: reactions.log, state: register?.log ?? 0 },
-    ...(operator === undefined ? [] : [{ party: 'operator', table: operator, state: whole.operator }]),
-    ...[...state.slice(1)].flatMap((number, place): readonly PartyState[] => {
-      const tuple = rows.tupleOf(number);
-      if (reactions.compositeOf(tuple.kind) !== act) return [];
-      const child = { party: called?.child ?? nameOf(place), table: reactions.child, state: tuple.child };
-      if (called?.leg === undefined) return [child];
-      return [child, { party: called.leg, table: reactions.leg, state: tuple.legs[0] ?? 0 }];
-    }),
-  ];
+    }));
+  const register = global.composites[sharedRegister === true ? 0 : composite];
+  const log = { party: 'log', table: machines.log, state: register?.log ?? 0 };
+  const operator =
+    machines.operator === undefined ? [] : [{ party: 'operator', table: machines.operator, state: global.operator }];
+  const children = space.localStatesIn(state).flatMap((local, index): readonly PartyState[] => {
+    if (machines.compositeOfKind(local.kind) !== composite) return [];
+    const child = { party: partyNames?.child ?? nameOf(index), table: machines.child, state: local.child };
+    // A leg is shown only in a system where it is a party of its own.
+    if (partyNames?.leg === undefined) return [child];
+    return [child, { party: partyNames.leg, table: machines.leg, state: local.legs[0] ?? 0 }];
+  });
+  return [...coordinators, log, ...operator, ...children];
 }

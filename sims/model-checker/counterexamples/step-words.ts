@@ -1,72 +1,66 @@
-/** A step of an exploration in words. */
+/**
+ * This file describes one step for people. A step is described by what its observations show a party doing. If it has no
+ * observations, or begins with a fault, it is described by the name of its action.
+ */
 import { isAddedMessage, type Observation } from '../../../model/observation.ts';
 import type { NextStep } from '../../../properties/results/exploration.ts';
 import { stepText } from '../../../properties/results/step-grammar.ts';
 import { stepInWords, toldOf } from '../../../properties/step-in-words.ts';
 import { storedWords } from '../../../properties/stored-words.ts';
-import type { ExplorationContext } from '../no-return/context.ts';
-import type { Successor } from '../successors/successors.ts';
+import type { ActionLabel, Successor } from '../successors/successors.ts';
+import type { PathStates } from './path.ts';
 
-export function observationsOf(
-  { rows, nameOf }: Pick<ExplorationContext, 'rows' | 'nameOf'>,
-  { said }: Pick<Successor, 'said'>,
-): readonly Observation[] {
-  const { observer } = rows.assembly;
+/** The state space that a step belongs to, and the names of its children. */
+type Naming = Pick<PathStates, 'space' | 'nameOf'>;
+
+/** Turns the ids of a step's observations into full observations, numbered from 0. */
+export function observationsOf({ space, nameOf }: Naming, { observations }: Successor): readonly Observation[] {
+  const { observer } = space.assembly;
   if (observer === undefined) return [];
-  return said.map(({ letter, child, composite }, seq) =>
-    observer.observation(letter, seq, child === null ? undefined : nameOf(child), composite),
+  return observations.map(({ id, child, composite }, seq) =>
+    observer.observation(id, seq, child === null ? undefined : nameOf(child), composite),
   );
 }
 
-/** What the party does whose step it is; what happens to it if it says nothing. */
-export function stepWords(
-  scene: Pick<ExplorationContext, 'rows' | 'nameOf'>,
-  step: Successor,
-  before?: readonly Observation[],
-): string {
-  const words = stepInWords(observationsOf(scene, step), before);
-  if (words === undefined || words.role === 'engine') return stepName(step, scene.nameOf);
+/** Returns the name of the action with the child's name in it: "ttl fires at child" becomes "ttl fires at hotel". */
+export function stepName({ name, child }: ActionLabel, nameOf: Naming['nameOf']): string {
+  if (child === null) return name;
+  return / to leg/.test(name) ? `${name} of ${nameOf(child)}` : name.replace(/\bchild\b/, nameOf(child));
+}
+
+/** Returns a sentence for a report. `traceSoFar` lets the wording refer to what has happened before the step. */
+export function stepWords(naming: Naming, step: Successor, traceSoFar?: readonly Observation[]): string {
+  const words = stepInWords(observationsOf(naming, step), traceSoFar);
+  if (words === undefined || words.role === 'engine') return stepName(step, naming.nameOf);
   return stepText(words.party, words.text, words.form);
 }
 
-/** The same as a failure file has it. */
-export function storedStepWords(scene: Pick<ExplorationContext, 'rows' | 'nameOf'>, step: Successor): string {
-  const told = toldOf(observationsOf(scene, step).filter((each) => !isAddedMessage(each)));
-  const [first] = told;
-  if (first === undefined || first.role === 'engine') return stepName(step, scene.nameOf);
-  return `${first.party}: ${[...new Set(told.map(storedWords))].join(', ')}`;
+/** Returns the description that a failure file stores. A replay compares it, so unlike `stepWords` it must never change. */
+export function storedStepWords(naming: Naming, step: Successor): string {
+  const reported = toldOf(observationsOf(naming, step).filter((observation) => !isAddedMessage(observation)));
+  const [first] = reported;
+  if (first === undefined || first.role === 'engine') return stepName(step, naming.nameOf);
+  return `${first.party}: ${[...new Set(reported.map(storedWords))].join(', ')}`;
 }
 
-/** The parts of `stepWords`, for a page that lays them out. */
+/** Returns the sentence of `stepWords` in parts, for the explorer's page: the party, its first phrase, and the other phrases. */
 export function stepParts(
-  scene: Pick<ExplorationContext, 'rows' | 'nameOf'>,
+  naming: Naming,
   step: Successor,
-  before: readonly Observation[],
+  traceSoFar: readonly Observation[],
 ): Pick<NextStep, 'party' | 'lead' | 'follows' | 'accessesLog'> {
-  const observations = observationsOf(scene, step);
+  const observations = observationsOf(naming, step);
   const accessesLog = observations.some(({ type }) => type === 'log.invoked' || type === 'log.answered');
-  const words = stepInWords(observations, before);
+  const words = stepInWords(observations, traceSoFar);
   if (words === undefined || words.role === 'engine')
-    return { party: partyOfSilentStep(scene, step), lead: stepName(step, scene.nameOf), follows: '', accessesLog };
+    return { party: partyOfAction(naming, step), lead: stepName(step, naming.nameOf), follows: '', accessesLog };
   const [first = '', ...rest] = words.phrases;
   return { party: words.party, lead: rest.length > 0 ? `${first};` : first, follows: rest.join('; '), accessesLog };
 }
 
-function partyOfSilentStep(
-  { rows, nameOf }: Pick<ExplorationContext, 'rows' | 'nameOf'>,
-  { name, child }: Successor,
-): string {
+/** Returns the party to which an action happens. */
+function partyOfAction({ space, nameOf }: Naming, { name, child }: ActionLabel): string {
   if (child !== null) return nameOf(child);
-  const happensAt = rows.assembly.spontaneous.find((each) => each.name === name)?.at;
-  return happensAt === 'log' || happensAt === 'operator' ? happensAt : 'coordinator';
-}
-
-/** The name of a step, with the name of the child that it is about. */
-export function stepName(
-  { name, child }: Pick<Successor, 'name' | 'child'>,
-  nameOf: ExplorationContext['nameOf'],
-): string {
-  if (child === null) return name;
-  const named = nameOf(child);
-  return / to leg/.test(name) ? `${name} of ${named}` : name.replace(/\bchild\b/, named);
+  const role = space.assembly.spontaneous.find((spontaneous) => spontaneous.name === name)?.at;
+  return role === 'log' || role === 'operator' ? role : 'coordinator';
 }

@@ -1,123 +1,96 @@
-/** The timeline of a path that a search has found. It has no clock, so a step is its moment. */
-
+/**
+ * This file turns a path into a timeline, which reports draw as a sequence chart. `properties/timeline.ts` builds a timeline
+ * from any trace. A path adds the states of the machines, the causes, and the names of the steps. The model checker has no
+ * clock, so the time of an event is the number of its step.
+ */
 import type { Observation } from '../../../model/observation.ts';
 import { neverDecided } from '../../../properties/composite/reasons.ts';
-import { withCauses } from '../../../properties/derived-causes.ts';
 import { namedTimeline, type PartyNames } from '../../../properties/party-names.ts';
 import type { Judgement, Property } from '../../../properties/property.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { machinesOf } from '../../run/timeline/party-states.ts';
-import { delivery } from '../successors/actions.ts';
-import { type PathStates, standingsOf } from './party-states.ts';
-import type { Path } from './path.ts';
+import { traceWithCauses } from './causes.ts';
+import { partyStatesAlong } from './party-states.ts';
+import type { Path, PathStates } from './path.ts';
 
-/** What a way is judged by; every system is one. */
+/** What a timeline needs to know of a system: its properties, how a trace is checked for them, and its parties' names. */
 export interface CheckedSystem {
   readonly properties: readonly Property[];
   readonly judgement: Judgement;
   readonly names?: PartyNames | undefined;
 }
 
-export function wayTimeline(path: PathStates, way: Path, judged: CheckedSystem, property: Property): Timeline {
-  const timeline = pathTimeline(path, way, judged, property);
-  const events = brokenAtLast(timeline.events, timeline.properties.indexOf(property.id));
-  /** The way to an endless loop shows that nothing was begun, but not what a party does in that loop. */
-  const isOpenComposite = property.id === 'T2' && way.trace[0]?.type === 'composite.issued';
-  const why = isOpenComposite ? neverDecided(way.trace) : undefined;
-  if (why === undefined) return { ...timeline, events };
-  return { ...timeline, events, reasons: [...(timeline.reasons ?? []), { rule: property.id, ...why }] };
-}
-
-/** `property`: the one that the last observation violates, if it does. */
-export function pathTimeline(
-  path: PathStates,
-  way: Path,
-  { properties, judgement, names }: CheckedSystem,
-  property?: Property,
-): Timeline {
-  const cut = way.trace.slice(0, way.at + 1);
-  const act = [...new Set(way.trace.map(({ composite }) => composite))].indexOf(cut.at(-1)?.composite ?? '');
-  const machines = machinesOf(standingsOf(path, way.steps, act));
-  const reasons = new Map(way.steps.flatMap(({ name, said }) => (said[0] === undefined ? [] : [[said[0].seq, name]])));
+/** Returns the timeline of a path up to its `lastIndex`. `property` is the one that the path violates, if there is one. */
+export function pathTimeline(path: Path, states: PathStates, system: CheckedSystem, property?: Property): Timeline {
+  const { properties, judgement, names } = system;
+  // Of two composites, the timeline shows the machines of the one that the last observation belongs to.
+  const compositeNames = [...new Set(path.trace.map(({ composite }) => composite))];
+  const shownComposite = compositeNames.indexOf(path.trace[path.lastIndex]?.composite ?? '');
+  const machines = machinesOf(partyStatesAlong(states, path.steps, shownComposite));
+  // The first observation of each step gets the name of the step as its reason.
+  const reasons = new Map(
+    path.steps.flatMap(({ name, observations: [first] }) => (first === undefined ? [] : [[first.seq, name]])),
+  );
   const options = { properties, judgement, machines, clock: 'steps', property, reasons } as const;
-  const timeline = namedTimeline(violationTimeline(causedIn(path, way, cut), options), names);
-  /** The prologue is step 0. */
-  const ends = way.steps.map(({ said }) => said.at(-1)?.seq ?? -1);
-  const stepOf = (seq: number) => (seq < path.rows.reactions.composites ? 0 : ends.findIndex((end) => seq <= end) + 1);
-  return { ...timeline, events: timeline.events.map((event) => ({ ...event, at: stepOf(event.seq) })) };
+  const timeline = namedTimeline(violationTimeline(traceWithCauses(path, states), options), names);
+
+  const lastSeqs = path.steps.map(({ observations }) => observations.at(-1)?.seq ?? -1);
+  const isPrologue = (seq: number) => seq < states.space.machines.compositeCount;
+  const stepNumberOf = (seq: number) => (isPrologue(seq) ? 0 : lastSeqs.findIndex((last) => seq <= last) + 1);
+  return { ...timeline, events: timeline.events.map((event) => ({ ...event, at: stepNumberOf(event.seq) })) };
 }
 
-function messageOfLog(observation: Observation): string | undefined {
-  if (observation.type === 'log.effective') return `CAS ${observation.value}`;
-  if (observation.type !== 'log.answered') return undefined;
-  return `${observation.operation.toUpperCase()} ${observation.value ?? observation.outcome}`;
+/** Returns the timeline of a counterexample, in which the property is shown as violated even if it is a liveness property. */
+export function counterexampleTimeline(
+  path: Path,
+  states: PathStates,
+  system: CheckedSystem,
+  property: Property,
+): Timeline {
+  const timeline = pathTimeline(path, states, system, property);
+  const events = withViolationMarked(timeline.events, timeline.properties.indexOf(property.id));
+  // If a composite never closes, the trace ends before the endless loop. It can still show why nobody has decided.
+  const isOpenComposite = property.id === 'T2' && path.trace[0]?.type === 'composite.issued';
+  const reason = isOpenComposite ? neverDecided(path.trace) : undefined;
+  if (reason === undefined) return { ...timeline, events };
+  return { ...timeline, events, reasons: [...(timeline.reasons ?? []), { rule: property.id, ...reason }] };
 }
 
-/** Gives each event at which an arrow ends the name of its message. A delivery that shows nothing names the next event. */
+/** No single observation violates a liveness property. If no event has the verdict `violated`, the last event gets it. */
+function withViolationMarked(events: readonly TimelineEvent[], propertyIndex: number): readonly TimelineEvent[] {
+  const last = events.at(-1);
+  const isMarked = events
+    .flatMap((event) => event.verdicts ?? [])
+    .some(([index, verdict]) => index === propertyIndex && verdict === 'violated');
+  if (last === undefined || isMarked) return events;
+  const otherVerdicts = (last.verdicts ?? []).filter(([index]) => index !== propertyIndex);
+  return [...events.slice(0, -1), { ...last, verdicts: [...otherVerdicts, [propertyIndex, 'violated']] }];
+}
+
+/**
+ * Labels the arrows of a timeline. The first observation after a delivery gets the type of the delivered message, even if
+ * it belongs to a later step. An observation of the log gets the operation and its value.
+ */
 export function withMessageNames(timeline: Timeline, { steps }: Path): Timeline {
-  const names = new Map<number, string | undefined>();
-  let delivered: string | undefined;
-  for (const { name, said } of steps) {
-    delivered = /^deliver ([^{ ]+)/.exec(name)?.[1] ?? delivered;
-    for (const observation of said) {
-      names.set(observation.seq, delivered ?? messageOfLog(observation));
-      delivered = undefined;
+  const labels = new Map<number, string | undefined>();
+  let deliveredType: string | undefined;
+  for (const { name, observations } of steps) {
+    deliveredType = /^deliver ([^{ ]+)/.exec(name)?.[1] ?? deliveredType;
+    for (const observation of observations) {
+      labels.set(observation.seq, deliveredType ?? labelOfLogEvent(observation));
+      deliveredType = undefined;
     }
   }
   const events = timeline.events.map((event) => {
-    const message = names.get(event.seq);
+    const message = labels.get(event.seq);
     return message === undefined ? event : { ...event, message };
   });
   return { ...timeline, events };
 }
 
-/** That an act stays open for ever is seen in the graph, and in none of its observations. */
-function brokenAtLast(events: readonly TimelineEvent[], property: number): readonly TimelineEvent[] {
-  const last = events.at(-1);
-  const verdicts = events.flatMap((event) => event.verdicts ?? []);
-  if (last === undefined || verdicts.some(([index, verdict]) => index === property && verdict === 'violated'))
-    return events;
-  const others = (last.verdicts ?? []).filter(([index]) => index !== property);
-  return [...events.slice(0, -1), { ...last, verdicts: [...others, [property, 'violated']] }];
-}
-
-/** Within a step each observation leads to the next one. A step begins with a message, or happens by itself. */
-function causedIn(path: PathStates, { steps }: Path, cut: readonly Observation[]): readonly Observation[] {
-  const causes = new Map<number, number>();
-  /** Per delivery that has become possible: the last observation of the step that sent the message. */
-  const sent = new Map<string, number>();
-  for (const [index, { name, child, said }] of steps.entries()) {
-    const arrived = [...sent].findLast(([delivered]) => `${child} ${name}`.startsWith(delivered))?.[1];
-    for (const [place, { seq }] of said.entries()) {
-      const cause = place > 0 ? seq - 1 : arrived;
-      if (cause !== undefined) causes.set(seq, cause);
-    }
-    /** A step that shows nothing passes on what led to it; the first one follows from the beginning. */
-    const last = said.at(-1)?.seq ?? arrived ?? (index === 0 ? 0 : undefined);
-    if (last !== undefined) for (const delivered of sentBetween(path, index)) sent.set(delivered, last);
-  }
-  return withCauses(cut).map((each) => {
-    const cause = each.cause ?? causes.get(each.seq);
-    return cause === undefined ? each : { ...each, cause };
-  });
-}
-
-/** The deliveries that a step has made possible, by the place of the child and the name of the step that delivers. */
-function sentBetween({ rows, states }: PathStates, step: number): readonly string[] {
-  const [before, after] = [states[step], states[step + 1]];
-  if (before === undefined || after === undefined) return [];
-  const { reactions } = rows;
-  return [...after.slice(1)].flatMap((number, place) => {
-    const [then, now] = [rows.tupleOf(before[place + 1] as number), rows.tupleOf(number)];
-    const toThisChild = reactions.toChild
-      .messagesOf(now.toChild & ~then.toChild)
-      .flatMap((message) =>
-        reactions.hearings(message, now.kind, now.revoked).map((event) => delivery(event, 'child')),
-      );
-    const toItsLeg = reactions.toLeg
-      .messagesOf(now.toLeg & ~then.toLeg)
-      .flatMap((message) => reactions.assembly.heardByLeg(message).map((event) => delivery(event, 'leg')));
-    return [...toThisChild, ...toItsLeg].map((name) => `${place} ${name}`);
-  });
+function labelOfLogEvent(observation: Observation): string | undefined {
+  if (observation.type === 'log.effective') return `CAS ${observation.value}`;
+  if (observation.type !== 'log.answered') return undefined;
+  return `${observation.operation.toUpperCase()} ${observation.value ?? observation.outcome}`;
 }

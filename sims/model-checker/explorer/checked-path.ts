@@ -1,33 +1,31 @@
-/** The steps of an exploration as a trace, and what they violate. */
-import type { Observation } from '../../../model/observation.ts';
+/**
+ * A step says which properties it violates, but not at which of its observations. This file finds that out for a path that
+ * a user has chosen, by running the monitors over the path's trace.
+ */
 import { CompositeJudge } from '../../../properties/judge.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { type Path, pathOfSteps } from '../counterexamples/path.ts';
 import type { Successor } from '../successors/successors.ts';
 import type { Explorable } from './explorable.ts';
 
-export interface JudgedWalk {
-  readonly way: Path;
-  readonly trace: readonly Observation[];
-  /** Of properties that the draft claims, in the order in which they fall. `at`: place in the trace. */
-  readonly violations: readonly { readonly property: PropertyId; readonly at: number }[];
-  /** The step that shows an observation. */
-  readonly stepOf: (at: number) => number;
+export interface CheckedPath {
+  readonly path: Path;
+  /** The first violation of each property that the draft claims, in the order of the trace. */
+  readonly violations: readonly { readonly property: PropertyId; readonly traceIndex: number }[];
 }
 
-export function judgedWalk({ scene, system }: Explorable, steps: readonly Successor[]): JudgedWalk {
-  const way = pathOfSteps(steps, scene.rows, -1, scene.nameOf);
-  const judge = new CompositeJudge(system.properties, system.judgement);
-  const claimed = new Set(system.properties.filter((each) => system.isRequired(each)).map(({ id }) => id));
-  const violations = way.trace.flatMap((observation, at) =>
-    judge.observe(observation).flatMap((property) => (claimed.has(property) ? [{ property, at }] : [])),
-  );
-  const fallen = new Set<PropertyId>();
-  const first = violations.filter(({ property }) => !fallen.has(property) && fallen.add(property));
-  return {
-    way,
-    trace: way.trace,
-    violations: first,
-    stepOf: (at) => way.steps.findIndex(({ said }) => (said.at(-1)?.seq ?? -1) >= at),
-  };
+export function checkPath({ context, system }: Explorable, steps: readonly Successor[]): CheckedPath {
+  const path = pathOfSteps(context.space, steps, context.nameOf);
+  const monitors = new CompositeJudge(system.properties, system.judgement);
+  const notYetViolated = new Set(system.properties.filter((each) => system.isRequired(each)).map(({ id }) => id));
+  const violations: CheckedPath['violations'][number][] = [];
+  for (const [traceIndex, observation] of path.trace.entries()) {
+    for (const property of monitors.observe(observation))
+      if (notYetViolated.delete(property)) violations.push({ property, traceIndex });
+  }
+  return { path, violations };
 }
+
+/** Returns the index of the step that has made the observation with this index in the trace. */
+export const stepIndexOf = ({ steps }: Path, traceIndex: number): number =>
+  steps.findIndex(({ observations }) => (observations.at(-1)?.seq ?? -1) >= traceIndex);

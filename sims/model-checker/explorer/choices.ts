@@ -1,63 +1,68 @@
 /**
- * A schedule that is chosen step by step. The steps that are possible have a fixed order, which depends neither on the
- * machine nor on which places were visited before, so the number of a step means the same everywhere.
+ * In the explorer, a user chooses each step from a list, and a path is the list of the chosen indexes. An index must mean
+ * the same step in every process. The order of the successors does not ensure that, because it depends on which messages
+ * have been seen first. So this file sorts the steps of a state by child, name and description.
  */
-
 import { storedStepWords } from '../counterexamples/step-words.ts';
 import type { ExplorationContext } from '../no-return/context.ts';
+import { areEqual } from '../state/int-arrays.ts';
+import type { StateVector } from '../state/state-vector.ts';
 import { type Successor, Successors } from '../successors/successors.ts';
 
-/** A step that is possible, in the words of a failure file. */
 export interface Choice {
   readonly step: Successor;
+  /** The description that a failure file stores for the step. */
   readonly words: string;
 }
 
 export class StepChoices {
   readonly successors: Successors;
-  private readonly scene: ExplorationContext;
+  private readonly context: ExplorationContext;
 
-  constructor(scene: ExplorationContext) {
-    this.scene = scene;
-    this.successors = new Successors(scene.rows);
+  constructor(context: ExplorationContext) {
+    this.context = context;
+    this.successors = new Successors(context.space);
   }
 
-  get start(): Int32Array {
-    return this.scene.rows.initial;
+  /** Returns the state after a path from the initial state. */
+  stateAfter(steps: readonly Successor[]): StateVector {
+    return steps.at(-1)?.next ?? this.context.space.initial;
   }
 
-  choicesAt(state: Int32Array): readonly Choice[] {
-    const choices = this.successors.of(state).map((step) => ({ step, words: storedStepWords(this.scene, step) }));
-    return choices.toSorted(
-      (a, b) =>
-        (a.step.child ?? -1) - (b.step.child ?? -1) || compare(a.step.name, b.step.name) || compare(a.words, b.words),
-    );
+  /** Returns the steps that are possible after a path. */
+  after(steps: readonly Successor[]): readonly Choice[] {
+    return this.inState(this.stateAfter(steps));
   }
 
-  /** The steps with these numbers, one after the other. Undefined if one of them is not possible. */
-  along(numbers: readonly number[]): readonly Successor[] | undefined {
+  /** Returns the steps that are possible in a state. The global steps come first. */
+  inState(state: StateVector): readonly Choice[] {
+    return this.successors
+      .of(state)
+      .map((step) => ({ step, words: storedStepWords(this.context, step) }))
+      .toSorted(
+        (a, b) =>
+          (a.step.child ?? -1) - (b.step.child ?? -1) || compare(a.step.name, b.step.name) || compare(a.words, b.words),
+      );
+  }
+
+  /** Turns indexes into a path. Returns undefined if an index is beyond its list. */
+  stepsOf(indexes: readonly number[]): readonly Successor[] | undefined {
     const steps: Successor[] = [];
-    let state = this.start;
-    for (const number of numbers) {
-      const step = this.choicesAt(state)[number]?.step;
-      if (step === undefined) return undefined;
-      steps.push(step);
-      state = step.next;
+    for (const index of indexes) {
+      const choice = this.after(steps)[index];
+      if (choice === undefined) return undefined;
+      steps.push(choice.step);
     }
     return steps;
   }
 
-  /** The inverse of `along`. */
-  numbersOf(steps: readonly Successor[]): readonly number[] {
-    let state = this.start;
-    return steps.map(({ name, child, next }) => {
-      const key = next.join();
-      const number = this.choicesAt(state).findIndex(
-        ({ step }) => step.name === name && step.child === child && step.next.join() === key,
-      );
-      state = next;
-      return number;
-    });
+  /** Turns a path into indexes. */
+  indexesOf(steps: readonly Successor[]): readonly number[] {
+    return steps.map(({ name, child, next }, position) =>
+      this.after(steps.slice(0, position)).findIndex(
+        ({ step }) => step.name === name && step.child === child && areEqual(step.next, next),
+      ),
+    );
   }
 }
 

@@ -1,136 +1,144 @@
-/** What a user sees after some steps of an exploration: how it came to this, and what may happen next. */
-
+/**
+ * This file computes one page of `finality explore`. Given the steps that the user has chosen, the page shows their timeline,
+ * what they violate, what each party is waiting for, and the possible next steps. For the current state and for each next
+ * step, it says whether a good end can still be reached.
+ */
 import type { Message } from '../../../model/outputs.ts';
 import { halvesOf } from '../../../properties/other-half.ts';
 import { withNames } from '../../../properties/party-names.ts';
 import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import type { ExploredPlace, GoodEnd, Underway } from '../../../properties/results/exploration.ts';
+import type { ExploredPlace, GoodEnd, NextStep, Underway } from '../../../properties/results/exploration.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { noReturnInTimeline } from '../../run/timeline/no-return.ts';
 import { observationsOf, stepName, stepParts, stepWords } from '../counterexamples/step-words.ts';
 import { pathTimeline, withMessageNames } from '../counterexamples/timeline.ts';
+import { type ExplorationContext, isAnyFault } from '../no-return/context.ts';
 import { GoodEnds } from '../no-return/good-ends.ts';
-import { lostAlong } from '../no-return/point-of-no-return.ts';
-import type { FollowedStep } from '../no-return/trace-matching.ts';
-import type { Channel } from '../state/channel.ts';
+import { noReturnOfSteps } from '../no-return/point-of-no-return.ts';
+import type { MatchedStep } from '../no-return/trace-matching.ts';
+import { type HeadState, type LocalState, NO_ACCESS } from '../state/state.ts';
+import type { StateVector } from '../state/state-vector.ts';
+import { isArmed } from '../state/timers.ts';
+import { NO_MESSAGE_TYPES } from '../successors/message-types.ts';
 import type { Successor } from '../successors/successors.ts';
-import { judgedWalk } from './checked-path.ts';
+import { checkPath } from './checked-path.ts';
 import { StepChoices } from './choices.ts';
 import type { Explorable } from './explorable.ts';
 
-/** That are looked at for one place, to know whether a good end is left. */
-const MOST_STEPS = 30_000;
+/** The searches for good ends may look at so many steps for one page. */
+const STEP_BUDGET = 30_000;
 
 export class Explorer {
   readonly explorable: Explorable;
-  readonly walks: StepChoices;
-  private readonly ends: GoodEnds;
+  readonly choices: StepChoices;
+  private readonly goodEnds: GoodEnds;
 
   constructor(explorable: Explorable) {
     this.explorable = explorable;
-    this.walks = new StepChoices(explorable.scene);
-    this.ends = new GoodEnds(explorable.scene, this.walks.successors, MOST_STEPS);
+    this.choices = new StepChoices(explorable.context);
+    this.goodEnds = new GoodEnds(explorable.context, this.choices.successors, STEP_BUDGET);
   }
 
-  /** `taken`: the numbers of the steps. Undefined if one of them is not possible. */
-  at(taken: readonly number[]): ExploredPlace | undefined {
-    const steps = this.walks.along(taken);
+  /** `taken` has the index of each chosen step. Returns undefined if one of them is not possible. */
+  pageAfter(taken: readonly number[]): ExploredPlace | undefined {
+    const { choices, goodEnds } = this;
+    const steps = choices.stepsOf(taken);
     if (steps === undefined) return undefined;
-    const { scene, system, subject } = this.explorable;
-    const state = steps.at(-1)?.next ?? this.walks.start;
-    const violated = steps.reduce((bits, step) => bits | step.violated, NO_PROPERTIES);
-    this.ends.allow(MOST_STEPS);
+    const { context, system, subject } = this.explorable;
+    const state = choices.stateAfter(steps);
+    const trace = steps.flatMap((step) => observationsOf(context, step));
+    const violated = steps.reduce((set, step) => set | step.violated, NO_PROPERTIES);
+    const hasFailed = (violated & context.required) !== NO_PROPERTIES;
     const named = (text: string) => withNames(text, system.names);
-    const trace = steps.flatMap((step) => observationsOf(scene, step));
-    const namedParts = (step: Successor): ReturnType<typeof stepParts> => {
-      const { party, lead, follows, accessesLog } = stepParts(scene, step, trace);
-      return { party: party && named(party), lead: named(lead), follows: named(follows), accessesLog };
+    const describe = (step: Successor): NextStep => {
+      const { party, lead, follows, accessesLog } = stepParts(context, step, trace);
+      return {
+        step: named(stepName(step, context.nameOf)),
+        text: named(stepWords(context, step, trace)),
+        party: party && named(party),
+        lead: named(lead),
+        follows: named(follows),
+        accessesLog,
+        isDelivery: step.delivers !== NO_MESSAGE_TYPES,
+        isMishap: isAnyFault(context, step),
+        violates: propertyIdsIn(context, step.violated & ~violated),
+        goodEnd: hasFailed ? 'lost' : goodEndOf(goodEnds.isReachableAfter(step)),
+      };
     };
-    const isLost = (violated & scene.required) !== NO_PROPERTIES;
+    goodEnds.resetBudget(STEP_BUDGET);
     return {
       subject,
       draft: system.name,
       taken,
       timeline: this.timelineOf(steps),
-      violated: this.named(violated),
-      goodEnd: isLost ? 'lost' : inWords(this.ends.isOpen(state)),
-      next: this.walks.choicesAt(state).map(({ step }) => ({
-        step: named(stepName(step, scene.nameOf)),
-        text: named(stepWords(scene, step, trace)),
-        ...namedParts(step),
-        isDelivery: step.delivers !== 0,
-        isMishap: step.fault || scene.isLuck(step),
-        violates: this.named(step.violated & ~violated),
-        goodEnd: isLost ? 'lost' : inWords(this.ends.isKeptBy(step)),
-      })),
-      underway: this.underwayAt(state).map(({ party, what }) => ({ party: named(party), what: what.map(named) })),
+      violated: propertyIdsIn(context, violated),
+      goodEnd: hasFailed ? 'lost' : goodEndOf(goodEnds.isReachableFrom(state)),
+      next: choices.after(steps).map(({ step }) => describe(step)),
+      underway: pendingIn(context, state).map(({ party, what }) => ({ party: named(party), what: what.map(named) })),
     };
   }
 
+  /** The timeline marks the events that make up the first violation, and the point of no return if it has been passed. */
   private timelineOf(steps: readonly Successor[]): Timeline {
-    const { system } = this.explorable;
-    const { way, trace, violations } = judgedWalk(this.explorable, steps);
-    if (way.path === undefined) throw new RangeError('a walk without states');
+    const { context, system } = this.explorable;
+    const { path, violations } = checkPath(this.explorable, steps);
+    const { trace, states } = path;
+    if (states === undefined) throw new RangeError('a walk without states');
     const [first] = violations;
     const property = system.properties.find(({ id }) => id === first?.property);
-    const witnesses = halvesOf(property, trace.slice(0, (first?.at ?? -1) + 1)).map((each) => trace.indexOf(each));
-    const timeline = withMessageNames(pathTimeline(way.path, way, system), way);
-    const noReturn = lostAlong(this.withPlaces(steps), trace, {
-      scene: this.explorable.scene,
-      successors: this.walks.successors,
-      ends: this.ends,
-    });
-    /** As long as nothing is lost there is nothing to say. */
+    const upToViolation = first === undefined ? [] : trace.slice(0, first.traceIndex + 1);
+    const witnesses = halvesOf(property, upToViolation).map((observation) => trace.indexOf(observation));
+    const timeline = withMessageNames(pathTimeline(path, states, system), path);
+    const searches = { context, successors: this.choices.successors, goodEnds: this.goodEnds };
+    const noReturn = noReturnOfSteps(asMatchedSteps(context, steps), trace, searches);
     return {
       ...timeline,
       witnesses,
-      ...('seq' in noReturn ? { noReturn: noReturnInTimeline(timeline.events, noReturn) } : {}),
+      ...('seq' in noReturn && { noReturn: noReturnInTimeline(timeline.events, noReturn) }),
     };
-  }
-
-  private withPlaces(steps: readonly Successor[]): readonly FollowedStep[] {
-    /** The first observation is that the act begins. */
-    let from = 1;
-    return steps.map((step, index) => {
-      const taken = { step, before: steps[index - 1]?.next ?? this.walks.start, from };
-      from += step.said.length;
-      return taken;
-    });
-  }
-
-  private named(set: PropertySet): readonly string[] {
-    const { properties } = this.explorable.scene.rows.assembly.observer ?? { properties: [] };
-    return properties.filter((_, index) => hasProperty(set, index));
-  }
-
-  private underwayAt(state: Int32Array): readonly Underway[] {
-    const { rows, nameOf } = this.explorable.scene;
-    const { reactions, assembly } = rows;
-    const timers = (armed: number) =>
-      assembly.timers.filter((_, index) => (armed & (1 << index)) !== 0).map((timer) => `timer ${timer}`);
-    const access = (pending: number) => (pending === 0 ? [] : ['its access to the log']);
-    const messages = (link: Channel, bits: number) => link.messagesOf(bits).map(messageWords);
-    const { heads } = rows.wholeOf(state[0] as number);
-    const tuples = [...state.slice(1)].map((number) => rows.tupleOf(number));
-    const toCoordinator = tuples.flatMap(({ toLeg }, place) =>
-      messages(reactions.toLeg, toLeg).map((message) => `${message} from ${nameOf(place)}`),
-    );
-    return [
-      ...heads.map((head, which) => ({
-        party: which === 0 ? 'coordinator' : (assembly.called?.second ?? 'second coordinator'),
-        what: [...(which === 0 ? toCoordinator : []), ...access(head.pending), ...timers(head.timers)],
-      })),
-      ...tuples.map((tuple, place) => ({
-        party: nameOf(place),
-        what: [...messages(reactions.toChild, tuple.toChild), ...access(tuple.pending), ...timers(tuple.timers)],
-      })),
-    ].filter(({ what }) => what.length > 0);
   }
 }
 
-const inWords = (isOpen: boolean | undefined): GoodEnd =>
-  isOpen === undefined ? 'unknown' : isOpen ? 'ahead' : 'lost';
+function asMatchedSteps({ space }: ExplorationContext, steps: readonly Successor[]): readonly MatchedStep[] {
+  // Index 0 of the trace is the prologue.
+  let traceIndex = 1;
+  return steps.map((step, index) => {
+    const matched = { step, before: steps[index - 1]?.next ?? space.initial, traceIndex };
+    traceIndex += step.observations.length;
+    return matched;
+  });
+}
 
-/** `DECISION ABORT`, `VOTE PREPARED` */
-const messageWords = ({ type, ...rest }: Message): string =>
-  [type, ...Object.values(rest).filter((value) => typeof value !== 'boolean')].join(' ');
+const propertyIdsIn = ({ space }: ExplorationContext, set: PropertySet): readonly string[] =>
+  (space.assembly.observer?.properties ?? []).filter((_, index) => hasProperty(set, index));
+
+function goodEndOf(isReachable: boolean | undefined): GoodEnd {
+  if (isReachable === undefined) return 'unknown';
+  return isReachable ? 'ahead' : 'lost';
+}
+
+/** Lists what may still reach each party: messages in the network, the answer to its access, and its armed timers. */
+function pendingIn({ space, nameOf }: ExplorationContext, state: StateVector): readonly Underway[] {
+  const { machines, assembly } = space;
+  const accessAndTimersOf = ({ pending, timers }: HeadState | LocalState): readonly string[] => [
+    ...(pending === NO_ACCESS ? [] : ['its access to the log']),
+    ...assembly.timers.filter((_, timer) => isArmed(timers, timer)).map((name) => `timer ${name}`),
+  ];
+  const locals = space.localStatesIn(state);
+  const toCoordinator = locals.flatMap(({ toLeg }, child) =>
+    machines.toLeg.messagesOf(toLeg).map((message) => `${messageWords(message)} from ${nameOf(child)}`),
+  );
+  const coordinators = space.globalStateIn(state).heads.map((head, index) => ({
+    party: index === 0 ? 'coordinator' : (assembly.partyNames?.second ?? 'second coordinator'),
+    what: [...(index === 0 ? toCoordinator : []), ...accessAndTimersOf(head)],
+  }));
+  const children = locals.map((local, child) => ({
+    party: nameOf(child),
+    what: [...machines.toChild.messagesOf(local.toChild).map(messageWords), ...accessAndTimersOf(local)],
+  }));
+  return [...coordinators, ...children].filter(({ what }) => what.length > 0);
+}
+
+/** Returns, for example, "DECISION ABORT" or "VOTE PREPARED". */
+const messageWords = ({ type, ...fields }: Message): string =>
+  [type, ...Object.values(fields).filter((value) => typeof value !== 'boolean')].join(' ');

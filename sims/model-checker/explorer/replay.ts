@@ -1,73 +1,63 @@
 /**
- * Takes the steps of a saved schedule again, perhaps under another draft. A step that has become impossible is left out,
- * because then the parties have come to something else. In the end the act goes on without mishaps, so that a violation
- * which only comes later is not missed.
+ * This file replays a saved path, perhaps under a repaired draft, and says whether it still fails. A saved step that is no
+ * longer possible is left out, since the repair may have made the parties do something else. After the last saved step the
+ * replay goes on without faults, so that it notices a violation that the repair has only delayed.
  */
-
 import type { Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import { scheduleOf, seenIn } from '../../../properties/sentences.ts';
 import { observationLine } from '../../run/failures/failure.ts';
+import { isAnyFault } from '../no-return/context.ts';
+import { keyOfVector } from '../state/state-vector.ts';
+import { isTimerAction } from '../successors/action.ts';
 import type { Successor } from '../successors/successors.ts';
-import { judgedWalk } from './checked-path.ts';
-import { type Choice, StepChoices } from './choices.ts';
+import { checkPath } from './checked-path.ts';
+import { StepChoices } from './choices.ts';
 import type { Explorable } from './explorable.ts';
 import type { SavedPath, SavedStep } from './saved-path.ts';
 
-const MOST_STEPS_AFTERWARDS = 500;
+const MAX_FURTHER_STEPS = 500;
 
-export interface WalkedAgain {
+export interface RetakenSteps {
   readonly steps: readonly Successor[];
-  /** The first step that was impossible, or that showed something else: its number, and what it showed. */
-  readonly parted: { readonly step: number; readonly got: string | undefined } | undefined;
+  /** The first saved step, counted from 1, that has shown something else, or that was not possible at all. */
+  readonly diverged: { readonly step: number; readonly isImpossible: boolean } | undefined;
 }
 
-export function retakeSteps({ scene }: Explorable, schedule: readonly SavedStep[]): WalkedAgain {
-  const walks = new StepChoices(scene);
+export function retakeSteps({ context }: Explorable, schedule: readonly SavedStep[]): RetakenSteps {
+  const choices = new StepChoices(context);
+  const childNameOf = ({ child }: Successor) => (child === null ? null : context.nameOf(child));
   const steps: Successor[] = [];
-  let parted: WalkedAgain['parted'];
-  let state = walks.start;
-  for (const [index, taken] of schedule.entries()) {
-    const choice = choiceFor(taken, walks.choicesAt(state), scene.nameOf);
-    if (choice?.words !== taken.shows) parted ??= { step: index + 1, got: choice?.words };
-    if (choice === undefined) continue;
-    steps.push(choice.step);
-    state = choice.step.next;
+  let diverged: RetakenSteps['diverged'];
+  for (const [index, saved] of schedule.entries()) {
+    const outcomes = choices
+      .after(steps)
+      .filter(({ step }) => step.name === saved.step && childNameOf(step) === saved.child);
+    const sameOutcome = outcomes.find(({ words }) => words === saved.shows);
+    if (sameOutcome === undefined) diverged ??= { step: index + 1, isImpossible: outcomes.length === 0 };
+    const choice = sameOutcome ?? outcomes[0];
+    if (choice !== undefined) steps.push(choice.step);
   }
-  return { steps, parted };
+  return { steps, diverged };
 }
 
-/** The same step. If it has several outcomes, the one that showed the same, or else the first one. */
-function choiceFor(
-  { step: name, child, shows }: SavedStep,
-  choices: readonly Choice[],
-  nameOf: (place: number) => string,
-): Choice | undefined {
-  const same = choices.filter(
-    ({ step }) => step.name === name && (step.child === null ? null : nameOf(step.child)) === child,
-  );
-  return same.find(({ words }) => words === shows) ?? same[0];
-}
-
-/** Messages and answers come before timers, as if they were fast. */
-function goesOn({ scene }: Explorable, steps: readonly Successor[]): readonly Successor[] {
-  const walks = new StepChoices(scene);
-  const more: Successor[] = [];
-  let state = steps.at(-1)?.next ?? walks.start;
-  const seen = new Set([state.join()]);
-  while (more.length < MOST_STEPS_AFTERWARDS) {
-    const possible = walks
-      .choicesAt(state)
+/** Extends a path until each fault-free step would repeat a state. Timers come last, as if messages and answers were fast. */
+function continuedWithoutFaults({ context }: Explorable, retaken: readonly Successor[]): readonly Successor[] {
+  const choices = new StepChoices(context);
+  const steps = [...retaken];
+  const seen = new Set([keyOfVector(choices.stateAfter(steps))]);
+  while (steps.length < retaken.length + MAX_FURTHER_STEPS) {
+    const candidates = choices
+      .after(steps)
       .map(({ step }) => step)
-      .filter((step) => !step.fault && !scene.isLuck(step) && !seen.has(step.next.join()));
-    const next = possible.find(({ name }) => !/ fires at /.test(name)) ?? possible[0];
-    if (next === undefined) break;
-    more.push(next);
-    state = next.next;
-    seen.add(state.join());
+      .filter((step) => !isAnyFault(context, step) && !seen.has(keyOfVector(step.next)));
+    const step = candidates.find(({ name }) => !isTimerAction(name)) ?? candidates[0];
+    if (step === undefined) break;
+    steps.push(step);
+    seen.add(keyOfVector(step.next));
   }
-  return more;
+  return steps;
 }
 
 export function replaySavedPath(
@@ -75,20 +65,28 @@ export function replaySavedPath(
   saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const { system } = explorable;
-  const { steps, parted } = retakeSteps(explorable, saved.schedule);
-  const all = [...steps, ...goesOn(explorable, steps)];
-  const { trace, violations, stepOf } = judgedWalk(explorable, all);
+  const { steps, diverged } = retakeSteps(explorable, saved.schedule);
+  const { path, violations } = checkPath(explorable, continuedWithoutFaults(explorable, steps));
   const violation = violations.find(({ property }) => property === saved.property) ?? violations[0];
-  /** Where all parties have done the same, and nothing but the name says what the draft is, the file does not fit. */
-  const isSameDraft = saved.draft === system.name && system.replayedUnder === null;
-  const strange = isSameDraft && parted !== undefined && parted.got === undefined ? parted.step : undefined;
   const property = system.properties.find(({ id }) => id === (violation?.property ?? saved.property));
   if (property === undefined) throw new RangeError(`no property ${saved.property}`);
-  const cut = violation === undefined || strange !== undefined ? [] : trace.slice(0, violation.at + 1);
+
+  // Under the very same draft every saved step must be possible. If one is not, the file does not fit, and nothing is fixed.
+  const isSameDraft = saved.draft === system.name && system.replayedUnder === null;
+  const misfit =
+    isSameDraft && diverged?.isImpossible === true
+      ? {
+          step: diverged.step,
+          expected: saved.schedule[diverged.step - 1]?.shows ?? '',
+          got: 'a place where this is impossible',
+        }
+      : null;
+  const failing = violation === undefined || misfit !== null ? [] : path.trace.slice(0, violation.traceIndex + 1);
+  const verdictIfFitting = violation === undefined ? 'FIXED' : 'STILL FAILS';
   return {
-    trace,
+    trace: path.trace,
     result: {
-      verdict: strange !== undefined ? 'DIVERGED' : violation === undefined ? 'FIXED' : 'STILL FAILS',
+      verdict: misfit === null ? verdictIfFitting : 'DIVERGED',
       id: saved.id,
       property: property.id,
       rule: property.rule,
@@ -96,22 +94,15 @@ export function replaySavedPath(
       recordedDraft: saved.draft,
       draft: system.name,
       recordedSteps: saved.steps,
-      steps: cut.length === 0 ? null : registrySteps(cut).length,
-      seen: seenIn(property, cut),
-      schedule: scheduleOf(cut),
-      diverged:
-        strange === undefined
-          ? null
-          : {
-              step: strange,
-              expected: saved.schedule[strange - 1]?.shows ?? '',
-              got: 'a place where this is impossible',
-            },
-      alsoViolated: violations.filter((each) => each !== violation).map((each) => each.property),
-      full: all.map(({ name }, step) => ({
-        at: step + 1,
+      steps: failing.length === 0 ? null : registrySteps(failing).length,
+      seen: seenIn(property, failing),
+      schedule: scheduleOf(failing),
+      diverged: misfit,
+      alsoViolated: violations.filter((other) => other !== violation).map((other) => other.property),
+      full: path.steps.map(({ name, observations }, index) => ({
+        at: index + 1,
         stimulus: name,
-        showed: trace.filter((_, at) => at > 0 && stepOf(at) === step).map(observationLine),
+        showed: observations.map(observationLine),
       })),
     },
   };

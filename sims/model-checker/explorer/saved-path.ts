@@ -1,25 +1,25 @@
 /**
- * A schedule of an exploration that violates a property, as a failure file: the steps by their names, so that it can be
- * taken again after a repair, and under another draft.
+ * This file defines the failure file for a path that violates a property. The file lists the steps by the names of their
+ * actions, and not by index, so that `replay.ts` can take them again after a repair, or under another draft.
  */
 import * as z from 'zod';
-import { actDigest } from '../../../model/composite/digest.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
+import { shortDigest } from '../counterexamples/failure.ts';
 import { storedStepWords } from '../counterexamples/step-words.ts';
 import type { Successor } from '../successors/successors.ts';
-import { judgedWalk } from './checked-path.ts';
+import { checkPath, stepIndexOf } from './checked-path.ts';
 import type { Explorable } from './explorable.ts';
 
 export const SAVED_PATH_FORMAT = { format: 'composite-finality/explored-failure', version: 1 } as const;
-const LONGEST_WALK = 10_000;
+const MAX_STEPS = 10_000;
 
 const text = z.string().max(4_096);
-const takenStepSchema = z.strictObject({
+const savedStepSchema = z.strictObject({
   step: text.describe('What happens, in the words of the exploration.'),
   child: text.nullable().describe('The child that it happens to.'),
   shows: text.describe('What the party did then.'),
 });
-export type SavedStep = z.infer<typeof takenStepSchema>;
+export type SavedStep = z.infer<typeof savedStepSchema>;
 
 export const savedPathSchema = z.strictObject({
   format: z.literal(SAVED_PATH_FORMAT.format),
@@ -29,29 +29,29 @@ export const savedPathSchema = z.strictObject({
   property: z.string().max(64),
   steps: z.int().min(0).describe('Registry steps up to the violation.'),
   setting: z.record(z.string(), z.unknown()).describe('What was explored, and what could go wrong.'),
-  schedule: z.array(takenStepSchema).max(LONGEST_WALK),
+  schedule: z.array(savedStepSchema).max(MAX_STEPS),
 });
 export type SavedPath = z.infer<typeof savedPathSchema>;
 
-/** Up to the step that completes the first violation. Undefined if the steps violate nothing that the draft claims. */
+/** Keeps the steps up to the first violation. Returns undefined if they violate nothing that the draft claims. */
 export function savedPathOf(explorable: Explorable, steps: readonly Successor[]): SavedPath | undefined {
-  const { scene, system, setting } = explorable;
-  const { violations, trace, stepOf } = judgedWalk(explorable, steps);
+  const { context, system, setting } = explorable;
+  const { path, violations } = checkPath(explorable, steps);
   const [first] = violations;
   if (first === undefined) return undefined;
-  const schedule = steps.slice(0, stepOf(first.at) + 1).map((step) => ({
+  const { property, traceIndex } = first;
+  const schedule = steps.slice(0, stepIndexOf(path, traceIndex) + 1).map((step) => ({
     step: step.name,
-    child: step.child === null ? null : scene.nameOf(step.child),
-    shows: storedStepWords(scene, step),
+    child: step.child === null ? null : context.nameOf(step.child),
+    shows: storedStepWords(context, step),
   }));
-  const content = { draft: system.name, property: first.property, setting, schedule };
-  const digest = actDigest(content).slice('sha256:'.length, 'sha256:'.length + 10);
+  const digest = shortDigest({ draft: system.name, property, setting, schedule });
   return {
     ...SAVED_PATH_FORMAT,
-    id: `${first.property.replace(/[^A-Za-z0-9-]/g, '-')}-${digest}`,
+    id: `${property.replace(/[^A-Za-z0-9-]/g, '-')}-${digest}`,
     draft: system.name,
-    property: first.property,
-    steps: registrySteps(trace.slice(0, first.at + 1)).length,
+    property,
+    steps: registrySteps(path.trace.slice(0, traceIndex + 1)).length,
     setting: { ...setting },
     schedule,
   };

@@ -1,8 +1,8 @@
 /**
- * Checks over every schedule up to a bound that a composite always closes: from every state it can, and on every fair
- * path it does.
+ * Closure is the liveness property that every act ends: Theorem 2 for a composite, and its counterparts for other systems.
+ * This file checks it on the full graph of states, in two ways. From every state a closed state must be reachable
+ * (`stuck-states.ts`), and every fair path must reach one (`fair-cycles.ts`).
  */
-
 import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
@@ -11,13 +11,14 @@ import { type Path, pathOfSteps } from '../counterexamples/path.ts';
 import { stepName } from '../counterexamples/step-words.ts';
 import { counting, reporting, type Slices } from '../slices.ts';
 import { StateSpace } from '../successors/state-space.ts';
-import type { Successor } from '../successors/successors.ts';
-import { type Fairness, Liveness } from './fair-cycles.ts';
-import { buildingGraph } from './graph.ts';
+import { findFairLasso } from './fair-cycles.ts';
+import { FAIR, type Fairness } from './fairness.ts';
+import { buildingGraph, stepsTo } from './graph.ts';
+import { nearestStuckNode } from './stuck-states.ts';
 
 /**
- * Where Theorem 2 is judged: in a few small composites, separately from the search; within the search's own bounds,
- * which costs more and shows why each assumption is needed; or not at all.
+ * Where `finality verify` checks closure: in a few small settings of its own, within the bounds of the main search (which
+ * costs more, and lets the user drop assumptions), or not at all.
  */
 export type ClosureScope =
   | { readonly kind: 'small' }
@@ -26,106 +27,116 @@ export type ClosureScope =
 
 export interface Closure {
   readonly verdict: PropertyVerdict;
-  /** The setting that decides the verdict. */
+  /** The act and the bounds that have decided the verdict. */
   readonly setting: object;
-  /** The machines' tables in each setting, which record the events that came up. */
+  /** The machines' tables from each graph. They record which events have come up. */
   readonly tables: readonly Tables[];
-  /** States of the graph, which distinguishes children. If there were too many, the number seen so far. */
+  /** The number of states in all graphs, or as many as were found before the limit. */
   readonly states: number;
-  /** A path to a state from which no repair leads to a closed state. */
+  /** A path to a state from which no closed state can be reached. */
   readonly stuck: Path | null;
-  /** A fair path that never closes: its beginning, and the loop that repeats for ever. */
+  /** A fair path that never closes: its beginning, and the names of the steps that then repeat for ever. */
   readonly lasso: { readonly stem: Path; readonly loop: readonly string[] } | null;
 }
 
-/** Null if nothing was judged. */
-export function closureWords(closure: Closure | undefined, where: string): string | null {
-  return closure === undefined || closure.verdict === 'not judged' ? null : `${closure.states} states, ${where}`;
-}
+/** The verdict on several settings is the first of these that any of them has. */
+const VERDICTS_BY_WEIGHT: readonly PropertyVerdict[] = ['violated', 'not judged', 'held', 'not exercised'];
 
-/** The counterexamples to Theorem 2, each with the observation at its end. */
-export function openEnds({ stuck, lasso }: Closure): readonly (readonly [Path, readonly string[]])[] {
-  if (lasso !== null) {
-    const forEver = lasso.loop.length === 0 ? 'nothing happens any more' : lasso.loop.join('; ');
-    return [[lasso.stem, [`then, for ever: ${forEver}`]]];
-  }
-  return stuck === null ? [] : [[stuck, ['then: no repair leads to a closed composite any more']]];
-}
-
-/** Parties come back, messages that are sent often enough arrive, and somebody decides. */
-export const FAIR: Fairness = { A5: true, A6: true, A7: true };
-
-const BY_URGENCY: readonly PropertyVerdict[] = ['violated', 'not judged', 'held', 'not exercised'];
-
-/** Judges a liveness property in one setting after the other, up to the first that violates it. */
+/** Checks a property in one setting after the other, and stops at the first violation. `mostStates` limits each graph. */
 export function* checkingClosure(
   settings: readonly Searchable[],
   property: Property,
   mostStates: number,
   fairness = FAIR,
 ): Slices<Closure> {
-  const done: Closure[] = [];
+  const results: Closure[] = [];
   let states = 0;
   for (const setting of settings) {
-    const slices = reporting(closingIn(setting, property, mostStates, fairness), (more) => states + more);
+    const slices = reporting(checkingSetting(setting, property, mostStates, fairness), (more) => states + more);
     const closure = yield* counting('closure', slices);
-    done.push(closure);
+    results.push(closure);
     states += closure.states;
     if (closure.verdict === 'violated') break;
   }
-  const [decisive] = BY_URGENCY.flatMap((verdict) => done.filter((each) => each.verdict === verdict));
+  const [decisive] = VERDICTS_BY_WEIGHT.flatMap((verdict) => results.filter((result) => result.verdict === verdict));
   if (decisive === undefined) throw new RangeError(`${property.id} has no setting to be judged in`);
-  return { ...decisive, states, tables: done.flatMap(({ tables }) => tables) };
+  return { ...decisive, states, tables: results.flatMap(({ tables }) => tables) };
 }
 
 /**
- * Yields the number of states so far. In the first graph a message stays, so one that came too early can still arrive later.
- * If edited machines close only because messages arrive, a second graph shows whether they also do when each arrives once.
+ * In the usual network a message stays, so one that arrives too early and is ignored can arrive again later. An edited
+ * machine might close only thanks to that. So if edited machines rely on messages at all, a second graph checks them with
+ * a network in which each message arrives once.
  */
-function* closingIn(
-  searched: Searchable,
+function* checkingSetting(
+  searchable: Searchable,
   property: Property,
   mostStates: number,
   fairness: Fairness,
 ): Slices<Closure, number> {
-  const assembly = searched.assembly([property]);
-  const [closure, liveness] = yield* closingOf(searched, assembly, mostStates, fairness);
-  const isEdited = (assembly.edited ?? []).length > 0;
-  if (!isEdited || closure.verdict !== 'held' || liveness?.lasso({ ...fairness, owesNoMessage: true }) === undefined)
-    return closure;
-  const [once] = yield* closingOf(searched, { ...assembly, delivery: 'once' }, mostStates, fairness);
+  const assembly = searchable.assembly([property]);
+  const { closure, reliesOnMessages } = yield* checkingGraph(searchable, assembly, mostStates, fairness);
+  const hasEdits = (assembly.edited ?? []).length > 0;
+  if (!hasEdits || closure.verdict !== 'held' || !reliesOnMessages()) return closure;
+  const { closure: once } = yield* checkingGraph(searchable, { ...assembly, delivery: 'once' }, mostStates, fairness);
   return once.verdict === 'held' ? closure : { ...once, tables: [...closure.tables, ...once.tables] };
 }
 
-/** The assembly's observer knows which states are closed. Without `Liveness` if the graph was not finished. */
-function* closingOf(
+/** Builds one graph and checks it. Yields the number of states so far. */
+function* checkingGraph(
   { setting, nameOf }: Searchable,
   assembly: Assembly,
   mostStates: number,
   fairness: Fairness,
-): Slices<readonly [Closure, Liveness?], number> {
-  const rows = new StateSpace(assembly, { deadMessages: true });
-  const unjudged = { verdict: 'not judged', setting, tables: [rows.reactions], stuck: null, lasso: null } as const;
-  const slices = buildingGraph(rows, mostStates);
-  let states = 0;
-  let slice = slices.next();
-  for (; slice.done !== true; slice = slices.next()) {
-    states = slice.value;
-    if ((yield states) === true) return [{ ...unjudged, states }];
+): Slices<{ readonly closure: Closure; readonly reliesOnMessages: () => boolean }, number> {
+  const space = new StateSpace(assembly, { deadMessages: true });
+  const tables = [space.machines];
+  const building = buildingGraph(space, mostStates);
+  let statesSoFar = 0;
+  let slice = building.next();
+  for (; slice.done !== true; slice = building.next()) {
+    statesSoFar = slice.value;
+    const isInterrupted = (yield statesSoFar) === true;
+    if (isInterrupted) break;
   }
-  if (slice.value === undefined) return [{ ...unjudged, states }];
-  const wayOf = (steps: readonly Successor[]) => pathOfSteps(steps, rows, -1, nameOf);
-  const liveness = new Liveness(slice.value);
-  const stuck = liveness.stuck();
-  const lasso = liveness.lasso(fairness);
-  const isViolated = stuck !== undefined || lasso !== undefined;
+  const graph = slice.done === true ? slice.value : undefined;
+  if (graph === undefined) {
+    const closure: Closure = { verdict: 'not judged', setting, tables, stuck: null, lasso: null, states: statesSoFar };
+    return { closure, reliesOnMessages: () => false };
+  }
+
+  const isClosed = graph.states.map((state) => space.isClosed(state));
+  const stuck = nearestStuckNode(graph, isClosed);
+  const lasso = findFairLasso(graph, isClosed, fairness);
+  const verdictWithoutViolation = isClosed.includes(true) ? 'held' : 'not exercised';
   const closure: Closure = {
-    ...unjudged,
-    verdict: isViolated ? 'violated' : liveness.closedStates > 0 ? 'held' : 'not exercised',
-    states: slice.value.states.length,
-    stuck: stuck === undefined ? null : wayOf(stuck),
+    verdict: stuck !== undefined || lasso !== undefined ? 'violated' : verdictWithoutViolation,
+    setting,
+    tables,
+    stuck: stuck === undefined ? null : pathOfSteps(space, stepsTo(graph, stuck), nameOf),
     lasso:
-      lasso === undefined ? null : { stem: wayOf(lasso.stem), loop: lasso.loop.map((step) => stepName(step, nameOf)) },
+      lasso === undefined
+        ? null
+        : { stem: pathOfSteps(space, lasso.stem, nameOf), loop: lasso.loop.map((step) => stepName(step, nameOf)) },
+    states: graph.states.length,
   };
-  return [closure, liveness];
+  const reliesOnMessages = () => findFairLasso(graph, isClosed, { ...fairness, owesNoMessage: true }) !== undefined;
+  return { closure, reliesOnMessages };
+}
+
+/** Describes the check for a report, or returns null if it has no verdict. `where` describes the settings. */
+export function closureText(closure: Closure | undefined, where: string): string | null {
+  return closure === undefined || closure.verdict === 'not judged' ? null : `${closure.states} states, ${where}`;
+}
+
+/** Returns the counterexample, if there is one, as a finite path with a line that says what happens after it. */
+export function closureCounterexamples({
+  stuck,
+  lasso,
+}: Closure): readonly { readonly path: Path; readonly afterwards: string }[] {
+  if (lasso !== null) {
+    const forEver = lasso.loop.length === 0 ? 'nothing happens any more' : lasso.loop.join('; ');
+    return [{ path: lasso.stem, afterwards: `then, for ever: ${forEver}` }];
+  }
+  return stuck === null ? [] : [{ path: stuck, afterwards: 'then: no repair leads to a closed composite any more' }];
 }

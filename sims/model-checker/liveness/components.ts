@@ -1,8 +1,11 @@
-/** Strongly connected components, by Tarjan's algorithm in typed arrays and without recursion. */
+/**
+ * This file finds the strongly connected components of a graph with Tarjan's algorithm. A graph of states is too deep for
+ * recursion, so the depth-first search keeps its own stack in typed arrays.
+ */
 import { Pace, type Pausing } from '../pace.ts';
 import { finished } from '../slices.ts';
 
-/** What `Digraph.successor` gives for an edge that does not count. */
+/** `Digraph.successor` returns this for an edge that is to be ignored. */
 export const NO_NODE = -1;
 
 /** A directed graph whose nodes are the numbers from 0. */
@@ -14,9 +17,9 @@ export interface Digraph {
 
 /** The components of a graph, in reverse topological order. */
 export class Components {
-  /** All nodes, component by component. */
+  /** All nodes, with those of one component next to each other. */
   readonly members: Int32Array;
-  /** Per component: where its nodes end in `members`. */
+  /** For each component, the index in `members` after its last node. */
   private readonly ends: Int32Array;
 
   constructor(members: Int32Array, ends: Int32Array) {
@@ -43,8 +46,9 @@ const COMPLETE = 2 ** 31 - 1;
 
 export function* componentsIn(graph: Digraph, pace: Pace): Pausing<Components> {
   const { size } = graph;
+  /** For each node, its position in the order of visits, from 1. */
   const indexes = new Int32Array(size);
-  /** The nodes whose component is still open. */
+  /** Tarjan's stack: the visited nodes whose component is not complete yet. */
   const open = new Int32Array(size);
   /** The path of the depth-first search: at each depth its node, its next edge, and the lowest index that it links to. */
   const path = { nodes: new Int32Array(size), edges: new Int32Array(size), lowLinks: new Int32Array(size) };
@@ -100,7 +104,7 @@ export function* componentsIn(graph: Digraph, pace: Pace): Pausing<Components> {
   return new Components(members, ends.subarray(0, counts.components));
 }
 
-/** The same as lists, for a small graph. `next` gives the successors of a node; nodes that `isIn` rejects are ignored. */
+/** Returns the components as lists, without pauses. `next` gives the successors of a node. Nodes that fail `isIn` are left out. */
 export function componentsOf(
   size: number,
   next: (node: number) => readonly number[],

@@ -1,225 +1,155 @@
-import { remembered } from '../state/state.ts';
-import { firesAt } from '../successors/actions.ts';
-import type { Spoken, Successor } from '../successors/successors.ts';
+/**
+ * This file looks for a fair path that never closes. In a finite graph such a path ends up circling within one strongly
+ * connected component of open states. It can be fair there unless some owed action is enabled in every state of the
+ * component and always leads out of it. The counterexample is a lasso: a path to the component, and a loop through it.
+ */
+import { cached } from '../state/interner.ts';
+import type { StateVector } from '../state/state-vector.ts';
+import { isOfSecondHead } from '../successors/action.ts';
+import { includesTypes, NO_MESSAGE_TYPES } from '../successors/message-types.ts';
+import type { ActionLabel, StepObservation, Successor } from '../successors/successors.ts';
 import { componentsOf } from './components.ts';
-import { type Edge, type Graph, wayTo } from './graph.ts';
-
-export interface Fairness {
-  readonly A5: boolean;
-  readonly A6: boolean;
-  readonly A7: boolean;
-  /** From some moment on only the child's timers fire: the other side has fallen silent. */
-  readonly isAlone?: true;
-  /** No message has to arrive. */
-  readonly owesNoMessage?: true;
-  /** A6 ends every outage of the log, but a child may still go without its answers for ever. */
-  readonly owesNoAnswer?: true;
-}
+import { COORDINATOR_STARTS, type Fairness, isCoveredByAssumptions, isOwed, mayRepeatForEver } from './fairness.ts';
+import { type Edge, edgesFrom, type Graph, stepsTo } from './graph.ts';
 
 export interface Lasso {
   readonly stem: readonly Successor[];
-  /** Ends where it began. Empty if nothing happens any more. */
+  /** The loop ends where it begins. It is empty if the path can stay in the stem's last state without any step. */
   readonly loop: readonly Successor[];
 }
 
-const STARTS = 'the coordinator starts';
+/** The nodes of a strongly connected component. */
+type Component = readonly number[];
 
-/** Steps of a coordinator that only A7 requires. */
-export const BY_A7: ReadonlySet<string> = new Set([
-  STARTS,
-  'the coordinator starts, second',
-  'the coordinator restarts',
-  'the coordinator restarts, second',
-]);
+/** Returns a lasso with a shortest stem, or undefined if every fair path closes. `isClosed` is indexed by node. */
+export function findFairLasso(graph: Graph, isClosed: readonly boolean[], fairness: Fairness): Lasso | undefined {
+  const isLogDown = (node: number) => graph.space.globalStateIn(graph.states[node] as StateVector).logDown;
+  const mayRecur = (node: number) => !isClosed[node] && !(fairness.A6 && isLogDown(node));
+  const repeatableEdges = (node: number) =>
+    edgesFrom(graph, node).filter(({ step }) => mayRepeatForEver(step, fairness));
+  const components = componentsOf(graph.states.length, (node) => repeatableEdges(node).map(({ to }) => to), mayRecur);
 
-export class Liveness {
-  private readonly graph: Graph;
-  private readonly closed: Uint8Array;
-  private readonly started: Uint8Array;
+  const isPastA7 = nodesAfterPromiseOrDecision(graph);
+  const isA7InForce = (component: Component) => fairness.A7 && component.every((node) => isPastA7[node] === 0);
+  const fairComponents = components
+    .filter((component) => !fairness.A5 || !starvesAnAction(graph, component, fairness, isA7InForce(component)))
+    .toSorted((a, b) => entryOf(a) - entryOf(b));
 
-  constructor(graph: Graph) {
-    this.graph = graph;
-    const { states, rows } = graph;
-    this.started = startedStates(graph);
-    this.closed = Uint8Array.from(states, (state) => Number(rows.isClosed(state)));
-  }
+  // A path on which the coordinator never starts shows the reader nothing, so any other counterexample is preferred.
+  const hasStarted = (component: Component) =>
+    !edgesFrom(graph, entryOf(component)).some(({ step }) => step.name === COORDINATOR_STARTS);
+  const chosen = fairComponents.find(hasStarted) ?? fairComponents[0];
+  if (chosen === undefined) return undefined;
 
-  get closedStates(): number {
-    return this.closed.reduce((sum, each) => sum + each, 0);
-  }
-
-  /** The steps to a state from which no repair and no waiting leads to a closed state. Undefined if there is none. */
-  stuck(): readonly Successor[] | undefined {
-    const { edges, states } = this.graph;
-    const before: number[][] = states.map(() => []);
-    for (const [from, all] of edges.entries()) {
-      for (const { to, step } of all) if (!step.fault) (before[to] as number[]).push(from);
-    }
-    const canClose = Uint8Array.from(this.closed);
-    const open = states.flatMap((_, state) => (canClose[state] === 1 ? [state] : []));
-    for (let state = open.pop(); state !== undefined; state = open.pop()) {
-      for (const from of before[state] as number[]) {
-        if (canClose[from] === 1) continue;
-        canClose[from] = 1;
-        open.push(from);
-      }
-    }
-    const stuck = canClose.indexOf(0);
-    return stuck < 0 ? undefined : wayTo(this.graph, stuck);
-  }
-
-  /** A shortest stem with a loop. Undefined if every fair path closes. */
-  lasso(fairness: Fairness): Lasso | undefined {
-    const { edges, states } = this.graph;
-    const isIn = (state: number) => this.closed[state] === 0 && !(fairness.A6 && this.isLogDown(state));
-    const isOwedAnswer = ({ child }: Successor) => fairness.A6 && (child === null || fairness.owesNoAnswer !== true);
-    const stays = ({ step }: Edge) => isLeft(step, fairness) && !(step.isUnanswered && isOwedAnswer(step));
-    const next = (state: number) => (edges[state] as readonly Edge[]).filter(stays).map(({ to }) => to);
-    const components = componentsOf(states.length, next, isIn);
-    /** States are numbered breadth first, so the smallest number is the nearest. */
-    const nearest = (component: readonly number[]) => component.reduce((least, each) => Math.min(least, each));
-    const fair = components.filter((component) => this.isFair(component, fairness, stays));
-    const inOrder = fair.toSorted((a, b) => nearest(a) - nearest(b));
-    /** A run in which the coordinator never starts has nothing to show, so any other one is preferred. */
-    const hasBegun = (component: readonly number[]): boolean =>
-      !edges[nearest(component)]?.some(({ step }) => step.name === STARTS);
-    const first = inOrder.find(hasBegun) ?? inOrder[0];
-    if (first === undefined) return undefined;
-    const from = nearest(first);
-    return { stem: wayTo(this.graph, from), loop: this.loopIn(new Set(first), from, fairness, stays) };
-  }
-
-  private isFair(component: readonly number[], fairness: Fairness, stays: (edge: Edge) => boolean): boolean {
-    return this.owed(component, fairness, stays).length === 0;
-  }
-
-  /** Owed actions that are possible in every state of a component but never stay in it. */
-  private owed(component: readonly number[], fairness: Fairness, stays: (edge: Edge) => boolean): readonly string[] {
-    if (!fairness.A5) return [];
-    const inside = new Set(component);
-    const taken = new Set<string>();
-    const arming: Successor[] = [];
-    let sent = 0;
-    let everywhere: Set<string> | undefined;
-    const decides = fairness.A7 && component.every((state) => this.started[state] === 0);
-    for (const state of component) {
-      const possible = new Set<string>();
-      for (const edge of this.graph.edges[state] as readonly Edge[]) {
-        const { step, to } = edge;
-        if (!isLeft(step, fairness) || (BY_A7.has(step.name) && !decides)) continue;
-        if (!fairness.A6 && step.name === 'the log is reachable again') continue;
-        const action = actionOf(step);
-        if (fairness.owesNoMessage !== true || step.delivers === 0) possible.add(action);
-        if (!stays(edge) || !inside.has(to)) continue;
-        taken.add(action);
-        sent |= step.sent;
-        if (step.armed.length > 0) arming.push(step);
-      }
-      everywhere = everywhere === undefined ? possible : common(everywhere, possible);
-    }
-    /**
-     * A timer that is started anew is not owed its firing. A message does that for ever only if it is sent for ever, since
-     * the network's repeats are faults, and end. One coordinator starts none of the other's timers.
-     */
-    for (const step of arming.filter(({ delivers }) => (delivers & ~sent) === 0))
-      for (const firing of step.armed)
-        if (isOfSecond(firing.name) === isOfSecond(step.name)) taken.add(actionOf(firing));
-    return [...(everywhere ?? [])].filter((action) => !taken.has(action));
-  }
-
-  /** A loop through the component that takes every owed action that is possible on the way and stays inside. */
-  private loopIn(
-    inside: ReadonlySet<number>,
-    from: number,
-    fairness: Fairness,
-    stays: (edge: Edge) => boolean,
-  ): readonly Successor[] {
-    const missing = new Set<string>();
-    const within = (state: number) =>
-      (this.graph.edges[state] as readonly Edge[]).filter((edge) => stays(edge) && inside.has(edge.to));
-    for (const state of inside) for (const { step } of within(state)) missing.add(actionOf(step));
-    if (!fairness.A5) missing.clear();
-    const loop: Successor[] = [];
-    let at = from;
-    const goTo = (isThere: (state: number, edge: Edge) => boolean): boolean => {
-      const way = shortestWithin(at, within, isThere);
-      if (way === undefined) return false;
-      for (const { step, to } of way) {
-        loop.push(step);
-        missing.delete(actionOf(step));
-        at = to;
-      }
-      return true;
-    };
-    while (missing.size > 0) {
-      const [wanted] = missing;
-      if (wanted === undefined || !goTo((_, { step }) => actionOf(step) === wanted)) break;
-    }
-    if (at !== from) goTo((_, { to }) => to === from);
-    return loop;
-  }
-
-  private isLogDown(state: number): boolean {
-    return this.graph.rows.wholeOf(this.graph.states[state]?.[0] as number).logDown;
-  }
+  const members = new Set(chosen);
+  const innerEdges = (node: number) => repeatableEdges(node).filter(({ to }) => members.has(to));
+  return { stem: stepsTo(graph, entryOf(chosen)), loop: fairness.A5 ? loopWithEveryAction(chosen, innerEdges) : [] };
 }
 
-const isLeft = ({ fault, name }: Successor, { isAlone }: Fairness): boolean =>
-  !fault && (isAlone !== true || name.endsWith(firesAt('', 'child')));
+/** Returns the node of a component that is nearest to the initial state. */
+const entryOf = (component: Component): number => component.reduce((least, node) => Math.min(least, node));
 
-/** The data of a message stands in braces, and says nothing about who takes the step. */
-const isOfSecond = (name: string): boolean => /\bsecond( coordinator| composite|$)/.test(name.replace(/\{.*\}/s, ''));
+/** All results of an action share this key, because fairness owes the action and not one particular outcome of it. */
+const keyOfAction = ({ name, child }: ActionLabel): string => `${name} ${child ?? ''}`;
 
-const common = (a: ReadonlySet<string>, b: ReadonlySet<string>): Set<string> =>
-  new Set([...a].filter((each) => b.has(each)));
-
-/** Different outcomes of a step count as one action, because no particular outcome is owed. */
-const actionOf = ({ name, child }: Pick<Successor, 'name' | 'child'>): string => `${name} ${child ?? ''}`;
+/** Whether a path that stays in the component must neglect an owed action that is enabled all the time. */
+function starvesAnAction(graph: Graph, component: Component, fairness: Fairness, isA7InForce: boolean): boolean {
+  const members = new Set(component);
+  const innerSteps: Successor[] = [];
+  let alwaysOwed: readonly string[] | undefined;
+  for (const node of component) {
+    const owedHere = new Set<string>();
+    for (const { step, to } of edgesFrom(graph, node)) {
+      if (!isCoveredByAssumptions(step, fairness, isA7InForce)) continue;
+      if (isOwed(step, fairness)) owedHere.add(keyOfAction(step));
+      if (members.has(to) && mayRepeatForEver(step, fairness)) innerSteps.push(step);
+    }
+    alwaysOwed = alwaysOwed?.filter((action) => owedHere.has(action)) ?? [...owedHere];
+  }
+  const satisfied = new Set([...innerSteps, ...timersRestartedForEver(innerSteps)].map(keyOfAction));
+  return (alwaysOwed ?? []).some((action) => !satisfied.has(action));
+}
 
 /**
- * 1 for each state that follows a promise of a required child or a decision of the log, as they were observed. From then on
- * a coordinator owes nothing (AMB-07).
+ * A timer that is started again and again need never fire. A delivery can do that for ever only if the loop also keeps
+ * sending the message, because duplicates that the network makes are faults, and faults end.
  */
-function startedStates({ rows, edges }: Graph): Uint8Array {
-  const starting = new Map<number, boolean>();
-  const isStarting = ({ letter, child }: Spoken): boolean => {
-    if (child !== null && rows.assembly.kinds?.[child]?.group === 'optional') return false;
-    return remembered(starting, letter, () => {
-      const seen = rows.assembly.observer?.observation(letter, 0, undefined, 0);
-      if (seen?.type === 'prepared') return seen.readOnly !== true;
-      return seen?.type === 'log.effective' && seen.value !== 'EMPTY';
-    });
-  };
-  const started = new Uint8Array(edges.length);
-  const reached: number[] = [];
-  const reach = (state: number): void => {
-    if (started[state] === 0) reached.push(state);
-    started[state] = 1;
-  };
-  for (const all of edges)
-    for (const { to, step } of all) if (started[to] === 0 && step.said.some(isStarting)) reach(to);
-  for (const state of reached) for (const { to } of edges[state] as readonly Edge[]) reach(to);
-  return started;
+function timersRestartedForEver(innerSteps: readonly Successor[]): readonly ActionLabel[] {
+  const sentForEver = innerSteps.reduce((types, { sent }) => types | sent, NO_MESSAGE_TYPES);
+  return (
+    innerSteps
+      .filter(({ startedTimers, delivers }) => startedTimers.length > 0 && includesTypes(sentForEver, delivers))
+      // `startedTimers` lists a head's timer for both heads, but one coordinator never starts a timer of the other.
+      .flatMap((step) => step.startedTimers.filter(({ name }) => isOfSecondHead(name) === isOfSecondHead(step.name)))
+  );
 }
 
-function shortestWithin(
-  from: number,
-  within: (state: number) => readonly Edge[],
-  isThere: (state: number, edge: Edge) => boolean,
-): readonly Edge[] | undefined {
-  const reached = new Map<number, { readonly before: number; readonly edge: Edge } | undefined>([[from, undefined]]);
-  const queue = [from];
-  for (const state of queue) {
-    for (const edge of within(state)) {
-      if (isThere(state, edge)) {
-        const way = [edge];
-        for (let at = reached.get(state); at !== undefined; at = reached.get(at.before)) way.unshift(at.edge);
-        return way;
+/**
+ * Returns 1 for each node that a path can reach after a required child has promised, or after the log has decided. From
+ * then on A7 asks nothing of a coordinator (AMB-07).
+ */
+function nodesAfterPromiseOrDecision(graph: Graph): Uint8Array {
+  const { observer, kinds } = graph.space.assembly;
+  const knownAnswers = new Map<number, boolean>();
+  const isPromiseOrDecision = ({ id, child }: StepObservation): boolean => {
+    if (child !== null && kinds?.[child]?.group === 'optional') return false;
+    return cached(knownAnswers, id, () => {
+      const observation = observer?.observation(id, 0, undefined, 0);
+      if (observation?.type === 'prepared') return observation.readOnly !== true;
+      return observation?.type === 'log.effective' && observation.value !== 'EMPTY';
+    });
+  };
+  const isMarked = new Uint8Array(graph.states.length);
+  const marked: number[] = [];
+  const mark = (node: number): void => {
+    if (isMarked[node] === 0) marked.push(node);
+    isMarked[node] = 1;
+  };
+  for (const outgoing of graph.edges)
+    for (const { to, step } of outgoing)
+      if (isMarked[to] === 0 && step.observations.some(isPromiseOrDecision)) mark(to);
+  // The list grows while the loop goes through it, so this marks everything that is reachable.
+  for (const node of marked) for (const { to } of edgesFrom(graph, node)) mark(to);
+  return isMarked;
+}
+
+/** Returns a loop from the entry of a component that takes each action with an inner edge at least once, so that it is fair. */
+function loopWithEveryAction(
+  component: Component,
+  innerEdges: (node: number) => readonly Edge[],
+): readonly Successor[] {
+  const missing = new Set(component.flatMap(innerEdges).map(({ step }) => keyOfAction(step)));
+  const entry = entryOf(component);
+  const loop: Successor[] = [];
+  let current = entry;
+  const extendUntil = (isGoal: (edge: Edge) => boolean): void => {
+    for (const { step, to } of shortestPath(current, innerEdges, isGoal)) {
+      loop.push(step);
+      missing.delete(keyOfAction(step));
+      current = to;
+    }
+  };
+  for (const action of missing) extendUntil(({ step }) => keyOfAction(step) === action);
+  if (current !== entry) extendUntil(({ to }) => to === entry);
+  return loop;
+}
+
+/** Searches breadth first for a path whose last edge is a goal. Within a component there always is one. */
+function shortestPath(
+  start: number,
+  edgesOf: (node: number) => readonly Edge[],
+  isGoal: (edge: Edge) => boolean,
+): readonly Edge[] {
+  const reachedBy = new Map<number, { readonly from: number; readonly edge: Edge } | undefined>([[start, undefined]]);
+  for (const node of reachedBy.keys()) {
+    for (const edge of edgesOf(node)) {
+      if (isGoal(edge)) {
+        const path = [edge];
+        for (let by = reachedBy.get(node); by !== undefined; by = reachedBy.get(by.from)) path.unshift(by.edge);
+        return path;
       }
-      if (reached.has(edge.to)) continue;
-      reached.set(edge.to, { before: state, edge });
-      queue.push(edge.to);
+      if (!reachedBy.has(edge.to)) reachedBy.set(edge.to, { from: node, edge });
     }
   }
-  return undefined;
+  return [];
 }

@@ -1,9 +1,10 @@
 /**
- * All states and steps of an assembly as a graph, with step names and observations. Slower and larger than the search,
- * which keeps neither; used for questions about cycles with few children. States are identified by name, children by
- * place.
+ * Liveness is about cycles, so it needs the edges between the states, which the main search does not keep. This file builds
+ * the full graph of a state space, breadth first and without symmetry. That takes much more memory for each state, so it
+ * suits only a few children.
  */
 import { IntLists } from '../../../properties/int-tables.ts';
+import type { StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { type Successor, Successors } from '../successors/successors.ts';
 
@@ -12,45 +13,54 @@ export interface Edge {
   readonly step: Successor;
 }
 
+/** A node is an index in the three lists. Node 0 is the initial state, and a lower node is never farther from it. */
 export interface Graph {
-  readonly rows: StateSpace;
-  readonly states: readonly Int32Array[];
+  readonly space: StateSpace;
+  readonly states: readonly StateVector[];
   readonly edges: readonly (readonly Edge[])[];
-  /** Per state: the state and edge from which it was first reached. Undefined for state 0. */
-  readonly parents: readonly (readonly [state: number, edge: number] | undefined)[];
+  /** The step by which each node was first reached. Node 0 has none. */
+  readonly parents: readonly (Parent | undefined)[];
 }
 
-/** Undefined if there are more states. Yields the number of states so far. */
-export function* buildingGraph(rows: StateSpace, mostStates: number): Generator<number, Graph | undefined, unknown> {
-  const states: Int32Array[] = [];
-  const numbers = new IntLists();
-  const parents: (readonly [number, number] | undefined)[] = [];
-  const numberOf = (state: Int32Array, from: readonly [number, number] | undefined): number => {
-    for (const field of state) numbers.add(field);
-    const number = numbers.number();
-    if (number < states.length) return number;
-    states.push(state);
-    parents.push(from);
-    return number;
-  };
-  numberOf(rows.initial, undefined);
+interface Parent {
+  readonly from: number;
+  readonly step: Successor;
+}
+
+const NODES_BETWEEN_REPORTS = 1024;
+
+/** Yields the number of states so far. Returns undefined if the graph has more than `mostStates`. */
+export function* buildingGraph(space: StateSpace, mostStates: number): Generator<number, Graph | undefined, unknown> {
+  const states: StateVector[] = [];
   const edges: Edge[][] = [];
-  const successors = new Successors(rows);
-  for (let number = 0; number < states.length; number++) {
+  const parents: (Parent | undefined)[] = [];
+  const nodes = new IntLists();
+  const nodeOf = (state: StateVector, parent: Parent | undefined): number => {
+    for (const id of state) nodes.add(id);
+    const node = nodes.number();
+    if (node === states.length) {
+      states.push(state);
+      parents.push(parent);
+    }
+    return node;
+  };
+
+  const successors = new Successors(space);
+  nodeOf(space.initial, undefined);
+  for (let from = 0; from < states.length; from++) {
     if (states.length > mostStates) return undefined;
-    const steps = successors.of(states[number] as Int32Array);
-    edges.push(steps.map((step, index) => ({ to: numberOf(step.next, [number, index]), step })));
-    if (number % 1024 === 1023) yield states.length;
+    const steps = successors.of(states[from] as StateVector);
+    edges.push(steps.map((step) => ({ to: nodeOf(step.next, { from, step }), step })));
+    if ((from + 1) % NODES_BETWEEN_REPORTS === 0) yield states.length;
   }
-  return { rows, states, edges, parents };
+  return { space, states, edges, parents };
 }
 
-/** The steps of a shortest path to a state. */
-export function wayTo({ parents, edges }: Graph, state: number): readonly Successor[] {
+export const edgesFrom = ({ edges }: Graph, node: number): readonly Edge[] => edges[node] as readonly Edge[];
+
+/** Returns the steps of a shortest path from the initial state to a node. */
+export function stepsTo({ parents }: Graph, node: number): readonly Successor[] {
   const steps: Successor[] = [];
-  for (let at = parents[state]; at !== undefined; at = parents[at[0]]) {
-    const edge = edges[at[0]]?.[at[1]];
-    if (edge !== undefined) steps.unshift(edge.step);
-  }
+  for (let parent = parents[node]; parent !== undefined; parent = parents[parent.from]) steps.unshift(parent.step);
   return steps;
 }

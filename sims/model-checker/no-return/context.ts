@@ -1,14 +1,21 @@
-/** An assembly together with what counts as a good end of it: where failures are followed, and where people look around. */
-import type { PropertySet } from '../../../properties/property-set.ts';
+/** The context of an exploration is a state space, together with what counts as a good end in it. */
+import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
+import type { Searchable } from '../assembly.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
 
 export interface ExplorationContext {
-  readonly rows: StateSpace;
-  /** The name of the child at a place. */
-  readonly nameOf: (place: number) => string;
-  /** The properties of the observer that a good end must not violate. */
+  readonly space: StateSpace;
+  readonly nameOf: Searchable['nameOf'];
+  /** The properties that the draft claims. A good end violates none of them. */
   readonly required: PropertySet;
-  /** A step on which a good end must not count, although it uses no budget: a lost answer, a restart that never comes. */
-  readonly isLuck: (step: Successor) => boolean;
+  /** Whether a step is a fault although it uses no budget, such as a lost answer or a sink's refusal. */
+  readonly isUnbudgetedFault: (step: Successor) => boolean;
 }
+
+/** A good end must be reachable without such steps, since nobody can count on a fault to happen. */
+export const isAnyFault = ({ isUnbudgetedFault }: ExplorationContext, step: Successor): boolean =>
+  step.isFault || isUnbudgetedFault(step);
+
+export const violatesRequired = ({ required }: ExplorationContext, { violated }: Successor): boolean =>
+  (violated & required) !== NO_PROPERTIES;

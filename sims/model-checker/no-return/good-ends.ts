@@ -1,110 +1,125 @@
 /**
- * From which states an act can still end well: some way leads, without another mishap and without a violation, to a
- * closed state after which no step violates anything either. Only the ways from the states that are asked about are
- * searched, so no graph of all states is needed.
+ * A *good end* is a closed state from which no fault-free path violates a required property. This file decides whether a
+ * good end can still be reached from a state, without another fault and without a violation on the path there.
+ *
+ * It searches depth first from the state in question and caches its answers, so it needs no graph of all states. The
+ * searches share a budget of steps. Once that is used up, the answer is undefined.
  */
-import { NO_PROPERTIES } from '../../../properties/property-set.ts';
+import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import type { Successor, Successors } from '../successors/successors.ts';
-import type { ExplorationContext } from './context.ts';
+import { type ExplorationContext, isAnyFault, violatesRequired } from './context.ts';
 
 export class GoodEnds {
-  private readonly scene: ExplorationContext;
+  private readonly context: ExplorationContext;
   private readonly successors: Successors;
-  private readonly known = new Map<string, boolean>();
-  /** States from which no allowed step, and none after it, violates anything; and some from which one does. */
-  private readonly calm = new Map<string, boolean>();
-  private left: number;
+  /** These cache the answers of `isReachableFrom` and `staysSafe`, by the key of a state. */
+  private readonly knownReachable = new Map<string, boolean>();
+  private readonly knownSafe = new Map<string, boolean>();
+  private stepsLeft: number;
 
-  /** `mostSteps`: how many steps may be looked at, for all questions together. */
-  constructor(scene: ExplorationContext, successors: Successors, mostSteps: number) {
-    this.scene = scene;
+  constructor(context: ExplorationContext, successors: Successors, stepBudget: number) {
+    this.context = context;
     this.successors = successors;
-    this.left = mostSteps;
+    this.stepsLeft = stepBudget;
   }
 
   get hasStepsLeft(): boolean {
-    return this.left > 0;
+    return this.stepsLeft > 0;
   }
 
-  /** Allows more questions; what is known already costs nothing. */
-  allow(mostSteps: number): void {
-    this.left = mostSteps;
+  /** The cached answers stay, and cost no steps. */
+  resetBudget(stepBudget: number): void {
+    this.stepsLeft = stepBudget;
   }
 
-  /** Whether a good end can be reached from this state. Undefined if it would take too many steps to know. */
-  isOpen(state: Int32Array): boolean | undefined {
-    const first = state.join();
-    const answered = this.known.get(first);
-    if (answered !== undefined) return answered;
-    /** Each state that was visited for this question, and the one from which it was reached. */
-    const from = new Map<string, string | undefined>([[first, undefined]]);
-    const waiting: (readonly [string, Int32Array])[] = [[first, state]];
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      const [key, at] = next;
+  isReachableFrom(start: StateVector): boolean | undefined {
+    const { context, knownReachable } = this;
+    const known = knownReachable.get(keyOfVector(start));
+    if (known !== undefined) return known;
+    const search = new DepthFirstSearch(start);
+    for (let node = search.take(); node !== undefined; node = search.take()) {
       if (!this.hasStepsLeft) return undefined;
-      const isEnd =
-        this.known.get(key) === true || (this.scene.rows.isClosed(at, this.scene.required) && this.isCalm(at, key));
-      if (isEnd === undefined) return undefined;
-      if (isEnd) {
-        for (let on: string | undefined = key; on !== undefined; on = from.get(on)) this.known.set(on, true);
-        return true;
-      }
-      for (const step of this.stepsFrom(at)) {
-        if (!this.isAllowed(step)) continue;
-        const to = step.next.join();
-        if (from.has(to) || this.known.get(to) === false) continue;
-        from.set(to, key);
-        waiting.push([to, step.next]);
+      const isSuccess =
+        knownReachable.get(node.key) === true ||
+        (context.space.isClosed(node.state, context.required) && this.staysSafe(node.state));
+      if (isSuccess === undefined) return undefined;
+      if (isSuccess) return remember(knownReachable, keysOnPathTo(node), true);
+      for (const step of this.stepsFrom(node.state)) {
+        if (!this.mayTake(step)) continue;
+        const key = keyOfVector(step.next);
+        if (knownReachable.get(key) !== false) search.add(step.next, node, key);
       }
     }
-    for (const key of from.keys()) this.known.set(key, false);
-    return false;
+    return remember(knownReachable, search.seenKeys, false);
   }
 
-  /** An access under way or an armed timer may still do harm when all else has ended. */
-  private isCalm(state: Int32Array, first: string): boolean | undefined {
-    const from = new Map<string, string | undefined>([[first, undefined]]);
-    const waiting: (readonly [string, Int32Array])[] = [[first, state]];
-    const isHarmful = (key: string) => {
-      for (let on: string | undefined = key; on !== undefined; on = from.get(on)) this.calm.set(on, false);
-      return false;
-    };
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      const [key, at] = next;
-      const known = this.calm.get(key);
+  /** Whether a good end can be reached after this step. The step itself may be a fault, but must violate nothing. */
+  isReachableAfter(step: Successor): boolean | undefined {
+    return violatesRequired(this.context, step) ? false : this.isReachableFrom(step.next);
+  }
+
+  /** Whether a path to a good end may take this step. */
+  mayTake(step: Successor): boolean {
+    return !violatesRequired(this.context, step) && !isAnyFault(this.context, step);
+  }
+
+  /** Whether no fault-free path from a state violates anything. Even in a closed state, a pending access or a timer might. */
+  private staysSafe(start: StateVector): boolean | undefined {
+    const { context, knownSafe } = this;
+    const search = new DepthFirstSearch(start);
+    for (let node = search.take(); node !== undefined; node = search.take()) {
+      const known = knownSafe.get(node.key);
       if (known === true) continue;
-      if (known === false) return isHarmful(key);
+      if (known === false) return remember(knownSafe, keysOnPathTo(node), false);
       if (!this.hasStepsLeft) return undefined;
-      for (const step of this.stepsFrom(at)) {
-        if (step.fault || this.scene.isLuck(step)) continue;
-        if (!this.isHarmless(step)) return isHarmful(key);
-        const to = step.next.join();
-        if (from.has(to)) continue;
-        from.set(to, key);
-        waiting.push([to, step.next]);
+      for (const step of this.stepsFrom(node.state)) {
+        if (isAnyFault(context, step)) continue;
+        if (violatesRequired(context, step)) return remember(knownSafe, keysOnPathTo(node), false);
+        search.add(step.next, node);
       }
     }
-    for (const key of from.keys()) this.calm.set(key, true);
-    return true;
+    return remember(knownSafe, search.seenKeys, true);
   }
 
-  /** Whether a good end can be reached by this step, be it a mishap or not. */
-  isKeptBy(step: Successor): boolean | undefined {
-    return this.isHarmless(step) ? this.isOpen(step.next) : false;
-  }
-
-  /** Whether a way to a good end may take this step: it is no mishap, and violates nothing. */
-  isAllowed(step: Successor): boolean {
-    return !step.fault && this.isHarmless(step) && !this.scene.isLuck(step);
-  }
-
-  private stepsFrom(state: Int32Array): readonly Successor[] {
+  private stepsFrom(state: StateVector): readonly Successor[] {
     const steps = this.successors.of(state);
-    this.left -= steps.length;
+    this.stepsLeft -= steps.length;
     return steps;
   }
+}
 
-  private isHarmless({ violated }: Successor): boolean {
-    return (violated & this.scene.required) === NO_PROPERTIES;
+interface SearchNode {
+  readonly state: StateVector;
+  readonly key: string;
+  readonly parent: SearchNode | undefined;
+}
+
+/** A stack that accepts each state only once. */
+class DepthFirstSearch {
+  readonly seenKeys = new Set<string>();
+  private readonly stack: SearchNode[] = [];
+
+  constructor(start: StateVector) {
+    this.add(start, undefined);
   }
+
+  add(state: StateVector, parent: SearchNode | undefined, key = keyOfVector(state)): void {
+    if (this.seenKeys.has(key)) return;
+    this.seenKeys.add(key);
+    this.stack.push({ state, key, parent });
+  }
+
+  take(): SearchNode | undefined {
+    return this.stack.pop();
+  }
+}
+
+function* keysOnPathTo(last: SearchNode): Iterable<string> {
+  for (let node: SearchNode | undefined = last; node !== undefined; node = node.parent) yield node.key;
+}
+
+/** Stores one answer for all of these states, and returns it. */
+function remember(cache: Map<string, boolean>, keys: Iterable<string>, answer: boolean): boolean {
+  for (const key of keys) cache.set(key, answer);
+  return answer;
 }

@@ -1,92 +1,104 @@
 /**
- * The point of no return of a schedule that failed: its last step before which a good end could still be reached. The
- * trace is followed through the states of an assembly, and each state on the way is asked.
+ * A violation often shows long after the mistake that has caused it. The *point of no return* of a failing run is its first
+ * step after which no good end can be reached. This file finds that step, and the steps that would have avoided it.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import type { NoReturn } from '../../run/timeline/no-return.ts';
 import { stepWords } from '../counterexamples/step-words.ts';
+import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import { type Successor, Successors } from '../successors/successors.ts';
 import type { ExplorationContext } from './context.ts';
 import { GoodEnds } from './good-ends.ts';
-import { type FollowedStep, matchTrace } from './trace-matching.ts';
+import { type MatchedStep, matchTrace } from './trace-matching.ts';
 
-/** Both are numbers of steps that are looked at, so the answer does not depend on the machine. */
-export interface NoReturnLimits {
-  readonly mostFollowed: number;
-  readonly mostSearched: number;
+/** The budgets count steps that are looked at, and not time, so the answer is the same on every computer. */
+export interface StepBudgets {
+  readonly forMatching: number;
+  readonly forGoodEnds: number;
 }
 
-const TOO_MANY = 'it would take too long to find it';
-
-/** `trace`: what an exploration can show of the schedule, up to the violation. */
-export function noReturnIn(scene: ExplorationContext, trace: readonly Observation[], limits: NoReturnLimits): NoReturn {
-  const successors = new Successors(scene.rows);
-  const followed = matchTrace(scene, successors, trace, limits.mostFollowed);
-  if (followed === undefined) return { unknown: TOO_MANY };
-  const stray = trace[followed.upTo];
-  if (stray !== undefined) {
-    const said = `${stray.party}: ${eventWords(stray)}`;
-    return { unknown: `an exploration of this act alone, without a clock, does not show "${said}" there` };
-  }
-  const ends = new GoodEnds(scene, successors, limits.mostSearched);
-  return lostAlong(followed.steps, trace, { scene, successors, ends });
-}
-
-interface Searched {
-  readonly scene: ExplorationContext;
+/** A context, with the two caches that its searches share. */
+interface Searches {
+  readonly context: ExplorationContext;
   readonly successors: Successors;
-  readonly ends: GoodEnds;
+  readonly goodEnds: GoodEnds;
 }
 
-/** The same for steps that are known. `trace`: what they show. */
-export function lostAlong(steps: readonly FollowedStep[], trace: readonly Observation[], searched: Searched): NoReturn {
-  const { ends } = searched;
-  for (const [index, taken] of steps.entries()) {
-    const isOpen = ends.isOpen(taken.before);
-    if (isOpen === false && index === 0)
+const OVER_BUDGET: NoReturn = { unknown: 'it would take too long to find it' };
+
+/** `trace` is that of a simulated run up to its violation, without the observations that the model checker cannot make. */
+export function noReturnOfTrace(
+  context: ExplorationContext,
+  trace: readonly Observation[],
+  budgets: StepBudgets,
+): NoReturn {
+  const successors = new Successors(context.space);
+  const match = matchTrace(context, successors, trace, budgets.forMatching);
+  if (match === undefined) return OVER_BUDGET;
+  const unmatched = trace[match.matched];
+  if (unmatched !== undefined) {
+    const event = `${unmatched.party}: ${eventWords(unmatched)}`;
+    return { unknown: `an exploration of this act alone, without a clock, does not show "${event}" there` };
+  }
+  const goodEnds = new GoodEnds(context, successors, budgets.forGoodEnds);
+  return noReturnOfSteps(match.steps, trace, { context, successors, goodEnds });
+}
+
+/** `trace` has the observations of these steps. */
+export function noReturnOfSteps(
+  steps: readonly MatchedStep[],
+  trace: readonly Observation[],
+  searches: Searches,
+): NoReturn {
+  const { goodEnds } = searches;
+  for (const [index, { step, before, traceIndex }] of steps.entries()) {
+    const isReachableBefore = goodEnds.isReachableFrom(before);
+    if (isReachableBefore === undefined) return OVER_BUDGET;
+    if (!isReachableBefore && index === 0)
       return { unknown: 'there is none: no schedule of this act ends well under this draft' };
-    const isKept = isOpen === undefined ? undefined : ends.isKeptBy(taken.step);
-    if (isKept === undefined) return { unknown: TOO_MANY };
-    if (!isKept) return { seq: seqOf(taken, trace), instead: insteadOf(taken, searched) };
+    const isReachableAfter = goodEnds.isReachableAfter(step);
+    if (isReachableAfter === undefined) return OVER_BUDGET;
+    if (isReachableAfter) continue;
+    // A step without observations is reported at the next observation, or at the last one.
+    const { seq } = trace[Math.min(traceIndex, trace.length - 1)] as Observation;
+    const alternatives = alternativesTo(step, before, searches).map((other) => stepWords(searches.context, other));
+    return { seq, instead: [...new Set(alternatives)] };
   }
   return { unknown: 'there is none: a good end could still be reached when the run ended' };
 }
 
-/** A step that says nothing is noticed at the next observation. */
-const seqOf = ({ from }: FollowedStep, trace: readonly Observation[]): number =>
-  (trace[Math.min(from, trace.length - 1)] as Observation).seq;
-
 /**
- * The first steps of the shortest ways to a state in which the fatal step is impossible or does no harm. If that takes
- * too many states: all steps that keep a good end reachable. Another answer to the same request is another step.
+ * Returns the steps that should have come before the fatal one. They begin the shortest paths to a state in which the fatal
+ * step is disabled or harmless. If no such path is found within the budget, it returns all steps that keep a good end reachable.
  */
-function insteadOf({ step: fatal, before }: FollowedStep, { scene, successors, ends }: Searched): readonly string[] {
-  const words = stepWords(scene, fatal);
+function alternativesTo(fatal: Successor, start: StateVector, searches: Searches): readonly Successor[] {
+  const { context, successors, goodEnds } = searches;
+  const fatalWords = stepWords(context, fatal);
+  // Another outcome of the same action has other words, and counts as another step.
   const isFatal = (step: Successor) =>
-    step.name === fatal.name && step.child === fatal.child && stepWords(scene, step) === words;
-  const others = (state: Int32Array) =>
-    successors.of(state).filter((step) => !isFatal(step) && ends.isAllowed(step) && ends.isKeptBy(step) === true);
-  const isAverted = (state: Int32Array) =>
-    successors.of(state).every((step) => !isFatal(step) || ends.isKeptBy(step) === true);
-  const seen = new Set([before.join()]);
-  const first = others(before);
-  let ways = first.map((step) => ({ first: step, state: step.next }));
-  while (ways.length > 0 && ends.hasStepsLeft) {
-    const averting = ways.filter(({ state }) => isAverted(state)).map((way) => way.first);
-    if (averting.length > 0) return wordsFor(scene, averting);
-    ways = ways.flatMap((way) =>
-      others(way.state).flatMap(({ next }) => {
-        const key = next.join();
+    step.name === fatal.name && step.child === fatal.child && stepWords(context, step) === fatalWords;
+  const keepsGoodEnd = (step: Successor) => goodEnds.isReachableAfter(step) === true;
+  const goodStepsFrom = (state: StateVector) =>
+    successors.of(state).filter((step) => !isFatal(step) && goodEnds.mayTake(step) && keepsGoodEnd(step));
+  const isOutOfDanger = (state: StateVector) =>
+    successors.of(state).every((step) => !isFatal(step) || keepsGoodEnd(step));
+
+  // In this breadth-first search, each state carries the first step of the path to it.
+  const firstSteps = goodStepsFrom(start);
+  const seen = new Set([keyOfVector(start)]);
+  let level = firstSteps.map((firstStep) => ({ firstStep, state: firstStep.next }));
+  while (level.length > 0 && goodEnds.hasStepsLeft) {
+    const safe = level.filter(({ state }) => isOutOfDanger(state));
+    if (safe.length > 0) return safe.map(({ firstStep }) => firstStep);
+    level = level.flatMap(({ firstStep, state }) =>
+      goodStepsFrom(state).flatMap(({ next }) => {
+        const key = keyOfVector(next);
         if (seen.has(key)) return [];
         seen.add(key);
-        return [{ first: way.first, state: next }];
+        return [{ firstStep, state: next }];
       }),
     );
   }
-  return wordsFor(scene, first);
+  return firstSteps;
 }
-
-const wordsFor = (scene: ExplorationContext, steps: readonly Successor[]): readonly string[] => [
-  ...new Set(steps.map((step) => stepWords(scene, step))),
-];

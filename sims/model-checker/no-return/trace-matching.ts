@@ -1,27 +1,32 @@
 /**
- * Finds the way through the states of an assembly on which the same is said as in a trace, in the same order. Steps on
- * which nothing is said may come anywhere.
+ * A simulated run gives only a trace. This file finds a path through the state space that makes the same observations in the
+ * same order, so that the run can be examined state by state. Steps without observations may come anywhere on that path.
+ *
+ * A node of this search is a state together with the number of observations that are matched so far.
  */
 import type { Observation } from '../../../model/observation.ts';
-import type { Successor, Successors } from '../successors/successors.ts';
+import { cached } from '../state/interner.ts';
+import { keyOfVector, type StateVector } from '../state/state-vector.ts';
+import type { StepObservation, Successor, Successors } from '../successors/successors.ts';
 import type { ExplorationContext } from './context.ts';
 
-export interface FollowedStep {
+export interface MatchedStep {
   readonly step: Successor;
-  /** The state from which it was taken. */
-  readonly before: Int32Array;
-  /** Index in the trace of the next observation at that moment. */
-  readonly from: number;
+  /** The state in which the step is taken. */
+  readonly before: StateVector;
+  /** The index in the trace at which the step's observations begin. */
+  readonly traceIndex: number;
 }
 
-/** `steps`: the way, or the longest part of it. `upTo`: index of the first observation that no way shows. */
-export interface Followed {
-  readonly steps: readonly FollowedStep[];
-  readonly upTo: number;
+export interface TraceMatch {
+  /** The path that matches the longest beginning of the trace. */
+  readonly steps: readonly MatchedStep[];
+  /** The length of that beginning. It is the length of the trace if all of the trace is matched. */
+  readonly matched: number;
 }
 
-/** A message that a party ignores, and a crash that it does not notice, are no steps of an exploration. */
-const MAY_BE_IGNORED: ReadonlySet<Observation['type']> = new Set([
+/** A simulated run observes these even if the party ignores them. The model checker has no step then, so they may be skipped. */
+const SKIPPABLE: ReadonlySet<Observation['type']> = new Set([
   'prepare.received',
   'decision.received',
   'timer.fired',
@@ -30,116 +35,107 @@ const MAY_BE_IGNORED: ReadonlySet<Observation['type']> = new Set([
 ]);
 
 interface Node {
-  readonly state: Int32Array;
-  readonly at: number;
-  readonly by: { readonly node: Node; readonly step: Successor } | undefined;
+  readonly state: StateVector;
+  readonly matched: number;
+  readonly reachedBy: { readonly parent: Node; readonly step: Successor } | undefined;
 }
 
 /**
- * Undefined if more than `mostSteps` steps would have to be looked at. Ways on which little is ignored are tried first. Of two steps the one
- * that says something is taken first, so the others come as late as possible.
+ * Searches in rounds. Each round allows one more observation to be skipped, so a path that skips few is found first. Returns
+ * undefined if the search would have to look at more than `stepBudget` steps.
  */
 export function matchTrace(
-  scene: ExplorationContext,
+  context: ExplorationContext,
   successors: Successors,
   trace: readonly Observation[],
-  mostSteps: number,
-): Followed | undefined {
-  const { rows } = scene;
-  const lines = trace.map(withoutPlace);
-  const says = new Speech(scene);
+  stepBudget: number,
+): TraceMatch | undefined {
+  const matchedAfter = matcherOf(context, trace);
+  const start: Node = { state: context.space.initial, matched: 0, reachedBy: undefined };
   const seen = new Set<string>();
-  const start: Node = { state: rows.initial, at: 0, by: undefined };
-  let farthest = start;
-  let left = mostSteps;
-  let ignoring: readonly Node[] = [start];
-  while (ignoring.length > 0) {
-    const later: Node[] = [];
-    const waiting = new Waiting(ignoring);
-    for (let node = waiting.take(); node !== undefined; node = waiting.take()) {
-      const { state, at } = node;
-      const key = `${at} ${state.join()}`;
+  let best = start;
+  let stepsLeft = stepBudget;
+  let round: readonly Node[] = [start];
+  while (round.length > 0) {
+    const nextRound: Node[] = [];
+    const queue = new MostMatchedFirst(round);
+    for (let node = queue.take(); node !== undefined; node = queue.take()) {
+      const key = `${node.matched} ${keyOfVector(node.state)}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      if (at > farthest.at) farthest = node;
-      if (at === trace.length) return { steps: wayTo(node), upTo: at };
-      if (left <= 0) return undefined;
-      const steps = successors.of(state);
-      left -= steps.length;
+      if (node.matched > best.matched) best = node;
+      const nextObservation = trace[node.matched];
+      if (nextObservation === undefined) return matchOf(node);
+      if (stepsLeft <= 0) return undefined;
+      const steps = successors.of(node.state);
+      stepsLeft -= steps.length;
       for (const step of steps) {
-        const to = says.upTo(step, lines, at);
-        if (to !== undefined) waiting.add({ state: step.next, at: to, by: { node, step } });
+        const matched = matchedAfter(step, node.matched);
+        if (matched !== undefined) queue.add({ state: step.next, matched, reachedBy: { parent: node, step } });
       }
-      if (MAY_BE_IGNORED.has((trace[at] as Observation).type)) later.push({ ...node, at: at + 1 });
+      if (SKIPPABLE.has(nextObservation.type)) nextRound.push({ ...node, matched: node.matched + 1 });
     }
-    ignoring = later;
+    round = nextRound;
   }
-  return { steps: wayTo(farthest), upTo: farthest.at };
+  return matchOf(best);
 }
 
-/** Nodes by how much of the trace they show. Of those that show most, the first one comes first. */
-class Waiting {
-  private readonly queues: Node[][] = [];
+/**
+ * Returns a function that says how much of the trace is matched after a step, or undefined if the step observes something
+ * else. The last step may observe more than the trace has left.
+ */
+function matcherOf(
+  { space, nameOf }: ExplorationContext,
+  trace: readonly Observation[],
+): (step: Successor, matchedBefore: number) => number | undefined {
+  const expected = trace.map(contentOf);
+  const knownContents = new Map<string, string | undefined>();
+  const actualContent = ({ id, child, composite }: StepObservation) =>
+    cached(knownContents, `${id} ${child} ${composite}`, () => {
+      const childName = child === null ? undefined : nameOf(child);
+      const observation = space.assembly.observer?.observation(id, 0, childName, composite);
+      return observation && contentOf(observation);
+    });
+  return ({ observations }, matchedBefore) => {
+    const compared = observations.slice(0, expected.length - matchedBefore);
+    const agrees = compared.every(
+      (observation, index) => actualContent(observation) === expected[matchedBefore + index],
+    );
+    return agrees ? matchedBefore + compared.length : undefined;
+  };
+}
+
+/** Returns an observation as a string without its position, time, cause and composite. A trace has only one composite. */
+function contentOf({ seq: _seq, at: _at, cause: _cause, composite: _composite, ...content }: Observation): string {
+  return JSON.stringify(Object.entries(content).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function matchOf(last: Node): TraceMatch {
+  const steps: MatchedStep[] = [];
+  for (let by = last.reachedBy; by !== undefined; by = by.parent.reachedBy)
+    steps.unshift({ step: by.step, before: by.parent.state, traceIndex: by.parent.matched });
+  return { steps, matched: last.matched };
+}
+
+/** A priority queue that gives the oldest of the nodes that have matched most. So steps without observations come late. */
+class MostMatchedFirst {
+  private readonly queuesByMatched: Node[][] = [];
 
   constructor(nodes: readonly Node[]) {
     for (const node of nodes) this.add(node);
   }
 
   add(node: Node): void {
-    while (this.queues.length <= node.at) this.queues.push([]);
-    (this.queues[node.at] as Node[]).push(node);
+    while (this.queuesByMatched.length <= node.matched) this.queuesByMatched.push([]);
+    (this.queuesByMatched[node.matched] as Node[]).push(node);
   }
 
   take(): Node | undefined {
-    while (this.queues.length > 0) {
-      const node = this.queues.at(-1)?.shift();
+    while (this.queuesByMatched.length > 0) {
+      const node = this.queuesByMatched.at(-1)?.shift();
       if (node !== undefined) return node;
-      this.queues.pop();
+      this.queuesByMatched.pop();
     }
     return undefined;
   }
-}
-
-/** What is said on steps, in the form in which traces are compared. */
-class Speech {
-  private readonly scene: ExplorationContext;
-  private readonly known = new Map<string, string>();
-
-  constructor(scene: ExplorationContext) {
-    this.scene = scene;
-  }
-
-  /** Where the trace goes on after a step. The last step may say more than the trace. Undefined if it says something else. */
-  upTo({ said }: Successor, lines: readonly string[], from: number): number | undefined {
-    for (const [index, { letter, child, composite }] of said.entries()) {
-      if (from + index === lines.length) return lines.length;
-      if (this.line(letter, child, composite) !== lines[from + index]) return undefined;
-    }
-    return from + said.length;
-  }
-
-  private line(letter: number, child: number | null, composite: number): string | undefined {
-    const key = `${letter} ${child} ${composite}`;
-    const known = this.known.get(key);
-    if (known !== undefined) return known;
-    const { rows, nameOf } = this.scene;
-    const name = child === null ? undefined : nameOf(child);
-    const observation = rows.assembly.observer?.observation(letter, 0, name, composite);
-    if (observation === undefined) return undefined;
-    const line = withoutPlace(observation);
-    this.known.set(key, line);
-    return line;
-  }
-}
-
-/** One observation as a comparable line, without its place and time. A trace is about one composite. */
-function withoutPlace({ seq: _seq, at: _at, cause: _cause, composite: _composite, ...rest }: Observation): string {
-  return JSON.stringify(Object.entries(rest).sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
-function wayTo(end: Node): readonly FollowedStep[] {
-  const steps: FollowedStep[] = [];
-  for (let { by } = end; by !== undefined; by = by.node.by)
-    steps.unshift({ step: by.step, before: by.node.state, from: by.node.at });
-  return steps;
 }

@@ -1,177 +1,133 @@
 /**
- * Removes messages that no machine will react to any more. A link never forgets, so most remembered messages do not
- * matter, for example a vote to a leg that has moved on. Removing them changes no later step, so states that differ
- * only in such messages are equal (a bisimulation). This is exact, and tests compare it with a search that keeps every
- * message.
+ * The network keeps every message that was ever sent, so many states differ only in messages that no longer matter. This
+ * reduction removes a message from a local state if it is dead, which has two cases:
+ * - Its receiver ignores it now and in every state that it can still reach, like a vote to a leg that has moved on.
+ * - Another message that stays has exactly the same effect in all of those states.
+ *
+ * A dead message enables no step that the remaining messages do not enable, so the reduction loses no violation.
  */
-
-import type { EventObject } from '../../../model/machine/setup.ts';
-import type { MachineTable } from '../../../model/machine/table.ts';
+import type { Message } from '../../../model/outputs.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { isEdited } from '../assembly.ts';
+import { type Assembly, isEdited } from '../assembly.ts';
+import { type Channel, type MessageSet, NO_MESSAGES, withoutMessages } from '../state/channel.ts';
 import type { GlobalState, LocalState } from '../state/state.ts';
-import type { Reactions } from '../successors/reactions.ts';
+import type { Machines } from '../successors/machines.ts';
+import { FutureReactions, NO_REACTION, type Signature } from './future-reactions.ts';
+
+/** The built-in child has these events, but only a fault or an operator causes them. */
+const FAULT_EVENTS = ['STOP', 'REVOKED', 'IMPATIENT', 'UNDO', 'COMPENSATE.unverified', 'EFFECT.changed', 'OPERATOR'];
 
 export class DeadMessages {
-  private readonly reactions: Reactions;
-  private readonly leg: Futures;
-  /** For searches in which no coordinator can crash any more, so a leg never starts again. */
-  private readonly legForGood: Futures;
-  private readonly child: Futures;
-  private readonly crashes: number;
-  private readonly mostCrashes: number;
-  /** The messages that stay, by receivers and messages. */
-  private readonly aliveToLeg = new IntMap();
-  private readonly aliveToChild = new IntMap();
+  private readonly machines: Machines;
+  private readonly child: FutureReactions;
+  /** A crash resets a leg, which then reacts to old messages again. So more messages are dead once no crash is left. */
+  private readonly legWithCrashes: FutureReactions;
+  private readonly legWithoutCrashes: FutureReactions;
+  private readonly mayHeadCrash: (global: GlobalState) => boolean;
+  /** These cache the live messages, by the states of the receivers and by the set of all messages. */
+  private readonly knownLiveToLegs = new IntMap();
+  private readonly knownLiveToChild = new IntMap();
 
-  constructor(reactions: Reactions) {
-    const { assembly, leg, child } = reactions;
-    this.reactions = reactions;
-    const budgets = Object.entries(assembly.budgets);
-    const headCrash = assembly.spontaneous.find(({ at, effect }) => at === 'head' && effect === 'crash');
-    /** An edited head may tell its legs CRASH at any time. */
-    this.crashes = isEdited(assembly, 'head') ? -1 : budgets.findIndex(([name]) => name === headCrash?.budget);
-    this.mostCrashes = budgets[this.crashes]?.[1] ?? 0;
-    const isCrash = ({ type }: EventObject) => type === 'CRASH';
-    this.leg = new Futures(
-      leg,
-      () => true,
-      () => '',
-    );
-    this.legForGood = new Futures(
-      leg,
-      (event) => !isCrash(event),
-      () => '',
-    );
-    const never = new Set([
-      'STOP',
-      'REVOKED',
-      'IMPATIENT',
-      'UNDO',
-      'COMPENSATE.unverified',
-      'EFFECT.changed',
-      'OPERATOR',
-    ]);
-    for (const { at, event } of assembly.spontaneous)
-      if (at === 'child' && event !== undefined) never.delete(event.type);
-    for (const type of assembly.addedMessages ?? []) never.delete(type);
-    if (assembly.operator !== undefined) never.delete('OPERATOR');
-    if (isEdited(assembly, 'leg') || isEdited(assembly, 'operator')) never.clear();
-    this.child = new Futures(
+  constructor(machines: Machines) {
+    const { assembly, leg, child } = machines;
+    this.machines = machines;
+    this.mayHeadCrash = crashTestOf(assembly);
+    this.legWithCrashes = new FutureReactions(leg, () => true);
+    this.legWithoutCrashes = new FutureReactions(leg, ({ type }) => type !== 'CRASH');
+    const impossible = impossibleChildEvents(assembly);
+    this.child = new FutureReactions(
       child,
-      ({ type }) => !never.has(type),
+      ({ type }) => !impossible.includes(type),
       (event) => String(assembly.observer?.delivered(event) ?? ''),
     );
   }
 
-  /** The tuple without messages that do not matter any more. */
-  forget(tuple: LocalState, { used }: GlobalState): LocalState {
-    const mayCrash = this.crashes < 0 || (used[this.crashes] as number) < this.mostCrashes;
-    const toLeg = this.toLeg(tuple, mayCrash);
-    const toChild = this.toChild(tuple);
-    if (toLeg === tuple.toLeg && toChild === tuple.toChild) return tuple;
-    const { kind, legs, child, timers, pending, down, revoked, memory } = tuple;
+  /** Returns the local state without its dead messages. */
+  removeFrom(local: LocalState, global: GlobalState): LocalState {
+    const toLeg = this.liveToLegs(local, this.mayHeadCrash(global));
+    const toChild = this.liveToChild(local);
+    if (toLeg === local.toLeg && toChild === local.toChild) return local;
+    const { kind, legs, child, timers, pending, down, revoked, memory } = local;
     return { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory };
   }
 
-  private toLeg({ kind, legs, toLeg }: LocalState, mayCrash: boolean): number {
-    /** There are at most two heads, and a table has far fewer than 2 ** 16 states. */
-    const states = (legs[0] as number) | ((legs[1] ?? 0) << 16);
-    const known = this.aliveToLeg.get(kind * 2 + Number(mayCrash), states, toLeg);
+  private liveToLegs({ kind, legs, toLeg }: LocalState, mayCrash: boolean): MessageSet {
+    // The cache takes three integers as its key. There are at most two legs, and each has far fewer than 2 ** 16 states.
+    const kindKey = kind * 2 + Number(mayCrash);
+    const legsKey = (legs[0] as number) | ((legs[1] ?? 0) << 16);
+    const known = this.knownLiveToLegs.get(kindKey, legsKey, toLeg);
     if (known !== ABSENT) return known;
-    const { reactions } = this;
-    const futures = mayCrash ? this.leg : this.legForGood;
-    const listening = legs.filter((_, head) => reactions.servedBy(head) === reactions.compositeOf(kind));
-    const bits = this.alive(toLeg, (bit) =>
-      reactions.heardByLeg(bit).flatMap((event) => residual(listening.map((leg) => futures.residual(leg, event)))),
-    );
-    for (const bit of reactions.toLeg.numbersOf(toLeg & ~bits))
-      for (const leg of listening) futures.noteDropped(leg, reactions.heardByLeg(bit));
-    return this.aliveToLeg.set(kind * 2 + Number(mayCrash), states, toLeg, bits);
+
+    const { machines } = this;
+    const future = mayCrash ? this.legWithCrashes : this.legWithoutCrashes;
+    const receivers = legs.filter((_, head) => machines.compositeOfHead(head) === machines.compositeOfKind(kind));
+    const eventsOf = (message: Message) =>
+      machines.assembly.eventsAtLeg(message).map((event) => machines.leg.event(event));
+    const signatureAtAllLegs = (event: number): Signature => {
+      const signatures = receivers.map((leg) => future.signatureOf(leg, event));
+      return signatures.every((signature) => signature === NO_REACTION) ? NO_REACTION : signatures.join('|');
+    };
+    const live = this.liveMessages(machines.toLeg, toLeg, (message) => eventsOf(message).map(signatureAtAllLegs));
+    for (const dead of machines.toLeg.messagesOf(withoutMessages(toLeg, live)))
+      for (const leg of receivers) future.noteDropped(leg, eventsOf(dead));
+    return this.knownLiveToLegs.set(kindKey, legsKey, toLeg, live);
   }
 
-  private toChild({ kind, child, toChild }: LocalState): number {
-    const known = this.aliveToChild.get(kind, child, toChild);
+  private liveToChild({ kind, child, toChild }: LocalState): MessageSet {
+    const known = this.knownLiveToChild.get(kind, child, toChild);
     if (known !== ABSENT) return known;
-    const bits = this.alive(toChild, (bit) =>
-      this.reactions.heardByChild(bit, kind).flatMap((event) => residual([this.child.residual(child, event)])),
-    );
-    for (const bit of this.reactions.toChild.numbersOf(toChild & ~bits))
-      this.child.noteDropped(child, this.reactions.arrivalsOf(bit, kind));
-    return this.aliveToChild.set(kind, child, toChild, bits);
+
+    const { machines } = this;
+    const eventsOf = (message: Message, isRevoked: boolean) =>
+      machines.eventsAtChild(message, kind, isRevoked).map((event) => machines.child.event(event));
+    // The handle may be revoked later, and then the message arrives as other events.
+    const signaturesOf = (message: Message) =>
+      [...eventsOf(message, false), ...eventsOf(message, true)].map((event) => this.child.signatureOf(child, event));
+    const live = this.liveMessages(machines.toChild, toChild, signaturesOf);
+    for (const dead of machines.toChild.messagesOf(withoutMessages(toChild, live)))
+      this.child.noteDropped(child, eventsOf(dead, false));
+    return this.knownLiveToChild.set(kind, child, toChild, live);
   }
 
-  /** `residuals`: what each event that can deliver this kind of message can still cause; empty if nothing. */
-  private alive(bits: number, residuals: (bit: number) => readonly string[]): number {
-    /** A message that is used up cannot stand in for another one with the same effect. */
-    const keepsEqualOnes = this.reactions.assembly.delivery === 'once';
-    const can = new Set<string>();
-    let kept = 0;
-    for (let bit = 0; bit < 31; bit++) {
-      if ((bits & (1 << bit)) === 0) continue;
-      const more = residuals(bit).filter((each) => keepsEqualOnes || !can.has(each));
-      if (more.length === 0) continue;
-      for (const each of more) can.add(each);
-      kept |= 1 << bit;
+  /** Keeps each message that can cause something that no earlier message can. `signaturesOf` gives one signature per event. */
+  private liveMessages(
+    channel: Channel,
+    messages: MessageSet,
+    signaturesOf: (message: Message) => readonly Signature[],
+  ): MessageSet {
+    // If a delivery consumes its message, then one message cannot stand in for a second one with the same effect.
+    const keepsDuplicates = this.machines.assembly.delivery === 'once';
+    const alreadyPossible = new Set<Signature>([NO_REACTION]);
+    let live = NO_MESSAGES;
+    for (const message of channel.messagesOf(messages)) {
+      const signatures = signaturesOf(message);
+      if (signatures.every((signature) => alreadyPossible.has(signature))) continue;
+      live = channel.with(live, message);
+      if (!keepsDuplicates) for (const signature of signatures) alreadyPossible.add(signature);
     }
-    return kept;
+    return live;
   }
 }
 
-const residual = (each: readonly string[]): readonly string[] =>
-  each.every((one) => one === '') ? [] : [each.join('|')];
+/** Returns a test of whether a leg may still get the event CRASH. Only a used-up budget of crashes rules that out. */
+function crashTestOf(assembly: Assembly): (global: GlobalState) => boolean {
+  const crash = assembly.spontaneous.find(({ at, effect }) => at === 'head' && effect === 'crash');
+  const budgets = Object.entries(assembly.budgets);
+  const index = budgets.findIndex(([name]) => name === crash?.budget);
+  const limit = budgets[index]?.[1];
+  // An edited head may give its legs the order CRASH at any time.
+  if (limit === undefined || isEdited(assembly, 'head')) return () => true;
+  return ({ budgetsUsed }) => (budgetsUsed[index] as number) < limit;
+}
 
-/** What an event can still cause in a machine from a given state on, over all possible continuations. */
-class Futures {
-  private readonly table: MachineTable;
-  private readonly possible: readonly number[];
-  private readonly letters: (event: number) => string;
-  private readonly closures = new Map<number, readonly number[]>();
-  private readonly residuals = new Map<number, string>();
-  private readonly noted = new Set<number>();
-
-  /** `letters`: observations on delivery, besides those of the machine. */
-  constructor(table: MachineTable, mayHappen: (event: EventObject) => boolean, letters: (event: number) => string) {
-    this.table = table;
-    this.letters = letters;
-    this.possible = table.events.flatMap((event, number) => (mayHappen(event) ? [number] : []));
-  }
-
-  /** The event's column over all states that can still be reached; empty if all of them ignore it. */
-  residual(state: number, event: number): string {
-    const { table } = this;
-    const key = state * table.events.length + event;
-    const known = this.residuals.get(key);
-    if (known !== undefined) return known;
-    const { letters } = this;
-    const column = this.closure(state).map((reachable) => {
-      const row = table.row(reachable, event);
-      return table.ignored[row] === 1 ? '' : `${reachable}>${table.next[row]} ${JSON.stringify(table.outputs[row])}`;
-    });
-    const made = column.every((each) => each === '') ? '' : `${column.join()} ${letters(event)}`;
-    this.residuals.set(key, made);
-    return made;
-  }
-
-  /** A message that stayed would come up in every state from this one on. A report must not say that it never came. */
-  noteDropped(state: number, events: readonly number[]): void {
-    for (const event of events) {
-      const key = state * this.table.events.length + event;
-      if (this.noted.has(key)) continue;
-      this.noted.add(key);
-      for (const reachable of this.closure(state)) this.table.noteDropped(reachable, event);
-    }
-  }
-
-  private closure(state: number): readonly number[] {
-    const known = this.closures.get(state);
-    if (known !== undefined) return known;
-    const found = new Set([state]);
-    for (const each of found) {
-      for (const event of this.possible) found.add(this.table.next[this.table.row(each, event)] as number);
-    }
-    const closure = [...found];
-    this.closures.set(state, closure);
-    return closure;
-  }
+/** Returns the types of the events that a child never gets in this assembly. */
+function impossibleChildEvents(assembly: Assembly): readonly string[] {
+  // An edited leg or operator may send anything.
+  if (isEdited(assembly, 'leg') || isEdited(assembly, 'operator')) return [];
+  const possible = [
+    ...assembly.spontaneous.flatMap(({ at, event }) => (at === 'child' && event !== undefined ? [event.type] : [])),
+    ...(assembly.addedMessages ?? []),
+    ...(assembly.operator === undefined ? [] : ['OPERATOR']),
+  ];
+  return FAULT_EVENTS.filter((type) => !possible.includes(type));
 }

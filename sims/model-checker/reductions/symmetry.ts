@@ -1,24 +1,30 @@
-/** States under symmetry: the tuples of the children (fields 1 and on) are in ascending order. */
+/**
+ * The symmetry reduction treats two states as one if they differ only in which child has which local state. The search
+ * stores one representative for all of them: the vector whose local states are sorted by id. The README of this folder
+ * says why that loses no violation.
+ */
+import { FIRST_CHILD_FIELD, localIdsIn, type StateVector } from '../state/state-vector.ts';
 
-/** Insertion sort of the fields after the first, because they are few and nearly sorted. */
-export function sortTuples(state: Int32Array): void {
-  for (let from = 2; from < state.length; from++) {
-    const tuple = state[from] as number;
-    let to = from - 1;
-    while (to > 0 && (state[to] as number) > tuple) {
-      state[to + 1] = state[to] as number;
-      to--;
-    }
-    state[to + 1] = tuple;
+/** Turns a state into its representative, in place. Insertion sort is fastest here, as the ids are few and nearly sorted. */
+export function sortChildren(state: StateVector): void {
+  for (let unsorted = FIRST_CHILD_FIELD + 1; unsorted < state.length; unsorted++) {
+    const localId = state[unsorted] as number;
+    let field = unsorted;
+    for (; field > FIRST_CHILD_FIELD && (state[field - 1] as number) > localId; field--)
+      state[field] = state[field - 1] as number;
+    state[field] = localId;
   }
 }
 
-/** For a few numbers a loop is faster than `set`. */
-export function copy(from: Int32Array, to: Int32Array): void {
-  for (let field = 0; field < from.length; field++) to[field] = from[field] as number;
+/** Returns the representative of a state as a new vector. */
+export function representativeOf(state: StateVector): StateVector {
+  const representative = state.slice();
+  sortChildren(representative);
+  return representative;
 }
 
-export function isSame(a: Int32Array, b: Int32Array): boolean {
-  for (let field = 0; field < a.length; field++) if (a[field] !== b[field]) return false;
-  return true;
+/** Returns the permutation that sorting applies: child `n` of the representative is child `result[n]` of `state`. */
+export function sortedOrderOf(state: StateVector): readonly number[] {
+  const localIds = localIdsIn(state);
+  return [...localIds.keys()].sort((a, b) => (localIds[a] as number) - (localIds[b] as number));
 }

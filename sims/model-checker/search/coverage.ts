@@ -1,48 +1,51 @@
-/** How much of the machines a search has covered, compared with everything that they can do. */
+/** This file reports, for each machine, which of its states and transitions a search has reached, and which it never has. */
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { MachineCoverage } from '../../../properties/results/result.ts';
-import type { Assembly } from '../assembly.ts';
-import { ROLES } from '../successors/partial-step.ts';
-import type { Reactions } from '../successors/reactions.ts';
+import type { Machines } from '../successors/machines.ts';
+import { MACHINE_ROLES, roleOfTransition, rowOfTransition, type TransitionId } from '../successors/transition-id.ts';
 
-export function coverageOf(reactions: Reactions, took: ReadonlySet<number>): readonly MachineCoverage[] {
-  const { assembly } = reactions;
-  return ROLES.flatMap((role, number): readonly MachineCoverage[] => {
-    const table = reactions[role];
-    const machine = assembly[role as keyof Pick<Assembly, (typeof ROLES)[number]>];
-    if (table === undefined || machine === undefined) return [];
-    const rows = [...took].filter((row) => row % ROLES.length === number).map((row) => Math.floor(row / ROLES.length));
-    return [roleCoverage(table, new MachineTable(machine), new Set(rows))];
+/** `taken` has the transitions that the search has taken in these machines. */
+export function coverageOf(machines: Machines, taken: ReadonlySet<TransitionId>): readonly MachineCoverage[] {
+  return MACHINE_ROLES.flatMap((role) => {
+    const [searched, source] = [machines[role], machines.assembly[role]];
+    if (searched === undefined || source === undefined) return [];
+    const takenRows = [...taken].filter((id) => roleOfTransition(id) === role).map(rowOfTransition);
+    const complete = new MachineTable(source);
+    complete.close();
+    return [compareTables(searched, takenRows, complete)];
   });
 }
 
-/** `table`: as the search filled it. `whole`: the same machine with all rows. Their states have different numbers. */
-function roleCoverage(table: MachineTable, whole: MachineTable, rows: ReadonlySet<number>): MachineCoverage {
-  whole.close();
-  const events = table.events.length;
-  const reached = new Set([table.keys[table.initial] as string]);
+/**
+ * `searched` has only the rows that the search has needed, and `complete` has all rows of the same machine. The two tables
+ * number their states differently, so states and rows are compared by name.
+ */
+function compareTables(searched: MachineTable, takenRows: readonly number[], complete: MachineTable): MachineCoverage {
+  const eventCount = searched.events.length;
+  const reached = new Set([searched.keys[searched.initial] as string]);
   const taken = new Set<string>();
-  for (const row of rows) {
-    reached.add(table.keys[Math.floor(row / events)] as string);
-    reached.add(table.keys[table.next[row] as number] as string);
-    taken.add(table.rowName(row));
+  for (const row of takenRows) {
+    const [source, target] = [Math.floor(row / eventCount), searched.next[row] as number];
+    reached.add(searched.keys[source] as string).add(searched.keys[target] as string);
+    taken.add(searched.rowName(row));
   }
   const neverReached: string[] = [];
+  /** The transitions of a state that is never reached are not listed. */
   const neverTaken: string[] = [];
   let transitions = 0;
-  for (const [state, key] of whole.keys.entries()) {
+  for (const [state, key] of complete.keys.entries()) {
     if (!reached.has(key)) neverReached.push(key);
-    for (let event = 0; event < events; event++) {
-      const row = whole.row(state, event);
-      if (whole.ignored[row] === 1) continue;
+    for (let event = 0; event < eventCount; event++) {
+      const row = complete.row(state, event);
+      if (complete.ignored[row] === 1) continue;
       transitions++;
-      const name = whole.rowName(row);
+      const name = complete.rowName(row);
       if (reached.has(key) && !taken.has(name)) neverTaken.push(name);
     }
   }
   return {
-    role: table.role,
-    states: whole.keys.length,
+    role: searched.role,
+    states: complete.keys.length,
     statesReached: reached.size,
     transitions,
     transitionsTaken: taken.size,

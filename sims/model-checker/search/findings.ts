@@ -1,92 +1,102 @@
-/** Evaluates the observer's effects during a search: exercised properties, and the shortest path to each violation. */
+/**
+ * The findings of a search are the sum of the summaries of all its steps: which properties were exercised, which
+ * transitions were taken, and from which state each property is first violated. Millions of steps share one summary, so a
+ * summary is marked once it is recorded, and the hot loop then skips it.
+ */
 import { indexesIn, NO_PROPERTIES } from '../../../properties/property-set.ts';
-import type { StateSpace } from '../successors/state-space.ts';
+import type { TransitionId } from '../successors/transition-id.ts';
+import type { StepSummaries, StepSummary, SummaryId } from './step-summaries.ts';
+import type { StateNumber } from './visited-states.ts';
 
-/** Accumulated over the parts of a step. */
-export interface Sum {
-  /** Registry steps. */
+/** What the parts of a compound step add up to so far. Lengths are in registry steps, from the beginning of the step. */
+export interface Tally {
   readonly length: number;
-  /** Per bit of a violated property: registry steps up to the violation. */
-  readonly violated: ReadonlyMap<number, number>;
+  /** By the index of a violated property, the length up to its violation. */
+  readonly violations: ReadonlyMap<number, number>;
 }
 
-export const NOTHING_YET: Sum = { length: 0, violated: new Map() };
+export const EMPTY_TALLY: Tally = { length: 0, violations: new Map() };
 
-export class Judged {
+export class Findings {
   exercised = NO_PROPERTIES;
   unjudged = NO_PROPERTIES;
-  readonly took = new Set<number>();
-  /** Per bit: the state before the violating step, and the length of the path. */
-  readonly breaches = new Map<number, { readonly from: number; readonly length: number }>();
-  /** Per effect: 1 if it cannot add anything new. */
-  known = new Uint8Array(1024);
-  private readonly rows: StateSpace;
-  private readonly byLength: boolean;
-  private state = -1;
-  private distance = 0;
-
+  readonly transitions = new Set<TransitionId>();
+  /** By the index of a property: the state from which a step violates it, and the length of the path to that violation. */
+  readonly violations = new Map<number, { readonly from: StateNumber; readonly length: number }>();
+  readonly summaries: StepSummaries;
   /**
-   * `byLength`: states do not come in the order of their distance, so a shorter path to a violation may be found later.
+   * Whether the search is ordered by registry steps. A violation that it finds later may then have the shorter path, so each
+   * one must be compared. In the other orders, the first violation of a property is kept, and lengths are ignored.
    */
-  constructor(rows: StateSpace, byLength: boolean) {
-    this.rows = rows;
-    this.byLength = byLength;
+  readonly countsLengths: boolean;
+  /** This is 1 for each summary that can add nothing more. */
+  private recorded = new Uint8Array(1024);
+
+  constructor(summaries: StepSummaries, countsLengths: boolean) {
+    this.summaries = summaries;
+    this.countsLengths = countsLengths;
   }
 
-  /** Sets the state that the following steps start from. */
-  from(state: number, distance: number): void {
-    this.state = state;
-    this.distance = distance;
+  isRecorded(id: SummaryId): boolean {
+    return this.recorded[id] === 1;
   }
 
-  /** Evaluates a step that has only one part. */
-  hear(number: number): void {
-    const { violated, violatedAt, exercised, unjudged, took } = this.rows.effects.value(number);
+  lengthOf(id: SummaryId): number {
+    return this.countsLengths ? this.summaries.get(id).length : 0;
+  }
+
+  /** The step starts in the state `from`, whose path has the length `distance`. */
+  recordSimpleStep(id: SummaryId, from: StateNumber, distance: number): void {
+    const summary = this.summaries.get(id);
+    const { violated, lengthToViolation } = summary;
+    this.recordCoverage(summary);
+    for (const property of indexesIn(violated)) this.recordViolation(property, from, distance + lengthToViolation);
+    if (violated === NO_PROPERTIES || !this.countsLengths) this.markRecorded(id);
+  }
+
+  /** Adds one part to a compound step. Its violations wait in the tally until the step has ended. */
+  addPart(tally: Tally, id: SummaryId): Tally {
+    if (!this.countsLengths && this.isRecorded(id)) return tally;
+    const summary = this.summaries.get(id);
+    const length = tally.length + summary.length;
+    if (!this.isRecorded(id)) this.recordCoverage(summary);
+    if (summary.violated === NO_PROPERTIES) {
+      this.markRecorded(id);
+      return length === tally.length ? tally : { length, violations: tally.violations };
+    }
+    const violations = new Map(tally.violations);
+    for (const property of indexesIn(summary.violated))
+      if (!violations.has(property)) violations.set(property, tally.length + summary.lengthToViolation);
+    return { length, violations };
+  }
+
+  recordCompoundStep({ violations }: Tally, from: StateNumber, distance: number): void {
+    if (violations.size === 0) return;
+    for (const [property, length] of violations) this.recordViolation(property, from, distance + length);
+  }
+
+  /** Whether a violation is known that no path through a state at this distance can beat. */
+  hasShortestViolation(property: number, distance: number): boolean {
+    const known = this.violations.get(property);
+    return known !== undefined && (!this.countsLengths || known.length <= distance);
+  }
+
+  private recordViolation(property: number, from: StateNumber, length: number): void {
+    if (!this.hasShortestViolation(property, length)) this.violations.set(property, { from, length });
+  }
+
+  private recordCoverage({ exercised, unjudged, transitions }: StepSummary): void {
     this.exercised |= exercised;
     this.unjudged |= unjudged;
-    for (const row of took) this.took.add(row);
-    for (const bit of indexesIn(violated)) this.breach(bit, violatedAt);
-    if (violated !== NO_PROPERTIES && this.byLength) return;
-    if (number >= this.known.length) {
-      const longer = new Uint8Array(Math.max(number + 1, this.known.length * 2));
-      longer.set(this.known);
-      this.known = longer;
+    for (const transition of transitions) this.transitions.add(transition);
+  }
+
+  private markRecorded(id: SummaryId): void {
+    if (id >= this.recorded.length) {
+      const longer = new Uint8Array(Math.max(id + 1, this.recorded.length * 2));
+      longer.set(this.recorded);
+      this.recorded = longer;
     }
-    this.known[number] = 1;
-  }
-
-  /** Adds one part of a step. Its violations count when the step has ended. */
-  plus(sum: Sum, number: number): Sum {
-    /** Lengths only matter if states are ordered by them. A known effect has no violation that is not recorded. */
-    if (!this.byLength && this.known[number] === 1) return sum;
-    const { exercised, violated, unjudged, length, violatedAt, took } = this.rows.effects.value(number);
-    if (violated === NO_PROPERTIES) {
-      if (this.known[number] !== 1) this.hear(number);
-      return length === 0 ? sum : { length: sum.length + length, violated: sum.violated };
-    }
-    this.exercised |= exercised;
-    this.unjudged |= unjudged;
-    for (const row of took) this.took.add(row);
-    const all = new Map(sum.violated);
-    for (const bit of indexesIn(violated)) if (!all.has(bit)) all.set(bit, sum.length + violatedAt);
-    return { length: sum.length + length, violated: all };
-  }
-
-  arrives({ violated }: Sum): void {
-    if (violated.size === 0) return;
-    for (const [bit, length] of violated) this.breach(bit, length);
-  }
-
-  /** Whether a violation is known, and no shorter path to it can start at this distance. */
-  isFound(bit: number, distance: number): boolean {
-    const found = this.breaches.get(bit);
-    return found !== undefined && (!this.byLength || found.length <= distance);
-  }
-
-  private breach(bit: number, length: number): void {
-    const known = this.breaches.get(bit);
-    const total = this.distance + length;
-    if (known !== undefined && (!this.byLength || known.length <= total)) return;
-    this.breaches.set(bit, { from: this.state, length: total });
+    this.recorded[id] = 1;
   }
 }

@@ -1,42 +1,46 @@
-/** The options of a search, and its result. */
-import type { Order } from './frontier.ts';
+/** These options say in which order a search visits the states, which reductions it uses, and when it stops. */
+import type { StateVector } from '../state/state-vector.ts';
+
+/**
+ * `breadth first` finds the paths with the fewest steps of the model checker. `registry steps` finds the paths that are
+ * shortest in the unit that reports use, in which one step of the model checker may count as none, one or several.
+ */
+export type Order = 'breadth first' | 'depth first' | 'registry steps';
 
 export interface SearchOptions {
   readonly order: Order;
-  /** Sorts the tuples of the children, so that states that differ only in the order of children are equal. Exact. */
+  /** Treats states as one if they differ only in the order of the children (`reductions/symmetry.ts`). */
   readonly symmetry: boolean;
-  /** Does not expand a state that is new to no monitor (`covered-states.ts`). Verdicts and shortest lengths stay the same. */
+  /** Does not expand a state that is new to no monitor (`reductions/covered-states.ts`). */
   readonly skipsCovered?: boolean;
-  /** False: one word for every number. Tests use it to check the packing. */
+  /** If this is false, each field of a stored state gets a word of its own. Tests use that to check the packing. */
   readonly packed: boolean;
-  /** The search stops when it holds more states. */
+  /** The search stops once it has found more states than this. */
   readonly mostStates: number;
-  /**
-   * Limit in bytes for the visited set and everything that grows with it. The search stops before it exceeds the limit.
-   */
+  /** The search stops once its states, and the tables that grow with them, take more bytes than this. */
   readonly mostBytes: number;
-  /** Sets of facts that must never hold at the same time. */
+  /** Invariants on states, in addition to the observer's properties. Each is violated where all of its facts hold at once. */
   readonly never: readonly { readonly id: string; readonly facts: readonly string[] }[];
-  /** The search stops when each of these is violated and no shorter path to the violation is possible. */
+  /** The search stops once it has a shortest path to a violation of each of these properties. */
   readonly until?: readonly string[];
   /**
-   * The search stops at this number of states once one of these is violated, because a wrong draft can have many more
-   * states than a correct one.
+   * The search stops once it has found more than `afterStates` states and a violation of one of the `properties`. A wrong
+   * draft can have many more states than a correct one, and its verdict is settled anyway.
    */
-  readonly ample?: { readonly states: number; readonly violated: readonly string[] };
+  readonly stopIfViolated?: { readonly afterStates: number; readonly properties: readonly string[] };
   /**
-   * Breadth first, a level with this many states is expanded whole by whole, which is faster. A complete search has the
-   * same result, but for its choice among equally short paths. One that stops early has seen other states.
+   * In a breadth-first search, a level with at least so many states is expanded in groups that share their global state,
+   * which is faster. That changes only the choice among equally short paths, and which states an incomplete search sees.
    */
   readonly groupedFrom?: number | undefined;
-  /** Called once for every state with the number of its whole, then those of its tuples. */
-  readonly visit?: (state: Int32Array) => void;
+  /** Is called once for each state. The vector is reused after the call. */
+  readonly visit?: (state: StateVector) => void;
 }
 
-/** For `groupedFrom`: a smaller level gains nothing. */
+/** A good value for `groupedFrom`. Grouping a smaller level gains nothing. */
 export const LARGE_LEVEL = 1 << 15;
 
-/** Searches every state without reductions. */
+/** Searches every state, without limits and without reductions. */
 export const PLAIN_SEARCH: SearchOptions = {
   order: 'breadth first',
   symmetry: false,
@@ -45,47 +49,3 @@ export const PLAIN_SEARCH: SearchOptions = {
   mostBytes: Number.POSITIVE_INFINITY,
   never: [],
 };
-
-/** A violation, and the states on a path to it. The last step of a `breach` starts from the last state. */
-export interface Found {
-  readonly id: string;
-  readonly kind: 'state' | 'breach';
-  readonly chain: readonly Int32Array[];
-}
-
-/**
- * Why a search ended: no states were left, it found everything that it looked for, it saw enough of a wrong draft, it
- * reached a bound, or it was interrupted.
- */
-export type Ended = 'complete' | 'found' | 'ample' | 'states' | 'memory' | 'interrupted';
-
-export interface SearchResult {
-  readonly ended: Ended;
-  readonly states: number;
-  /** The number of enabled steps over all states, including steps that change nothing. */
-  readonly edges: number;
-  readonly changingEdges: number;
-  /**
-   * The length of the longest path taken to a state: in steps, or in registry steps if the search is ordered by them.
-   */
-  readonly depth: number;
-  /** Bytes of the visited set and everything that grows with it. */
-  readonly bytes: number;
-  readonly violated: readonly Found[];
-  /** Properties of the observer that were exercised. */
-  readonly exercised: readonly string[];
-  /** Properties for which some step allows both verdicts. */
-  readonly unjudged: readonly string[];
-  /** Rows of the machines' tables that some step used, as in `At`. */
-  readonly took: ReadonlySet<number>;
-}
-
-export interface Progress {
-  /** The current work, if it is not the search itself. */
-  readonly phase?: string;
-  readonly states: number;
-  /** States that have not been expanded yet. */
-  readonly waiting: number;
-  readonly depth: number;
-  readonly bytes: number;
-}

@@ -1,92 +1,155 @@
 /**
- * The rows of one search, one after the other in a single array, because a search spends its time waiting for memory. More than a
- * third of all steps change nothing. Once the observer has heard such a step, it is taken out of its row and only counted.
- * So is a step that leads where an earlier one of its row does, unless the search goes by the lengths of steps.
+ * The step table caches the steps of the search as integers. The results of a child's actions depend only on the global
+ * state and on that child's local state, and millions of states share a few thousand such pairs. So the table has one *row*
+ * for each pair, and one for the global actions of each global state. A row has one *entry* for each result of an action.
+ *
+ * All rows lie in one typed array, because the search spends most of its time waiting for memory. Rows and entries are
+ * offsets into that array. This file owns their format, and the functions below read it.
  */
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
-import { grown } from '../state/state-store.ts';
-import { EFFECT, ORDERS, STRIDE, type StateSpace, TUPLE, WHEN, WHOLE } from '../successors/state-space.ts';
+import { grown } from '../state/int-arrays.ts';
+import { Interner } from '../state/interner.ts';
+import { type FollowUp, keyOfFollowUps } from '../successors/follow-ups.ts';
+import { type Guard, NO_GUARD } from '../successors/guard.ts';
+import type { PartialStep } from '../successors/partial-step.ts';
+import type { StateSpace } from '../successors/state-space.ts';
+import type { Findings } from './findings.ts';
+import type { SummaryId } from './step-summaries.ts';
 
-/** In place of a tuple: the steps that are not about a child. */
-export const NO_TUPLE = -1;
-/** Fields before the entries of a row: where they end, how many steps were taken out, and how many of those change something. */
-export const END = 0;
-export const IDLE = 1;
-export const REPEATED = 2;
-export const ENTRIES = 3;
-/** As `ORDERS` of an entry: no leg gets an order and no head reacts, so the entry is the whole step. */
-export const COMPLETE = -1;
+/** Takes the place of a local state's id in the row of the global actions, and in its entries. */
+export const NO_CHILD = -1;
 
-export class SearchRows {
+// A row begins with a header of three integers.
+const END = 0;
+const DROPPED = 1;
+const DROPPED_CHANGING = 2;
+const HEADER_SIZE = 3;
+
+export const firstEntryOf = (row: number): number => row + HEADER_SIZE;
+export const endOfRow = (data: Int32Array, row: number): number => data[row + END] as number;
+/** Returns how many entries `dropRedundantEntries` has removed. They still count as edges. */
+export const droppedSteps = (data: Int32Array, row: number): number => data[row + DROPPED] as number;
+/** Returns how many of the removed entries lead to another state. */
+export const droppedChangingSteps = (data: Int32Array, row: number): number => data[row + DROPPED_CHANGING] as number;
+
+// Each entry has five integers.
+const GUARD = 0;
+const NEXT_GLOBAL = 1;
+const NEXT_LOCAL = 2;
+/** The id of a list of follow-ups, or `SIMPLE`. */
+const FOLLOW_UPS = 3;
+const SUMMARY = 4;
+export const ENTRY_SIZE = 5;
+
+const SIMPLE = -1;
+
+export const guardOf = (data: Int32Array, entry: number): Guard => data[entry + GUARD] as Guard;
+export const nextGlobalOf = (data: Int32Array, entry: number): number => data[entry + NEXT_GLOBAL] as number;
+export const nextLocalOf = (data: Int32Array, entry: number): number => data[entry + NEXT_LOCAL] as number;
+export const summaryOf = (data: Int32Array, entry: number): SummaryId => data[entry + SUMMARY] as SummaryId;
+/** An entry is simple if it has no follow-ups and cannot make a trigger due. It is then the entire step. */
+export const isSimple = (data: Int32Array, entry: number): boolean => data[entry + FOLLOW_UPS] === SIMPLE;
+
+export class StepTable {
+  /** `rowOf` may replace this array by a longer one. */
   data = new Int32Array(1024);
-  /** Whether the row that `find` has returned last is new. */
-  isNew = false;
+  /** Whether the last call of `rowOf` has computed its row. */
+  isLastRowNew = false;
   private used = 0;
-  private readonly starts = new IntMap();
-  private readonly rows: StateSpace;
+  private readonly rows = new IntMap();
+  private readonly followUpLists = new Interner<readonly FollowUp[]>(keyOfFollowUps);
+  private readonly space: StateSpace;
+  private readonly findings: Findings;
 
-  constructor(rows: StateSpace) {
-    this.rows = rows;
+  constructor(space: StateSpace, findings: Findings) {
+    this.space = space;
+    this.findings = findings;
   }
 
-  /** Where the row begins in `data`. */
-  find(whole: number, tuple: number): number {
-    const start = this.starts.get(whole, tuple, 0);
-    this.isNew = start === ABSENT;
-    return start === ABSENT ? this.starts.set(whole, tuple, 0, this.append(whole, tuple)) : start;
+  rowOf(globalId: number, localId: number): number {
+    const row = this.rows.get(globalId, localId, 0);
+    this.isLastRowNew = row === ABSENT;
+    return row === ABSENT ? this.rows.set(globalId, localId, 0, this.appendRow(globalId, localId)) : row;
   }
 
-  /** For the new row, after its steps were taken once. `known`: per effect, 1 if it cannot add anything new. */
-  dropIdle(start: number, whole: number, tuple: number, known: Uint8Array, byLength: boolean): void {
-    const { data } = this;
-    let end = start + ENTRIES;
-    for (let entry = end; entry < this.used; entry += STRIDE) {
-      const isPlain =
-        data[entry + WHEN] === 0 && data[entry + ORDERS] === COMPLETE && known[data[entry + EFFECT] as number] === 1;
-      const isIdle = isPlain && data[entry + WHOLE] === whole && data[entry + TUPLE] === tuple;
-      const isRepeated = isPlain && !isIdle && !byLength && this.hasTwin(start + ENTRIES, end, entry);
-      if (isRepeated) (data[start + REPEATED] as number)++;
-      if (isIdle || isRepeated) (data[start + IDLE] as number)++;
-      else {
-        if (end < entry) data.copyWithin(end, entry, entry + STRIDE);
-        end += STRIDE;
+  /** The entry must not be simple. */
+  followUpsOf(entry: number): readonly FollowUp[] {
+    return this.followUpLists.get(this.data[entry + FOLLOW_UPS] as number);
+  }
+
+  /**
+   * Shortens the newest row, after the search has taken its steps once. More than a third of all steps change nothing, such
+   * as the second delivery of a message, and others lead to the same state as an earlier entry. Once the findings of such
+   * a step are recorded, taking it again gains nothing, so it is only counted.
+   */
+  dropRedundantEntries(row: number, globalId: number, localId: number): void {
+    const { data, findings } = this;
+    let end = firstEntryOf(row);
+    for (let entry = end; entry < this.used; entry += ENTRY_SIZE) {
+      const mayDrop =
+        guardOf(data, entry) === NO_GUARD && isSimple(data, entry) && findings.isRecorded(summaryOf(data, entry));
+      const isSelfLoop = nextGlobalOf(data, entry) === globalId && nextLocalOf(data, entry) === localId;
+      // If lengths matter, a second step to the same state may be the shorter one.
+      if (mayDrop && (isSelfLoop || (!findings.countsLengths && this.hasSameTarget(entry, firstEntryOf(row), end)))) {
+        (data[row + DROPPED] as number)++;
+        if (!isSelfLoop) (data[row + DROPPED_CHANGING] as number)++;
+        continue;
       }
+      if (end < entry) data.copyWithin(end, entry, entry + ENTRY_SIZE);
+      end += ENTRY_SIZE;
     }
-    data[start + END] = end;
+    data[row + END] = end;
     this.used = end;
   }
 
-  /** Whether one of the entries from `from` to `to` leads where `entry` does. */
-  private hasTwin(from: number, to: number, entry: number): boolean {
+  /** Whether one of the entries from `first` up to `end` equals `entry` in everything but its summary. */
+  private hasSameTarget(entry: number, first: number, end: number): boolean {
     const { data } = this;
-    for (let other = from; other < to; other += STRIDE) {
-      let field = 0;
-      while (field < EFFECT && data[other + field] === data[entry + field]) field++;
-      if (field === EFFECT) return true;
+    for (let other = first; other < end; other += ENTRY_SIZE) {
+      let equalInts = 0;
+      while (equalInts < SUMMARY && data[other + equalInts] === data[entry + equalInts]) equalInts++;
+      if (equalInts === SUMMARY) return true;
     }
     return false;
   }
 
-  private append(whole: number, tuple: number): number {
-    const { rows, used: start } = this;
-    const { heads, carries, listens } = rows;
-    const row = tuple === NO_TUPLE ? rows.wholeRow(whole) : rows.childRow(whole, tuple);
-    this.used += ENTRIES + row.length;
-    if (this.used > this.data.length) this.data = grown(this.data, this.used);
+  private appendRow(globalId: number, localId: number): number {
+    const { space, used: row } = this;
+    const actions = localId === NO_CHILD ? space.actionsOfGlobal(globalId) : space.actionsOfChild(globalId, localId);
+    this.reserve(HEADER_SIZE);
+    for (const { results } of actions) for (const step of results) this.appendEntry(step, globalId, localId);
+    this.data[row + END] = this.used;
+    this.data[row + DROPPED] = 0;
+    this.data[row + DROPPED_CHANGING] = 0;
+    return row;
+  }
+
+  private appendEntry(step: PartialStep, globalId: number, localId: number): void {
+    const { space } = this;
+    const { triggers } = space;
+    const nextGlobal = space.globalIdAfter(step);
+    const nextLocal = localId === NO_CHILD ? NO_CHILD : space.localIdAfter(step);
+    // No trigger is due in a stored state. So one can become due only if the step changes something that triggers read.
+    const triggersSeeNoChange =
+      triggers.areGlobalsAlike(globalId, nextGlobal) &&
+      (localId === NO_CHILD || triggers.areLocalsAlike(localId, nextLocal));
+    const isEntireStep =
+      step.followUps.length === 0 && (triggersSeeNoChange || !triggers.isAnyHeadListening(nextGlobal));
+
+    const entry = this.reserve(ENTRY_SIZE);
     const { data } = this;
-    data[start + END] = this.used;
-    data[start + IDLE] = 0;
-    data[start + REPEATED] = 0;
-    data.set(row, start + ENTRIES);
-    for (let entry = start + ENTRIES; entry < this.used; entry += STRIDE) {
-      if (tuple === NO_TUPLE) data[entry + TUPLE] = NO_TUPLE;
-      const next = data[entry + WHOLE] as number;
-      /** Every stored state is at rest. If heads and facts are unchanged, no head reacts. */
-      const rests =
-        heads[next] === heads[whole] &&
-        (tuple === NO_TUPLE || carries[data[entry + TUPLE] as number] === carries[tuple]);
-      if (data[entry + ORDERS] === 0 && (rests || listens[next] === 0)) data[entry + ORDERS] = COMPLETE;
-    }
-    return start;
+    data[entry + GUARD] = step.guard;
+    data[entry + NEXT_GLOBAL] = nextGlobal;
+    data[entry + NEXT_LOCAL] = nextLocal;
+    data[entry + FOLLOW_UPS] = isEntireStep ? SIMPLE : this.followUpLists.idOf(step.followUps);
+    data[entry + SUMMARY] = this.findings.summaries.idOf(step);
+  }
+
+  /** Returns the offset of so many further integers. */
+  private reserve(count: number): number {
+    const offset = this.used;
+    this.used += count;
+    if (this.used > this.data.length) this.data = grown(this.data, this.used);
+    return offset;
   }
 }

@@ -1,60 +1,66 @@
 /**
- * The kinds of messages in one direction as bits, in the order in which they were first sent. A link never forgets a
- * message.
+ * The network between a child and its leg is a set of messages in each direction. A message that was sent stays in the
+ * set, so it may arrive at any later moment, in any order, many times, or never. This file packs such a set into one
+ * integer, with one bit for each distinct message.
  */
-
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { Message } from '../../../model/outputs.ts';
 
-const MOST_KINDS = 31;
+/** A set of messages. Only the `Channel` that has made it knows which messages the bits stand for. */
+export type MessageSet = number;
 
+export const NO_MESSAGES: MessageSet = 0;
+
+export const withoutMessages = (set: MessageSet, removed: MessageSet): MessageSet => set & ~removed;
+
+const MAX_MESSAGES = 31;
+
+/** A channel numbers the messages of one direction, for all children, in the order in which they are first sent. */
 export class Channel {
-  private readonly numbers = new Map<string, number>();
-  /** By object, because a table returns the same message for a row every time. */
-  private readonly bits = new WeakMap<Message, number>();
   private readonly messages: Message[] = [];
-  private readonly kindOf: (message: Message) => string;
+  private readonly indexesByKey = new Map<string, number>();
+  /** A transition sends the same object every time, so this cache saves computing its key. */
+  private readonly bitsByObject = new WeakMap<Message, number>();
+  private readonly keyOf: (message: Message) => string;
 
-  constructor(kindOf: (message: Message) => string) {
-    this.kindOf = kindOf;
+  /** Messages with the same key count as one message, for which the first of them stands. */
+  constructor(keyOf: (message: Message) => string) {
+    this.keyOf = keyOf;
   }
 
-  bitOf(message: Message): number {
-    const bit = this.bits.get(message) ?? this.bitOfKind(message);
-    this.bits.set(message, bit);
+  with(set: MessageSet, message: Message): MessageSet {
+    return set | this.bitOf(message);
+  }
+
+  without(set: MessageSet, message: Message): MessageSet {
+    return set & ~this.bitOf(message);
+  }
+
+  messagesOf(set: MessageSet): readonly Message[] {
+    const messages: Message[] = [];
+    for (let rest = set; rest !== 0; rest &= rest - 1) {
+      const lowestBit = rest & -rest;
+      messages.push(this.messages[31 - Math.clz32(lowestBit)] as Message);
+    }
+    return messages;
+  }
+
+  private bitOf(message: Message): number {
+    const known = this.bitsByObject.get(message);
+    if (known !== undefined) return known;
+    const bit = 1 << this.indexOf(message);
+    this.bitsByObject.set(message, bit);
     return bit;
   }
 
-  private bitOfKind(message: Message): number {
-    const key = this.kindOf(message);
-    const known = this.numbers.get(key);
-    if (known !== undefined) return 1 << known;
-    if (this.messages.length >= MOST_KINDS)
-      throw new MachineRefused(`more than ${MOST_KINDS} kinds of messages on a link`);
-    const number = this.messages.push(message) - 1;
-    this.numbers.set(key, number);
-    return 1 << number;
-  }
-
-  /** How many kinds have been sent so far. */
-  get size(): number {
-    return this.messages.length;
-  }
-
-  messageOf(number: number): Message {
-    const message = this.messages[number];
-    if (message === undefined) throw new RangeError(`no message has the number ${number}`);
-    return message;
-  }
-
-  numbersOf(bits: number): readonly number[] {
-    const numbers: number[] = [];
-    for (let rest = bits; rest !== 0; rest &= rest - 1) numbers.push(31 - Math.clz32(rest & -rest));
-    return numbers;
-  }
-
-  /** The first of each kind that these bits stand for. */
-  messagesOf(bits: number): readonly Message[] {
-    return this.numbersOf(bits).map((number) => this.messageOf(number));
+  private indexOf(message: Message): number {
+    const key = this.keyOf(message);
+    const known = this.indexesByKey.get(key);
+    if (known !== undefined) return known;
+    if (this.messages.length >= MAX_MESSAGES)
+      throw new MachineRefused(`more than ${MAX_MESSAGES} kinds of messages on a link`);
+    const index = this.messages.push(message) - 1;
+    this.indexesByKey.set(key, index);
+    return index;
   }
 }

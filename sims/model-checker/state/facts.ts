@@ -1,124 +1,140 @@
 /**
- * Facts about all children together, as bits. Counts of all, of none and of at least one follow from the bits that all
- * tuples, or some tuple, have; only other counts need counting.
+ * A fact is a condition on all children together, such as "every child has voted yes". The search needs the facts of every
+ * state, so this file compiles them to operations on bits.
+ *
+ * Each count of a fact becomes a test on a single child, such as "has the tag voted". A child is summarized as the set of
+ * the tests that it passes. "All pass", "some pass" and "none passes" then follow from the AND and the OR of these sets.
+ * Only a count such as "at least two of three" has to count children.
  */
-
 import type { Group } from '../../../model/outputs.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import type { Count, Fact } from '../assembly.ts';
+import { FIRST_CHILD_FIELD, type StateVector } from './state-vector.ts';
 
-interface Compiled {
-  /** Classes that every tuple, some tuple, or no tuple must belong to. */
-  readonly every: number;
-  readonly some: number;
-  readonly none: number;
-  readonly counted: readonly { readonly mask: number; readonly from: number; readonly to: number }[];
-}
+/** A set of facts, with one bit for each index in `Assembly.facts`. */
+export type FactSet = number;
 
-/**
- * The child carries one of the tags and is in one of these groups. `outside`: children in none of the groups belong to
- * the class too.
- */
-interface Class {
+/** A set of tests, with one bit for each test. */
+export type TestSet = number;
+
+export const hasFact = (facts: FactSet, fact: number): boolean => (facts & (1 << fact)) !== 0;
+
+/** A child of one of the groups `over` passes the test if it has one of the tags. */
+interface ChildTest {
   readonly tags: readonly string[];
   readonly over: readonly Group[] | undefined;
-  readonly outside: boolean;
+  /** Whether the children of other groups pass. They do where all must pass, so that they cannot spoil the AND. */
+  readonly othersPass: boolean;
 }
 
-const MOST = 31;
+interface CompiledFact {
+  readonly passedByAll: TestSet;
+  readonly passedBySome: TestSet;
+  readonly passedByNone: TestSet;
+  readonly ranges: readonly Range[];
+}
+
+/** Between `from` and `to` children must pass the one test in `test`. */
+interface Range {
+  readonly test: TestSet;
+  readonly from: number;
+  readonly to: number;
+}
+
+const MAX_BITS = 31;
 
 export class Facts {
-  private readonly classes: Class[] = [];
-  private readonly facts: readonly Compiled[];
   private readonly names: readonly string[];
-  /** Per classes of all tuples and of some tuple: the facts that hold, if their counts do. */
-  private readonly candidates = new IntMap();
-  /** The facts that need counting. */
-  private readonly counting: number;
+  private readonly tests: ChildTest[] = [];
+  private readonly compiled: readonly CompiledFact[];
+  private readonly factsWithRanges: FactSet;
+  /** Caches `holdingExceptForRanges`. */
+  private readonly knownResults = new IntMap();
 
+  /** `groups` has the group of each child of one composite. */
   constructor(facts: readonly Fact[], groups: readonly Group[]) {
-    if (facts.length > MOST) throw new RangeError(`more than ${MOST} facts`);
+    if (facts.length > MAX_BITS) throw new RangeError(`more than ${MAX_BITS} facts`);
     this.names = facts.map(({ name }) => name);
-    this.facts = facts.map(({ counts }) => this.compiled(counts, groups));
-    this.counting = this.where(({ counted }) => counted.length > 0);
+    this.compiled = facts.map(({ counts }) => this.compile(counts, groups));
+    this.factsWithRanges = this.factsWhere(({ ranges }) => ranges.length > 0);
   }
 
-  number(name: string): number {
+  indexOf(name: string): number {
     const index = this.names.indexOf(name);
     if (index < 0) throw new RangeError(`no fact "${name}"`);
     return index;
   }
 
-  /** One bit per class that a child of this group with these tags belongs to. Undefined if the child is not counted. */
-  classesOf(has: (tag: string) => boolean, group: Group | undefined): number {
-    return this.classes.reduce((bits, { tags, over, outside }, index) => {
-      const counted = group !== undefined && (over === undefined || over.includes(group));
-      const belongs = counted ? tags.some(has) : outside;
-      return belongs ? bits | (1 << index) : bits;
+  /** Summarizes one child. `group` is undefined for a child of another composite, which no fact counts. */
+  testsPassedBy(hasTag: (tag: string) => boolean, group: Group | undefined): TestSet {
+    return this.tests.reduce((passed, { tags, over, othersPass }, index) => {
+      const isCounted = group !== undefined && (over === undefined || over.includes(group));
+      const passes = isCounted ? tags.some(hasTag) : othersPass;
+      return passes ? passed | (1 << index) : passed;
     }, 0);
   }
 
-  /** One bit per fact that holds over the tuples `state[1..]`; `classes`: per tuple. */
-  over(state: Int32Array, classes: readonly number[]): number {
-    let and = -1;
-    let or = 0;
-    for (let child = 1; child < state.length; child++) {
-      const bits = classes[state[child] as number] as number;
-      and &= bits;
-      or |= bits;
+  /** Returns the facts that hold in a state. `passedTests` has the summary of each local state, by its id. */
+  holdingIn(state: StateVector, passedTests: readonly TestSet[]): FactSet {
+    let byAll = ~0;
+    let bySome = 0;
+    for (let field = FIRST_CHILD_FIELD; field < state.length; field++) {
+      const passed = passedTests[state[field] as number] as TestSet;
+      byAll &= passed;
+      bySome |= passed;
     }
-    let holding = this.candidates.get(and, or, 0);
-    if (holding === ABSENT) holding = this.addCandidates(and, or);
-    for (let rest = holding & this.counting; rest !== 0; rest &= rest - 1) {
-      const bit = rest & -rest;
-      for (const count of (this.facts[31 - Math.clz32(bit)] as Compiled).counted)
-        if (!isWithin(count, state, classes)) holding &= ~bit;
+    let holding = this.knownResults.get(byAll, bySome, 0);
+    if (holding === ABSENT) holding = this.holdingExceptForRanges(byAll, bySome);
+    for (let unchecked = holding & this.factsWithRanges; unchecked !== 0; unchecked &= unchecked - 1) {
+      const lowestBit = unchecked & -unchecked;
+      const { ranges } = this.compiled[31 - Math.clz32(lowestBit)] as CompiledFact;
+      for (const range of ranges) if (!isWithin(range, state, passedTests)) holding &= ~lowestBit;
     }
     return holding;
   }
 
-  private addCandidates(and: number, or: number): number {
-    const holding = this.where(
-      ({ every, some, none }) => (and & every) === every && (or & some) === some && (or & none) === 0,
+  private holdingExceptForRanges(byAll: TestSet, bySome: TestSet): FactSet {
+    const holding = this.factsWhere(
+      ({ passedByAll, passedBySome, passedByNone }) =>
+        isSubset(passedByAll, byAll) && isSubset(passedBySome, bySome) && (passedByNone & bySome) === 0,
     );
-    return this.candidates.set(and, or, 0, holding);
+    return this.knownResults.set(byAll, bySome, 0, holding);
   }
 
-  private where(holds: (fact: Compiled) => boolean): number {
-    return this.facts.reduce((bits, fact, index) => (holds(fact) ? bits | (1 << index) : bits), 0);
+  private factsWhere(isIncluded: (fact: CompiledFact) => boolean): FactSet {
+    return this.compiled.reduce((facts, fact, index) => (isIncluded(fact) ? facts | (1 << index) : facts), 0);
   }
 
-  private compiled(counts: readonly Count[], groups: readonly Group[]): Compiled {
-    let [every, some, none] = [0, 0, 0];
-    const counted: Compiled['counted'][number][] = [];
+  private compile(counts: readonly Count[], groups: readonly Group[]): CompiledFact {
+    let [passedByAll, passedBySome, passedByNone] = [0, 0, 0];
+    const ranges: Range[] = [];
     for (const { tags, from, to, over } of counts) {
       const all = over === undefined ? groups.length : groups.filter((group) => over.includes(group)).length;
-      const bit = (outside: boolean) => 1 << this.classOf({ tags, over, outside });
-      if (from === all && to === all) every |= bit(true);
-      else if (from === 1 && to === all) some |= bit(false);
-      else if (from === 0 && to === 0) none |= bit(false);
-      else counted.push({ mask: bit(false), from, to });
+      const needsAll = from === all && to === all;
+      const test = 1 << this.indexOfTest({ tags, over, othersPass: needsAll });
+      if (needsAll) passedByAll |= test;
+      else if (from === 1 && to === all) passedBySome |= test;
+      else if (from === 0 && to === 0) passedByNone |= test;
+      else ranges.push({ test, from, to });
     }
-    return { every, some, none, counted };
+    return { passedByAll, passedBySome, passedByNone, ranges };
   }
 
-  private classOf(wanted: Class): number {
-    const key = JSON.stringify(wanted);
-    const known = this.classes.findIndex((each) => JSON.stringify(each) === key);
+  private indexOfTest(test: ChildTest): number {
+    const key = JSON.stringify(test);
+    const known = this.tests.findIndex((each) => JSON.stringify(each) === key);
     if (known >= 0) return known;
-    if (this.classes.length >= MOST) throw new RangeError(`more than ${MOST} sets of tags in the facts`);
-    return this.classes.push(wanted) - 1;
+    if (this.tests.length >= MAX_BITS) throw new RangeError(`more than ${MAX_BITS} sets of tags in the facts`);
+    return this.tests.push(test) - 1;
   }
 }
 
-function isWithin(
-  { mask, from, to }: Compiled['counted'][number],
-  state: Int32Array,
-  classes: readonly number[],
-): boolean {
-  let carrying = 0;
-  for (let child = 1; child < state.length; child++) {
-    if (((classes[state[child] as number] as number) & mask) !== 0) carrying++;
+const isSubset = (part: TestSet, all: TestSet): boolean => (part & all) === part;
+
+function isWithin({ test, from, to }: Range, state: StateVector, passedTests: readonly TestSet[]): boolean {
+  let passing = 0;
+  for (let field = FIRST_CHILD_FIELD; field < state.length; field++) {
+    if (((passedTests[state[field] as number] as TestSet) & test) !== 0) passing++;
   }
-  return carrying >= from && carrying <= to;
+  return passing >= from && passing <= to;
 }

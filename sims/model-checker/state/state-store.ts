@@ -1,75 +1,82 @@
 /**
- * An exact set of packed states, numbered in the order in which they were found. It uses open addressing over typed
- * arrays, without hash compaction, so different states are never confused, and without an object per state.
+ * The store is a hash set of packed states, which numbers the states in the order in which they were first inserted. It
+ * uses linear probing over typed arrays. It keeps each state in full, so a collision of hashes cannot hide a state.
  *
- * A look-up must read memory that is not in a cache. Therefore a slot holds the state itself, and states come in
- * batches: the slots of a whole batch are read first, so that the processor can do many of these reads at the same
- * time. Most states come again soon after they were first reached, so a small table of recent ones is asked first.
+ * A large table does not fit into the processor's cache, and three things hide the wait for memory:
+ * - A slot holds the state itself, and not a pointer to it.
+ * - States are inserted in batches. All slots of a batch are read once beforehand, so that these reads overlap.
+ * - Most duplicates follow soon after the original, so a small cache of recent states is batchIndexes before the table.
  */
+import { grown } from './int-arrays.ts';
 
-const FULL = 0.7;
-/** Places for recent states: few enough to stay in the processor's cache. */
-const RECENT = 1 << 14;
+/** The table doubles when more than this share of its slots is used. */
+const MAX_LOAD = 0.7;
+/** The cache of recent states has so few slots that it stays in the processor's cache. */
+const RECENT_SLOTS = 1 << 14;
+/** A store that is not `numbered` gives this in place of the number of a state that it already has. */
+const DUPLICATE = -1;
 
 export class StateStore {
+  /** The length of one packed state, in 32-bit words. */
   words: number;
   size = 0;
-  /** In the order in which they were found; state `i` is at `i * words`. */
+  /** The states in the order of their numbers. State `n` begins at `n * words`. */
   data: Int32Array<ArrayBuffer>;
-  /** The same states by their hash. The first bit of a packed state is set, so a first word of 0 marks a free slot. */
+  /** The hash table, with the same states. The first bit of a packed state is set, so a first word of 0 marks a free slot. */
   private slots: Int32Array;
   private mask: number;
-  /** Of the states of a batch that are not recent: their hashes, and their places in the batch. */
+  /** For each state of the current batch that the cache does not have: its hash, and its index in the batch. */
   private hashes = new Int32Array(0);
-  private asked = new Int32Array(0);
-  /** By hash, the last state that was inserted. Empty while the store is small, and if it is `numbered`. */
+  private batchIndexes = new Int32Array(0);
+  /** The cache keeps the last state for each hash. It is not used while the store is small, nor if the store is `numbered`. */
   private recent = new Int32Array(0);
-  /** Per slot: the number of its state. Empty if the store is not `numbered`. */
+  /** The number of the state in each slot. It is empty unless the store is `numbered`. */
   private numbers: Int32Array;
-  /** Result of the early reads, so that the compiler does not remove them. */
+  /** The early reads are folded into this field, so that the compiler does not remove them. */
   private touched = 0;
 
-  /** `numbered`: whether the numbers of known states are needed. */
+  /** A `numbered` store also tells the number of a state that is inserted again. `room` is the initial capacity. */
   constructor(words: number, numbered: boolean, room = 1024) {
     this.words = words;
     this.data = new Int32Array(room * words);
-    const slots = 2 ** (32 - Math.clz32(Math.ceil(room / FULL)));
+    const slots = 2 ** (32 - Math.clz32(Math.ceil(room / MAX_LOAD)));
     this.slots = new Int32Array(slots * words);
     this.mask = slots - 1;
     this.numbers = new Int32Array(numbered ? slots : 0);
   }
 
   /**
-   * Inserts `count` consecutive states. `numbers` receives the number of each new state (these are consecutive), and
-   * that of each known state, or -1 if the store is not numbered.
+   * Inserts the first `count` packed states of `states`, and writes the number of each into `numbers`. New states get the
+   * next free numbers. A duplicate gets its old number, or `DUPLICATE` if the store is not numbered.
    */
   insertAll(states: Int32Array, count: number, numbers: Int32Array): void {
     const { words } = this;
-    if (this.hashes.length < count) [this.hashes, this.asked] = [new Int32Array(count), new Int32Array(count)];
-    const { hashes, asked, slots, mask, recent } = this;
-    let unknown = 0;
+    if (this.hashes.length < count) [this.hashes, this.batchIndexes] = [new Int32Array(count), new Int32Array(count)];
+    const { hashes, batchIndexes, slots, mask, recent } = this;
+    let misses = 0;
     for (let each = 0; each < count; each++) {
       const from = each * words;
-      const mixed = hash(states, from, words);
-      /** Without a branch, because the processor could not predict it. */
+      const stateHash = hash(states, from, words);
+      // `difference` stays 0 only if the cache has this state. In any case the cache has it afterwards.
       let difference = recent.length === 0 ? 1 : 0;
       if (recent.length > 0)
-        for (let word = 0, at = (mixed & (RECENT - 1)) * words; word < words; word++) {
+        for (let word = 0, offset = (stateHash & (RECENT_SLOTS - 1)) * words; word < words; word++) {
           const value = states[from + word] as number;
-          difference |= (recent[at + word] as number) ^ value;
-          recent[at + word] = value;
+          difference |= (recent[offset + word] as number) ^ value;
+          recent[offset + word] = value;
         }
-      numbers[each] = -1;
-      hashes[unknown] = mixed;
-      asked[unknown] = each;
-      unknown += (difference | (0 - difference)) >>> 31;
+      numbers[each] = DUPLICATE;
+      hashes[misses] = stateHash;
+      batchIndexes[misses] = each;
+      // This adds 1 unless `difference` is 0. It avoids a branch, which the processor could not predict.
+      misses += (difference | (0 - difference)) >>> 31;
     }
     let touched = 0;
-    for (let each = 0; each < unknown; each++) touched ^= slots[((hashes[each] as number) & mask) * words] as number;
+    for (let each = 0; each < misses; each++) touched ^= slots[((hashes[each] as number) & mask) * words] as number;
     this.touched ^= touched;
-    for (let each = 0; each < unknown; each++) {
-      const place = asked[each] as number;
-      numbers[place] = this.place(states, place * words, hashes[each] as number);
+    for (let each = 0; each < misses; each++) {
+      const index = batchIndexes[each] as number;
+      numbers[index] = this.insert(states, index * words, hashes[each] as number);
     }
   }
 
@@ -81,21 +88,20 @@ export class StateStore {
     this.words++;
   }
 
-  /** Memory in bytes. */
   get bytes(): number {
     return this.data.byteLength + this.slots.byteLength + this.numbers.byteLength;
   }
 
-  private place(states: Int32Array, from: number, mixed: number): number {
+  private insert(states: Int32Array, from: number, stateHash: number): number {
     const { words, mask, slots } = this;
-    let slot = mixed & mask;
-    let at = slot * words;
-    while (slots[at] !== 0) {
+    let slot = stateHash & mask;
+    let offset = slot * words;
+    while (slots[offset] !== 0) {
       let word = 0;
-      while (word < words && slots[at + word] === states[from + word]) word++;
-      if (word === words) return this.numbers.length === 0 ? -1 : (this.numbers[slot] as number);
+      while (word < words && slots[offset + word] === states[from + word]) word++;
+      if (word === words) return this.numbers.length === 0 ? DUPLICATE : (this.numbers[slot] as number);
       slot = (slot + 1) & mask;
-      at = slot * words;
+      offset = slot * words;
     }
     const number = this.size++;
     const end = number * words;
@@ -104,10 +110,10 @@ export class StateStore {
     for (let word = 0; word < words; word++) {
       const value = states[from + word] as number;
       data[end + word] = value;
-      slots[at + word] = value;
+      slots[offset + word] = value;
     }
     if (this.numbers.length > 0) this.numbers[slot] = number;
-    if (this.size > (mask + 1) * FULL) this.rehash();
+    if (this.size > (mask + 1) * MAX_LOAD) this.rehash();
     return number;
   }
 
@@ -116,7 +122,7 @@ export class StateStore {
     const mask = this.mask * 2 + 1;
     const slots = new Int32Array((mask + 1) * words);
     const numbers = new Int32Array(this.numbers.length === 0 ? 0 : mask + 1);
-    /** In the order of the old slots, the new ones are written nearly in sequence. */
+    // Going through the old slots in order writes the new slots nearly in sequence.
     for (let from = 0; from < old.length; from += words) {
       if (old[from] === 0) continue;
       let slot = hash(old, from, words) & mask;
@@ -127,16 +133,9 @@ export class StateStore {
     this.slots = slots;
     this.numbers = numbers;
     this.mask = mask;
-    if (numbers.length === 0 && mask >= RECENT && this.recent.length === 0)
-      this.recent = new Int32Array(RECENT * words);
+    if (numbers.length === 0 && mask >= RECENT_SLOTS && this.recent.length === 0)
+      this.recent = new Int32Array(RECENT_SLOTS * words);
   }
-}
-
-/** Grows by half, so that little memory is unused. */
-export function grown(data: Int32Array, least: number): Int32Array<ArrayBuffer> {
-  const longer = new Int32Array(Math.max(least, Math.ceil(data.length * 1.5)));
-  longer.set(data);
-  return longer;
 }
 
 function withWordAdded(states: Int32Array, words: number): Int32Array<ArrayBuffer> {
@@ -147,7 +146,7 @@ function withWordAdded(states: Int32Array, words: number): Int32Array<ArrayBuffe
   return wider;
 }
 
-/** It begins at the last word, so words of zeros at the end do not count. */
+/** The hash begins at the last word, so words of zeros at the end do not change it. */
 function hash(states: Int32Array, from: number, words: number): number {
   let mixed = 0;
   for (let word = from + words - 1; word >= from; word--) {

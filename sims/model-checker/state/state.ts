@@ -1,135 +1,114 @@
 /**
- * The parts of a state before packing: a whole (heads, operator, budgets, and per composite its log register and the
- * observer's memory) and one tuple per child. Both are interned, so equal ones have the same number.
+ * A state of the system is one global state, and one local state for each child. This file defines both as plain values,
+ * with the keys by which they are interned. The state of a machine is always a number of that machine's table.
+ *
+ * Nothing in a global state names a child, and nothing in a local state says which child it belongs to. The symmetry
+ * reduction depends on that.
  */
-
 import type { LogAccess, LogReply } from '../../../model/outputs.ts';
-import { IntLists } from '../../../properties/int-tables.ts';
+import type { IntLists } from '../../../properties/int-tables.ts';
+import type { MessageSet } from './channel.ts';
+import type { TimerSet } from './timers.ts';
 
-/**
- * A log access under way. `request`: it has not taken effect. `write`: a log that reads first has read and will write.
- * `reply`: the answer is on its way.
- */
-export interface Pending {
-  readonly access: LogAccess;
-  readonly stage: 'request' | 'write' | 'reply';
-  readonly reply?: LogReply;
-  /** The composite whose register it accesses. */
-  readonly composite: number;
-  /** A COMMIT from a child, which the log may refuse for this reason (AMB-21). */
-  readonly participant?: true;
-}
-
-export interface HeadState {
-  readonly state: number;
-  /** One bit per armed timer. */
-  readonly timers: number;
-  /** Number of the pending access, or 0. */
-  readonly pending: number;
-  /** It has crashed, and not restarted yet. */
-  readonly down: boolean;
-  /** It has had the event that starts it, which comes only once. */
-  readonly started: boolean;
-}
-
-/** The part of a whole that belongs to one composite. */
-export interface CompositePart {
-  /** State of the log in its register. If two composites share one, the first has it. */
-  readonly log: number;
-  /** EH_C was revoked. */
-  readonly revoked: boolean;
-  /** The observer's memory. */
-  readonly memory: number;
-}
-
+/** The part of a state that all children share. */
 export interface GlobalState {
   readonly heads: readonly HeadState[];
-  readonly composites: readonly CompositePart[];
+  readonly composites: readonly CompositeState[];
+  /** The state of the operator's machine. */
   readonly operator: number;
-  /** Accesses whose callers have stopped waiting, by number, sorted. */
-  readonly strays: readonly number[];
-  readonly used: readonly number[];
-  /** No party reaches the log. */
+  /** The writes that may still reach the log although their callers no longer wait for them, in ascending order. */
+  readonly orphanedWrites: readonly PendingAccessId[];
+  /** How much of each budget is used, in the order of `Assembly.budgets`. */
+  readonly budgetsUsed: readonly number[];
+  /** No party can reach the log. */
   readonly logDown: boolean;
 }
 
-export interface LocalState {
-  readonly kind: number;
-  /** One leg per head. */
-  readonly legs: readonly number[];
-  readonly child: number;
-  /** One bit per kind of message that was ever sent. */
-  readonly toChild: number;
-  readonly toLeg: number;
-  /** One bit per armed timer of the child. */
-  readonly timers: number;
-  readonly pending: number;
+export interface HeadState {
+  /** The state of the head's machine. */
+  readonly state: number;
+  readonly timers: TimerSet;
+  /** The access to the log for which the head waits. */
+  readonly pending: PendingAccessId;
+  /** The head has crashed, and has not restarted yet. */
   readonly down: boolean;
+  /** The head has had the event that starts it, which comes only once. */
+  readonly started: boolean;
+}
+
+export interface CompositeState {
+  /** The state of the log's machine for this composite's register. If two composites share a register, the first has it. */
+  readonly log: number;
+  /** The composite's handle is revoked. */
   readonly revoked: boolean;
+  /** What the monitors remember about the composite. */
   readonly memory: number;
 }
 
-/** A text, or the integers that it adds to `ints`, which is faster. */
-type KeyOf<Value> = (value: Value, ints: IntLists) => string | IntLists;
-
-/** Numbers for values; values with equal keys get the same number. All keys of one instance are of one kind. */
-export class Interner<Value> {
-  readonly all: Value[] = [];
-  private readonly numbers = new Map<string, number>();
-  private readonly ints = new IntLists();
-  private readonly keyOf: KeyOf<Value>;
-  private readonly noted: ((value: Value, number: number) => void) | undefined;
-
-  constructor(keyOf: KeyOf<Value>, noted?: (value: Value, number: number) => void) {
-    this.keyOf = keyOf;
-    this.noted = noted;
-  }
-
-  number(value: Value): number {
-    const key = this.keyOf(value, this.ints);
-    const number = typeof key === 'string' ? (this.numbers.get(key) ?? this.all.length) : key.number();
-    if (number < this.all.length) return number;
-    this.all.push(value);
-    if (typeof key === 'string') this.numbers.set(key, number);
-    this.noted?.(value, number);
-    return number;
-  }
-
-  value(number: number): Value {
-    const value = this.all[number];
-    if (value === undefined) throw new RangeError(`nothing has the number ${number}`);
-    return value;
-  }
+/** The part of a state that belongs to one child: the child, its legs, and the messages between them. */
+export interface LocalState {
+  /** The index of the child's kind in `Machines.kinds`. It never changes. */
+  readonly kind: number;
+  /** The state of the child's leg at each head. */
+  readonly legs: readonly number[];
+  /** The state of the child's machine. */
+  readonly child: number;
+  /** The messages that may arrive at the child. */
+  readonly toChild: MessageSet;
+  /** The messages that may arrive at its legs. */
+  readonly toLeg: MessageSet;
+  /** The armed timers of the child and of its leg. */
+  readonly timers: TimerSet;
+  /** The access to the log for which the child waits. */
+  readonly pending: PendingAccessId;
+  /** The child has crashed, and has not restarted yet. */
+  readonly down: boolean;
+  /** The child's handle is revoked. */
+  readonly revoked: boolean;
+  /** What the monitors remember about this child. */
+  readonly memory: number;
 }
 
+/** An access to the log that has begun and has not ended. */
+export interface PendingAccess {
+  readonly access: LogAccess;
+  /**
+   * - `request`: the request has not reached the log yet.
+   * - `write`: a faulty log, whose compare-and-swap is not atomic, has compared and has still to write.
+   * - `reply`: the access has taken effect, and `reply` is in transit.
+   */
+  readonly stage: 'request' | 'write' | 'reply';
+  readonly reply?: LogReply;
+  /** The composite whose register is accessed. */
+  readonly composite: number;
+  /** An orphaned write of COMMIT has this flag if a child sent it, since the log may refuse it for that (AMB-21). */
+  readonly isFromChild?: true;
+}
+
+/** The id of an interned `PendingAccess`, or `NO_ACCESS`. */
+export type PendingAccessId = number;
+export const NO_ACCESS: PendingAccessId = 0;
+
 export function keyOfHeads(heads: readonly HeadState[], ints: IntLists): IntLists {
-  for (const { state, timers, pending, down, started } of heads)
-    ints
-      .add(state * 4 + Number(down) * 2 + Number(started))
-      .add(timers)
-      .add(pending);
+  for (const { state, timers, pending, down, started } of heads) {
+    const stateWithFlags = state * 4 + Number(down) * 2 + Number(started);
+    ints.add(stateWithFlags).add(timers).add(pending);
+  }
   return ints;
 }
 
-export const keyOfGlobalState: KeyOf<GlobalState> = ({ heads, composites, operator, strays, used, logDown }, ints) => {
+export function keyOfGlobalState(global: GlobalState, ints: IntLists): IntLists {
+  const { heads, composites, operator, orphanedWrites, budgetsUsed, logDown } = global;
   keyOfHeads(heads, ints);
   for (const { log, revoked, memory } of composites) ints.add(log).add(Number(revoked)).add(memory);
-  return ints.add(operator).addAll(strays).addAll(used).add(Number(logDown));
-};
+  return ints.add(operator).addAll(orphanedWrites).addAll(budgetsUsed).add(Number(logDown));
+}
 
-export const keyOfLocalState: KeyOf<LocalState> = (tuple, ints) => {
-  const { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory } = tuple;
+export function keyOfLocalState(local: LocalState, ints: IntLists): IntLists {
+  const { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory } = local;
   ints.add(kind).addAll(legs).add(child).add(toChild).add(toLeg);
   return ints.add(timers).add(pending).add(Number(down)).add(Number(revoked)).add(memory);
-};
-
-export const keyOfPending = ({ access, stage, reply, composite, participant }: Pending): string =>
-  `${JSON.stringify(access)} ${stage} ${reply ?? ''} ${composite} ${participant ?? false}`;
-
-export function remembered<Key, Value>(known: Map<Key, Value>, key: Key, make: () => Value): Value {
-  const found = known.get(key);
-  if (found !== undefined) return found;
-  const made = make();
-  known.set(key, made);
-  return made;
 }
+
+export const keyOfPendingAccess = ({ access, stage, reply, composite, isFromChild }: PendingAccess): string =>
+  `${JSON.stringify(access)} ${stage} ${reply ?? ''} ${composite} ${isFromChild ?? false}`;

@@ -1,46 +1,79 @@
 /**
- * Effects of faults on a party before its machine receives an event: crashes, restarts, stops, revocations, outages of
- * the log.
+ * This file does the engine's part of a spontaneous event, before any machine reacts to it. It charges the event to its
+ * budget, so that a fault can happen only so often on one path, and it applies effects such as a crash or an outage.
  */
 import type { Spontaneous } from '../assembly.ts';
-import type { Side } from '../observer.ts';
-import { headOf, type PartialStep, withHead, withPart, withTuple, withWhole } from './partial-step.ts';
+import { headOfParty, type Party } from '../observer.ts';
+import { NO_TIMERS } from '../state/timers.ts';
+import { guardThat } from './guard.ts';
+import type { Machines } from './machines.ts';
+import {
+  changed,
+  type PartialStep,
+  withCompositeState,
+  withGlobal,
+  withHead,
+  withLocal,
+  withParty,
+} from './partial-step.ts';
 import type { Reactions } from './reactions.ts';
 
-export function suffers(reactions: Reactions, at: PartialStep, side: Side, { effect }: Spontaneous): PartialStep {
-  if (effect === undefined) return at;
-  switch (effect) {
-    case 'start':
-      return withHead(at, headOf(side), { started: true });
-    case 'crash': {
-      const idle = reactions.accesses.abandons(at, side);
-      const stopped = { down: true, timers: 0 };
-      const down = side === 1 ? withTuple(idle, stopped) : withHead(idle, headOf(side), stopped);
-      return reactions.say(down, side === 1, (observer) => observer.crashed(reactions.sideSeen(side)));
-    }
-    case 'restart': {
-      const up = side === 1 ? withTuple(at, { down: false }) : withHead(at, headOf(side), { down: false });
-      return reactions.say(up, side === 1, (observer) => observer.restarted(reactions.sideSeen(side)));
-    }
-    case 'revoke handle':
-      return engineSays(reactions, withTuple(at, { revoked: true }), true, 'revoked');
-    case 'revoke composite':
-      return engineSays(reactions, withPart(at, { revoked: true }), false, 'revoked');
-    case 'stop':
-      return engineSays(reactions, at, true, 'stopped');
-    case 'log down':
-      return reactions.sayToAll(withWhole(at, { logDown: true }), (observer) =>
-        observer.said('engine', 0, { type: 'log.down' }, false),
-      );
-    case 'log up':
-      return reactions.sayToAll(withWhole(at, { logDown: false }), (observer) =>
-        observer.said('engine', 0, { type: 'log.up' }, false),
-      );
-    case 'log crash':
-      return reactions.sayToAll(at, (observer) => observer.said('log', 0, { type: 'crashed' }, false));
+/** Checks and charges the budgets of an assembly. The global state counts how much of each budget is used. */
+export class Budgets {
+  private readonly machines: Machines;
+  private readonly names: readonly string[];
+
+  constructor(machines: Machines) {
+    this.machines = machines;
+    this.names = Object.keys(machines.assembly.budgets);
+  }
+
+  /** Gives the step the event's guard, and charges the event's budget. Returns undefined if that budget is used up. */
+  admit(step: PartialStep, { budget, when }: Spontaneous): PartialStep | undefined {
+    const guard = when === undefined ? undefined : guardThat(this.machines.facts.indexOf(when), step.composite);
+    const guarded = guard === undefined ? step : changed(step, { guard });
+    return budget === undefined ? guarded : this.charge(guarded, budget);
+  }
+
+  /** Returns undefined if the budget is used up. */
+  charge(step: PartialStep, budget: string): PartialStep | undefined {
+    const { budgetsUsed } = step.global;
+    const index = this.names.indexOf(budget);
+    const used = budgetsUsed[index];
+    if (used === undefined) throw new RangeError(`no budget "${budget}"`);
+    if (used >= (this.machines.assembly.budgets[budget] ?? 0)) return undefined;
+    return withGlobal(step, { budgetsUsed: budgetsUsed.with(index, used + 1) });
   }
 }
 
-function engineSays(reactions: Reactions, at: PartialStep, ofChild: boolean, type: 'revoked' | 'stopped'): PartialStep {
-  return reactions.say(at, ofChild, (observer) => observer.said('engine', 0, { type }, ofChild));
+/** Applies the `effect` of a spontaneous event. Only a start, a crash and a restart depend on `party`. */
+export function applyEffect(
+  { monitoring, logAccesses }: Reactions,
+  step: PartialStep,
+  { effect }: Spontaneous,
+  party: Party = 'head',
+): PartialStep {
+  if (effect === undefined) return step;
+  switch (effect) {
+    case 'start':
+      return withHead(step, headOfParty(party), { started: true });
+    case 'crash': {
+      const down = withParty(logAccesses.abandon(step, party), party, { down: true, timers: NO_TIMERS });
+      return monitoring.crashed(down, party);
+    }
+    case 'restart':
+      return monitoring.restarted(withParty(step, party, { down: false }), party);
+    case 'revoke handle':
+      return monitoring.fault(withLocal(step, { revoked: true }), { type: 'revoked' }, true);
+    case 'revoke composite':
+      return monitoring.fault(withCompositeState(step, { revoked: true }), { type: 'revoked' }, false);
+    case 'stop':
+      return monitoring.fault(step, { type: 'stopped' }, true);
+    case 'log down':
+      return monitoring.logFault(withGlobal(step, { logDown: true }), 'engine', { type: 'log.down' });
+    case 'log up':
+      return monitoring.logFault(withGlobal(step, { logDown: false }), 'engine', { type: 'log.up' });
+    case 'log crash':
+      return monitoring.logFault(step, 'log', { type: 'crashed' });
+  }
 }

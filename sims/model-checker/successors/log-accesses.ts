@@ -1,252 +1,218 @@
 /**
- * Accesses to the log: what happens to an access, at once or in three parts, and which answer the caller gets. With
- * `atomic` access all of it is one step. With `split`, request, effect and reply are three steps, and other steps may
- * come between them.
+ * This file computes what becomes of an access to the decision log. An access has three parts: the request reaches the
+ * log, the log's machine reacts, and the reply reaches the caller. `Assembly.logAccess` says which parts are separate
+ * steps. Between two such steps, the caller's state holds a `PendingAccess`.
+ *
+ * Faults can drop the request or the reply, so the methods return one partial step for each possible outcome.
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { MachineTable } from '../../../model/machine/table.ts';
 import { canLoseItsValue, type LogAccess, type LogReply, type Output } from '../../../model/outputs.ts';
-import type { Assembly, Outcome } from '../assembly.ts';
-import type { Observer, Side } from '../observer.ts';
-import type { Facts } from '../state/facts.ts';
-import { Interner, keyOfPending, type Pending } from '../state/state.ts';
+import type { Caller, Outcome } from '../assembly.ts';
+import { headOfParty, type Party } from '../observer.ts';
+import { NO_ACCESS, type PendingAccess, type PendingAccessId } from '../state/state.ts';
+import { guardThat, NO_GUARD, negated } from './guard.ts';
+import type { Machines } from './machines.ts';
+import type { Monitoring } from './monitoring.ts';
 import {
-  about,
-  callerOf,
   changed,
-  conditionOf,
-  headOf,
+  compositeStateOf,
+  headStateOf,
+  inComposite,
   type PartialStep,
-  partOf,
-  withHead,
-  withPart,
-  withTuple,
-  withWhole,
+  withCompositeState,
+  withGlobal,
+  withParty,
+  withTransition,
 } from './partial-step.ts';
 
-/** The parties that access the log and receive its answers. */
-export interface Callers {
-  readonly assembly: Assembly;
-  readonly composites: number;
-  readonly facts: Facts;
-  readonly head: MachineTable;
-  readonly child: MachineTable;
-  readonly log: MachineTable;
-  readonly operator: MachineTable | undefined;
-  say(at: PartialStep, ofChild: boolean, letter: (observer: Observer) => number): PartialStep;
-  said(at: PartialStep, speaker: 'log', head: number, output: Output): PartialStep;
-  hear(at: PartialStep, ofChild: boolean, letter: number): PartialStep;
-  sideSeen(side: Side): Side;
-  takes(at: PartialStep, role: 'log', table: MachineTable, row: number): PartialStep;
-  reacts(at: PartialStep, side: Side, event: number, cause?: LogReply): readonly PartialStep[];
+/** Whether an `atomic` access happens in the step that requests it. In the other modes it never does. */
+export type AccessTiming = 'same step' | 'later step';
+
+/** Lets a party react to a reply, which is given as an event of that party's table. */
+type OnReply = (step: PartialStep, party: Party, event: number) => readonly PartialStep[];
+
+interface LogReaction {
+  readonly step: PartialStep;
+  /** A faulty log, whose compare-and-swap is not atomic, gives no reply until it gets a second event for the write. */
+  readonly reply: LogReply | undefined;
 }
 
 export class LogAccesses {
-  readonly pending = new Interner<Pending>(keyOfPending);
-  private readonly callers: Callers;
+  private readonly machines: Machines;
+  private readonly monitoring: Monitoring;
+  private readonly onReply: OnReply;
 
-  constructor(callers: Callers) {
-    this.callers = callers;
-    /** Number 0 means that nothing is pending. */
-    this.pending.number({ access: { operation: 'read' }, stage: 'reply', composite: 0 });
+  constructor(machines: Machines, monitoring: Monitoring, onReply: OnReply) {
+    this.machines = machines;
+    this.monitoring = monitoring;
+    this.onReply = onReply;
   }
 
-  /**
-   * An access is answered in the same step, unless it is split or follows another answer: then other steps may come
-   * between. An operator's access is always answered in the same step.
-   */
-  calls(at: PartialStep, side: Side, access: LogAccess, cause: LogReply | undefined): readonly PartialStep[] {
-    const atOnce = side === 3 || (this.callers.assembly.logAccess === 'atomic' && cause === undefined);
-    if (atOnce) return this.ends(at, side, access);
-    return [this.waits(this.abandons(at, side), side, { access, stage: 'request', composite: at.composite })];
+  /** A party requests an access. The operator cannot wait, so all of its access always happens in this step. */
+  begin(step: PartialStep, party: Party, access: LogAccess, timing: AccessTiming): readonly PartialStep[] {
+    const isAtomic = this.machines.assembly.logAccess === 'atomic' && timing === 'same step';
+    if (isAtomic || party === 'operator') return this.reachLog(step, party, access);
+    return [this.wait(this.abandon(step, party), party, { access, stage: 'request', composite: step.composite })];
   }
 
-  /** The next step of a pending access. */
-  goesOn(
-    at: PartialStep,
-    side: Side,
-    number: number,
-  ): { readonly what: string; readonly results: readonly PartialStep[] } {
-    const { access, stage, reply } = this.pending.value(number);
-    const idle = this.withPending(at, side, 0);
+  /** Takes the next step of the access for which the party waits. */
+  advance(waiting: PartialStep, party: Party, { access, stage, reply }: PendingAccess): readonly PartialStep[] {
+    const step = withParty(waiting, party, { pending: NO_ACCESS });
     switch (stage) {
       case 'request':
-        return { what: 'reaches the log', results: this.ends(idle, side, access) };
+        return this.reachLog(step, party, access);
       case 'write':
-        return { what: 'is written', results: this.writes(idle, side, access) };
+        return this.finishWrite(step, party, access);
       case 'reply':
-        return { what: 'is answered', results: reply === undefined ? [] : this.hears(idle, side, access, reply) };
+        return reply === undefined ? [] : this.receiveReply(step, party, access, reply);
     }
-  }
-
-  /** A write that takes effect although its caller has stopped waiting. */
-  takesEffectAlone(at: PartialStep, index: number): readonly PartialStep[] {
-    const stray = this.pending.value(at.whole.strays[index] as number);
-    const { access, stage, composite, participant } = stray;
-    const rest = withWhole(about(at, composite), { strays: at.whole.strays.toSpliced(index, 1) });
-    if (stage === 'write') return [this.applies(rest, [this.secondHalf(access)]).at];
-    return this.asked(rest, participant === true ? 1 : 0, access).map(({ at: asked, events }) => {
-      const { at: applied, reply } = this.applies(asked, events);
-      /** A log that has read will write, even if its caller is gone. */
-      return reply === undefined ? this.strays(applied, { ...stray, stage: 'write' }) : applied;
-    });
-  }
-
-  private strays(at: PartialStep, pending: Pending): PartialStep {
-    const number = this.pending.number(pending);
-    return withWhole(at, { strays: [...at.whole.strays, number].sort((a, b) => a - b) });
   }
 
   /**
-   * The caller crashes or asks for something else. With `split`, its access may still take effect; a log that has read
-   * writes in any case.
+   * The party stops waiting for its access, because it crashes or begins another one. A write is orphaned, and may still
+   * take effect, if the log has begun it or if accesses are `split`. Any other access disappears.
    */
-  abandons(at: PartialStep, side: Side): PartialStep {
-    const number = this.pendingOf(at, side);
-    if (number === 0) return at;
-    const idle = this.withPending(at, side, 0);
-    const pending = this.pending.value(number);
+  abandon(waiting: PartialStep, party: Party): PartialStep {
+    const id = pendingAccessOf(waiting, party);
+    if (id === NO_ACCESS) return waiting;
+    const step = withParty(waiting, party, { pending: NO_ACCESS });
+    const pending = this.machines.pendingAccesses.get(id);
     const { access, stage } = pending;
-    const isGone = stage === 'request' && this.callers.assembly.logAccess !== 'split';
-    if (isGone || stage === 'reply' || access.operation === 'read') return idle;
-    const isParticipant = side === 1 && access.value === 'COMMIT';
-    return this.strays(idle, isParticipant ? { ...pending, participant: true } : pending);
+    const survives = stage === 'write' || (stage === 'request' && this.machines.assembly.logAccess === 'split');
+    if (!survives || access.operation === 'read') return step;
+    const isCommitOfChild = party === 'child' && access.value === 'COMMIT';
+    return this.withOrphan(step, isCommitOfChild ? { ...pending, isFromChild: true } : pending);
   }
 
-  withTimers(at: PartialStep, side: Side, timers: number): PartialStep {
-    return side === 1 ? withTuple(at, { timers }) : withHead(at, headOf(side), { timers });
-  }
-
-  private waits(at: PartialStep, side: Side, pending: Pending): PartialStep {
-    return this.withPending(at, side, this.pending.number(pending));
-  }
-
-  pendingOf({ whole, tuple }: PartialStep, side: Side): number {
-    if (side === 1) return tuple.pending;
-    return side === 3 ? 0 : (whole.heads[headOf(side)]?.pending as number);
-  }
-
-  private withPending(at: PartialStep, side: Side, pending: number): PartialStep {
-    if (side === 1) return withTuple(at, { pending });
-    return side === 3 ? at : withHead(at, headOf(side), { pending });
-  }
-
-  private ends(before: PartialStep, side: Side, access: LogAccess): readonly PartialStep[] {
-    const { unknown, outcomes } = this.callers.assembly;
-    const hears = (at: PartialStep, reply: LogReply) => this.hears(at, side, access, reply);
-    const hearsNothing = (at: PartialStep): readonly PartialStep[] =>
-      hears(changed(at, { isUnanswered: true }), unknown(access));
-    if (before.whole.logDown) return hearsNothing(before);
-    return this.asked(before, side, access).flatMap(({ at, events }) => {
-      const { at: applied, reply } = this.applies(at, events);
-      const isChanged = this.registerOf(applied) !== this.registerOf(before);
-      const possible = outcomes(callerOf(side), access);
-      const endsAs = (outcome: Outcome): readonly PartialStep[] => {
-        switch (outcome) {
-          case 'unreachable':
-            return hearsNothing(at);
-          case 'reply lost':
-            /** If the access changes nothing, a lost reply is the same as `unreachable`. */
-            return isChanged || !possible.includes('unreachable') ? hearsNothing(applied) : [];
-          case 'reply to a change lost':
-            return isChanged ? hearsNothing(applied) : [];
-          case 'refused without value':
-            return reply !== undefined && canLoseItsValue(reply) ? hears(applied, 'CAS.refused_no_value') : [];
-          case 'answered':
-            if (reply !== undefined) return this.replies(applied, side, access, reply);
-            return side === 3
-              ? this.writes(applied, side, access)
-              : [this.waits(applied, side, { access, stage: 'write', composite: at.composite })];
-        }
-      };
-      return possible.flatMap(endsAs);
+  /** Takes the next step of the write with this index in `GlobalState.orphanedWrites`. Nobody gets the reply. */
+  advanceOrphan(before: PartialStep, index: number): readonly PartialStep[] {
+    const { orphanedWrites } = before.global;
+    const orphan = this.machines.pendingAccesses.get(orphanedWrites[index] as PendingAccessId);
+    const { access, stage, composite, isFromChild } = orphan;
+    const step = withGlobal(inComposite(before, composite), { orphanedWrites: orphanedWrites.toSpliced(index, 1) });
+    if (stage === 'write') return [this.reactionOfLog(step, writeEventOf(access)).step];
+    return this.requests(step, isFromChild === true ? 'child' : 'head', access).map((request) => {
+      const reaction = this.reactionOfLog(request.step, request.event);
+      const hasYetToWrite = reaction.reply === undefined;
+      return hasYetToWrite ? this.withOrphan(reaction.step, { ...orphan, stage: 'write' }) : reaction.step;
     });
   }
 
-  private writes(before: PartialStep, side: Side, access: LogAccess): readonly PartialStep[] {
-    const { at, reply } = this.applies(before, [this.secondHalf(access)]);
-    return reply === undefined ? [at] : this.replies(at, side, access, reply);
-  }
-
-  private replies(at: PartialStep, side: Side, access: LogAccess, reply: LogReply): readonly PartialStep[] {
-    return this.callers.assembly.logAccess === 'split' && side !== 3
-      ? [this.waits(at, side, { access, stage: 'reply', reply, composite: at.composite })]
-      : this.hears(at, side, access, reply);
-  }
-
-  private hears(at: PartialStep, side: Side, access: LogAccess, reply: LogReply): readonly PartialStep[] {
-    const told = this.callers.say(at, side === 1, (observer) =>
-      observer.answered(this.callers.sideSeen(side), access, reply),
-    );
-    const table = side === 1 ? this.callers.child : side === 3 ? this.callers.operator : this.callers.head;
-    if (table === undefined) return [told];
-    return this.callers.reacts(told, side, table.event({ type: reply }), reply);
-  }
-
-  /** The access as events of the log, with one entry per condition that may hold. */
-  private asked(
-    at: PartialStep,
-    side: Side,
-    access: LogAccess,
-  ): readonly { readonly at: PartialStep; readonly events: EventObject[] }[] {
-    return this.callers.assembly
-      .asked(access, callerOf(side), partOf(at).revoked)
-      .flatMap(({ event, when, unless }) => {
-        const fact = when ?? unless;
-        if (fact === undefined) return [{ at, events: [event] }];
-        const condition = conditionOf(this.callers.facts.number(fact), at.composite, unless === undefined);
-        if (at.when === -condition) return [];
-        if (at.when !== 0 && at.when !== condition) throw new RangeError('a step with two different conditions');
-        return [{ at: changed(at, { when: condition }), events: [event] }];
-      });
-  }
-
-  private secondHalf(access: LogAccess): EventObject {
-    return { type: `WRITE.${access.operation === 'cas' ? access.value : 'COMMIT'}` };
-  }
-
-  /** Applies events to the log. Returns the reply to the last one; absent if the reply comes later. */
-  applies(
-    before: PartialStep,
-    events: readonly EventObject[],
-  ): { readonly at: PartialStep; readonly reply: LogReply | undefined } {
-    let at = before;
+  /** The log's machine for the current composite reacts to an event. */
+  reactionOfLog(before: PartialStep, event: EventObject): LogReaction {
+    const { log } = this.machines;
+    const row = log.heard(this.registerOf(before), log.event(event));
+    let step = this.withRegister(withTransition(before, 'log', log, row), log.next[row] as number);
     let reply: LogReply | undefined;
-    for (const event of events) {
-      const row = this.callers.log.heard(this.registerOf(at), this.callers.log.event(event));
-      at = this.withRegister(
-        this.callers.takes(at, 'log', this.callers.log, row),
-        this.callers.log.next[row] as number,
-      );
-      reply = undefined;
-      for (const output of this.callers.log.outputs[row] as readonly Output[]) {
-        if (output.type === 'answer') reply = output.reply;
-        if (output.type === 'later') reply = undefined;
-        at = this.written(this.callers.said(at, 'log', 0, output), output);
-      }
+    for (const output of log.outputs[row] as readonly Output[]) {
+      if (output.type === 'answer') reply = output.reply;
+      if (output.type === 'later') reply = undefined;
+      step = this.monitoring.logOutput(step, output);
     }
-    return { at, reply };
+    return { step, reply };
   }
 
-  /** Another composite that shares the register sees a value that was not written for it. */
-  private written(at: PartialStep, output: Output): PartialStep {
-    const { observer, sharedRegister } = this.callers.assembly;
-    if (sharedRegister !== true || observer === undefined || output.type !== 'observe') return at;
-    const letter = observer.foreign(observer.said('log', 0, output.observation, false));
-    let so = at;
-    for (let each = 0; each < this.callers.composites; each++) {
-      if (each !== at.composite) so = this.callers.hear(about(so, each), false, letter);
-    }
-    return about(so, at.composite);
+  /** Returns the state of the log's machine for the current composite. */
+  registerOf(step: PartialStep): number {
+    return compositeStateOf(inComposite(step, this.registerOwner(step))).log;
   }
 
-  /** The state of the log's register for the composite. */
-  registerOf(at: PartialStep): number {
-    return partOf(about(at, this.callers.assembly.sharedRegister === true ? 0 : at.composite)).log;
+  /** The request reaches the log, or fails to. This is where an access branches into its outcomes. */
+  private reachLog(before: PartialStep, party: Party, access: LogAccess): readonly PartialStep[] {
+    const { assembly } = this.machines;
+    const timeOut = (step: PartialStep): readonly PartialStep[] =>
+      this.receiveReply(changed(step, { isUnanswered: true }), party, access, assembly.timeoutReply(access));
+    if (before.global.logDown) return timeOut(before);
+
+    const caller = callerOf(party);
+    return this.requests(before, caller, access).flatMap((request) => {
+      const { step: applied, reply } = this.reactionOfLog(request.step, request.event);
+      const changesRegister = this.registerOf(applied) !== this.registerOf(before);
+      const outcomes = assembly.outcomes(caller, access);
+      const resultsOf = (outcome: Outcome): readonly PartialStep[] => {
+        switch (outcome) {
+          case 'answered':
+            if (reply !== undefined) return this.sendReply(applied, party, access, reply);
+            if (party === 'operator') return this.finishWrite(applied, party, access);
+            return [this.wait(applied, party, { access, stage: 'write', composite: before.composite })];
+          case 'unreachable':
+            return timeOut(request.step);
+          case 'reply lost':
+            // If the access changes nothing, a lost reply would only repeat the outcome `unreachable`.
+            return changesRegister || !outcomes.includes('unreachable') ? timeOut(applied) : [];
+          case 'reply to a change lost':
+            return changesRegister ? timeOut(applied) : [];
+          case 'refused without value':
+            if (reply === undefined || !canLoseItsValue(reply)) return [];
+            return this.receiveReply(applied, party, access, 'CAS.refused_no_value');
+        }
+      };
+      return outcomes.flatMap(resultsOf);
+    });
   }
 
-  private withRegister(at: PartialStep, log: number): PartialStep {
-    const holder = this.callers.assembly.sharedRegister === true ? 0 : at.composite;
-    return about(withPart(about(at, holder), { log }), at.composite);
+  /** Returns each event that the access may arrive as at the log. An event that depends on a fact puts a guard on its step. */
+  private requests(
+    step: PartialStep,
+    caller: Caller,
+    access: LogAccess,
+  ): readonly { readonly step: PartialStep; readonly event: EventObject }[] {
+    const { assembly, facts } = this.machines;
+    return assembly.eventsAtLog(access, caller, compositeStateOf(step).revoked).flatMap(({ event, when, unless }) => {
+      const fact = when ?? unless;
+      if (fact === undefined) return [{ step, event }];
+      const factHolds = guardThat(facts.indexOf(fact), step.composite);
+      const guard = unless === undefined ? factHolds : negated(factHolds);
+      if (step.guard === negated(guard)) return [];
+      if (step.guard !== NO_GUARD && step.guard !== guard) throw new RangeError('a step with two different conditions');
+      return [{ step: changed(step, { guard }), event }];
+    });
+  }
+
+  private finishWrite(before: PartialStep, party: Party, access: LogAccess): readonly PartialStep[] {
+    const { step, reply } = this.reactionOfLog(before, writeEventOf(access));
+    return reply === undefined ? [step] : this.sendReply(step, party, access, reply);
+  }
+
+  private sendReply(step: PartialStep, party: Party, access: LogAccess, reply: LogReply): readonly PartialStep[] {
+    const arrivesLater = this.machines.assembly.logAccess === 'split' && party !== 'operator';
+    if (arrivesLater) return [this.wait(step, party, { access, stage: 'reply', reply, composite: step.composite })];
+    return this.receiveReply(step, party, access, reply);
+  }
+
+  private receiveReply(before: PartialStep, party: Party, access: LogAccess, reply: LogReply): readonly PartialStep[] {
+    const step = this.monitoring.logAnswered(before, party, access, reply);
+    const table = this.machines[callerOf(party)];
+    return table === undefined ? [step] : this.onReply(step, party, table.event({ type: reply }));
+  }
+
+  private wait(step: PartialStep, party: Party, pending: PendingAccess): PartialStep {
+    return withParty(step, party, { pending: this.machines.pendingAccesses.idOf(pending) });
+  }
+
+  private withOrphan(step: PartialStep, orphan: PendingAccess): PartialStep {
+    const ids = [...step.global.orphanedWrites, this.machines.pendingAccesses.idOf(orphan)];
+    return withGlobal(step, { orphanedWrites: ids.sort((a, b) => a - b) });
+  }
+
+  private withRegister(step: PartialStep, log: number): PartialStep {
+    return inComposite(withCompositeState(inComposite(step, this.registerOwner(step)), { log }), step.composite);
+  }
+
+  /** Returns the composite whose state holds the register of the current composite. */
+  private registerOwner({ composite }: PartialStep): number {
+    return this.machines.assembly.sharedRegister === true ? 0 : composite;
   }
 }
+
+const callerOf = (party: Party): Caller => (party === 'second head' ? 'head' : party);
+
+function pendingAccessOf(step: PartialStep, party: Party): PendingAccessId {
+  if (party === 'operator') return NO_ACCESS;
+  return party === 'child' ? step.local.pending : headStateOf(step, headOfParty(party)).pending;
+}
+
+/** Returns the event with which a log whose compare-and-swap is not atomic goes on from comparing to writing. */
+const writeEventOf = (access: LogAccess): EventObject => ({
+  type: `WRITE.${access.operation === 'cas' ? access.value : 'COMMIT'}`,
+});

@@ -1,32 +1,26 @@
-/** The types of messages that steps send, as bits. A link forgets nothing, so a state does not show what is sent again. */
+/**
+ * A message stays in the network, so a state does not show whether a party keeps sending it. The check of fairness must
+ * know that. Each step therefore notes the types of the messages that it sends and delivers, and this file packs such a
+ * set of types into one integer.
+ */
 import type { Message } from '../../../model/outputs.ts';
-import { type PartialStep, ROLES } from './partial-step.ts';
-import type { Reactions } from './reactions.ts';
 
-/** Further types share a bit, which can only make more cycles fair. */
-const BITS = 30;
+/** A set of message types, with one bit for each. The union of two sets is `a | b`. */
+export type MessageTypeSet = number;
 
-export class Traffic {
-  private readonly reactions: Reactions;
+export const NO_MESSAGE_TYPES: MessageTypeSet = 0;
+
+export const includesTypes = (set: MessageTypeSet, subset: MessageTypeSet): boolean => (subset & ~set) === 0;
+
+/** Further types share a bit with earlier ones. That can only make more cycles count as fair, so it hides no violation. */
+const MAX_BITS = 30;
+
+export class MessageTypes {
   private readonly types: string[] = [];
 
-  constructor(reactions: Reactions) {
-    this.reactions = reactions;
-  }
-
-  bitOf({ type }: Message): number {
+  /** Returns the set that has only the type of this message. */
+  setOf({ type }: Message): MessageTypeSet {
     if (!this.types.includes(type)) this.types.push(type);
-    return 1 << (this.types.indexOf(type) % BITS);
-  }
-
-  sentIn({ took }: PartialStep): number {
-    let sent = 0;
-    for (const row of took) {
-      const role = ROLES[row % ROLES.length];
-      if (role !== 'child' && role !== 'leg') continue;
-      for (const output of this.reactions[role].outputs[Math.floor(row / ROLES.length)] ?? [])
-        if (output.type === 'send') sent |= this.bitOf(output.message);
-    }
-    return sent;
+    return 1 << (this.types.indexOf(type) % MAX_BITS);
   }
 }

@@ -1,127 +1,161 @@
-/** The middle of a step: what has changed so far, and what is still to be done. */
-import type { PropertySet } from '../../../properties/property-set.ts';
-import type { Caller } from '../assembly.ts';
-import type { Said, Side } from '../observer.ts';
-import type { CompositePart, GlobalState, LocalState } from '../state/state.ts';
+/**
+ * A partial step is a step while it is being computed: the global state and the one local state that it works on, and
+ * all that it has recorded so far. It is immutable, since a step can branch. Each function here returns a changed copy.
+ *
+ * The copies list every member instead of using a spread. That gives them all one shape, which is several times faster.
+ */
+import type { MachineTable } from '../../../model/machine/table.ts';
+import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
+import type { MachineRole } from '../assembly.ts';
+import { headOfParty, type Party, type RecordedObservation } from '../observer.ts';
+import type { CompositeState, GlobalState, HeadState, LocalState } from '../state/state.ts';
+import type { FollowUp } from './follow-ups.ts';
+import { type Guard, NO_GUARD } from './guard.ts';
+import { type TransitionId, transitionId } from './transition-id.ts';
 
-/** In the middle of a step. */
 export interface PartialStep {
-  readonly whole: GlobalState;
-  /** The tuple of the child that the step is about; meaningless if there is none. */
-  readonly tuple: LocalState;
-  /** The composite of the current event. */
+  readonly global: GlobalState;
+  /** The local state of the child that the step is about. A step that is about no child ignores it. */
+  readonly local: LocalState;
+  /** The composite whose party is reacting now. */
   readonly composite: number;
-  /** What must wait until the legs have carried out an order: further orders, or observations as `-1 - letter`. */
-  readonly program: readonly number[];
-  /** A fact of the composite that must hold, or must not hold, before the step, as given by `conditionOf`; 0: none. */
-  readonly when: number;
+  /** What must still be applied to all children, in this order. */
+  readonly followUps: readonly FollowUp[];
+  /** The step is enabled only in the states where this guard holds. */
+  readonly guard: Guard;
+  /** What the monitors have found in the observations so far. */
   readonly exercised: PropertySet;
   readonly violated: PropertySet;
   readonly unjudged: PropertySet;
-  /** Registry steps up to the end of the first violation. */
-  readonly violatedAt: number;
-  readonly said: readonly Said[];
-  /** Rows of the machines' tables that the step used, as `ROLES.length * row + role`. */
-  readonly took: readonly number[];
-  /** A fault has kept an answer of the log from its caller. A log that answers "unknown" by itself is no fault. */
+  /** The number of registry steps from the beginning of this step to its first violation. */
+  readonly lengthToViolation: number;
+  readonly observations: readonly RecordedObservation[];
+  readonly transitions: readonly TransitionId[];
+  /** A fault has kept the log's answer from the caller. A log that answers "unknown" by itself does not count. */
   readonly isUnanswered: boolean;
 }
 
-/** In the order of their numbers. */
-export const ROLES = ['head', 'leg', 'child', 'log', 'operator'] as const;
-export type RoleName = (typeof ROLES)[number];
-
-export const headOf = (side: Side): number => (side === 2 ? 1 : 0);
-export const sideOfHead = (head: number): Side => (head === 0 ? 0 : 2);
-export const callerOf = (side: Side): Caller => (side === 1 ? 'child' : side === 3 ? 'operator' : 'head');
-
-/** Copies are written out member by member: one shape for all of them is several times faster than spreading. */
-export const changed = (at: PartialStep, change: Partial<PartialStep>): PartialStep => ({
-  whole: change.whole ?? at.whole,
-  tuple: change.tuple ?? at.tuple,
-  composite: change.composite ?? at.composite,
-  program: change.program ?? at.program,
-  when: change.when ?? at.when,
-  exercised: change.exercised ?? at.exercised,
-  violated: change.violated ?? at.violated,
-  unjudged: change.unjudged ?? at.unjudged,
-  violatedAt: change.violatedAt ?? at.violatedAt,
-  said: change.said ?? at.said,
-  took: change.took ?? at.took,
-  isUnanswered: change.isUnanswered ?? at.isUnanswered,
+export const beginStep = (global: GlobalState, local: LocalState, composite: number): PartialStep => ({
+  global,
+  local,
+  composite,
+  followUps: [],
+  guard: NO_GUARD,
+  exercised: NO_PROPERTIES,
+  violated: NO_PROPERTIES,
+  unjudged: NO_PROPERTIES,
+  lengthToViolation: 0,
+  observations: [],
+  transitions: [],
+  isUnanswered: false,
 });
 
-const moved = (at: PartialStep, whole: GlobalState, tuple: LocalState): PartialStep => ({
-  whole,
-  tuple,
-  composite: at.composite,
-  program: at.program,
-  when: at.when,
-  exercised: at.exercised,
-  violated: at.violated,
-  unjudged: at.unjudged,
-  violatedAt: at.violatedAt,
-  said: at.said,
-  took: at.took,
-  isUnanswered: at.isUnanswered,
+export const changed = (step: PartialStep, change: Partial<PartialStep>): PartialStep => ({
+  global: change.global ?? step.global,
+  local: change.local ?? step.local,
+  composite: change.composite ?? step.composite,
+  followUps: change.followUps ?? step.followUps,
+  guard: change.guard ?? step.guard,
+  exercised: change.exercised ?? step.exercised,
+  violated: change.violated ?? step.violated,
+  unjudged: change.unjudged ?? step.unjudged,
+  lengthToViolation: change.lengthToViolation ?? step.lengthToViolation,
+  observations: change.observations ?? step.observations,
+  transitions: change.transitions ?? step.transitions,
+  isUnanswered: change.isUnanswered ?? step.isUnanswered,
 });
 
-export const withTuple = (at: PartialStep, change: Partial<Omit<LocalState, 'kind'>>): PartialStep =>
-  moved(at, at.whole, {
-    kind: at.tuple.kind,
-    legs: change.legs ?? at.tuple.legs,
-    child: change.child ?? at.tuple.child,
-    toChild: change.toChild ?? at.tuple.toChild,
-    toLeg: change.toLeg ?? at.tuple.toLeg,
-    timers: change.timers ?? at.tuple.timers,
-    pending: change.pending ?? at.tuple.pending,
-    down: change.down ?? at.tuple.down,
-    revoked: change.revoked ?? at.tuple.revoked,
-    memory: change.memory ?? at.tuple.memory,
+/** This is a faster `changed` for the most frequent change. */
+const withStates = (step: PartialStep, global: GlobalState, local: LocalState): PartialStep => ({
+  global,
+  local,
+  composite: step.composite,
+  followUps: step.followUps,
+  guard: step.guard,
+  exercised: step.exercised,
+  violated: step.violated,
+  unjudged: step.unjudged,
+  lengthToViolation: step.lengthToViolation,
+  observations: step.observations,
+  transitions: step.transitions,
+  isUnanswered: step.isUnanswered,
+});
+
+export const withLocal = (step: PartialStep, change: Partial<Omit<LocalState, 'kind'>>): PartialStep =>
+  withStates(step, step.global, {
+    kind: step.local.kind,
+    legs: change.legs ?? step.local.legs,
+    child: change.child ?? step.local.child,
+    toChild: change.toChild ?? step.local.toChild,
+    toLeg: change.toLeg ?? step.local.toLeg,
+    timers: change.timers ?? step.local.timers,
+    pending: change.pending ?? step.local.pending,
+    down: change.down ?? step.local.down,
+    revoked: change.revoked ?? step.local.revoked,
+    memory: change.memory ?? step.local.memory,
   });
 
-export const withWhole = (at: PartialStep, change: Partial<GlobalState>): PartialStep =>
-  moved(
-    at,
-    {
-      heads: change.heads ?? at.whole.heads,
-      composites: change.composites ?? at.whole.composites,
-      operator: change.operator ?? at.whole.operator,
-      strays: change.strays ?? at.whole.strays,
-      used: change.used ?? at.whole.used,
-      logDown: change.logDown ?? at.whole.logDown,
-    },
-    at.tuple,
-  );
+export function withGlobal(step: PartialStep, change: Partial<GlobalState>): PartialStep {
+  const global: GlobalState = {
+    heads: change.heads ?? step.global.heads,
+    composites: change.composites ?? step.global.composites,
+    operator: change.operator ?? step.global.operator,
+    orphanedWrites: change.orphanedWrites ?? step.global.orphanedWrites,
+    budgetsUsed: change.budgetsUsed ?? step.global.budgetsUsed,
+    logDown: change.logDown ?? step.global.logDown,
+  };
+  return withStates(step, global, step.local);
+}
 
-/** The same step, now about another composite. */
-export const about = (at: PartialStep, composite: number): PartialStep =>
-  at.composite === composite ? at : changed(at, { composite });
-export const partOf = ({ whole, composite }: PartialStep): CompositePart => {
-  const part = whole.composites[composite];
-  if (part === undefined) throw new RangeError(`no composite ${composite}`);
-  return part;
-};
-export const withPart = (at: PartialStep, change: Partial<CompositePart>): PartialStep => {
-  const part = partOf(at);
-  const { log = part.log, revoked = part.revoked, memory = part.memory } = change;
-  if (log === part.log && revoked === part.revoked && memory === part.memory) return at;
-  return withWhole(at, { composites: at.whole.composites.with(at.composite, { log, revoked, memory }) });
-};
+export function headStateOf({ global }: PartialStep, head: number): HeadState {
+  const headState = global.heads[head];
+  if (headState === undefined) throw new RangeError(`no head ${head}`);
+  return headState;
+}
 
-/** Packs a fact, its composite and its sign into one number. */
-export const conditionOf = (fact: number, composite: number, mustHold: boolean): number =>
-  (composite * 32 + fact + 1) * (mustHold ? 1 : -1);
+export function withHead(step: PartialStep, head: number, change: Partial<HeadState>): PartialStep {
+  const old = headStateOf(step, head);
+  const { state = old.state, timers = old.timers, pending = old.pending } = change;
+  const { down = old.down, started = old.started } = change;
+  const isSame = state === old.state && timers === old.timers && pending === old.pending;
+  if (isSame && down === old.down && started === old.started) return step;
+  return withGlobal(step, { heads: step.global.heads.with(head, { state, timers, pending, down, started }) });
+}
 
-export const withLeg = (at: PartialStep, head: number, state: number): PartialStep =>
-  withTuple(at, { legs: at.tuple.legs.with(head, state) });
-export const withHead = (at: PartialStep, head: number, change: Partial<GlobalState['heads'][number]>): PartialStep => {
-  const { heads } = at.whole;
-  const part = heads[head];
-  if (part === undefined) throw new RangeError(`no head ${head}`);
-  const { state = part.state, timers = part.timers, pending = part.pending } = change;
-  const { down = part.down, started = part.started } = change;
-  const isSame = state === part.state && timers === part.timers && pending === part.pending;
-  if (isSame && down === part.down && started === part.started) return at;
-  return withWhole(at, { heads: heads.with(head, { state, timers, pending, down, started }) });
-};
+/** Changes a member that both a head and a child have. The operator has none of them. */
+export function withParty(
+  step: PartialStep,
+  party: Party,
+  change: Partial<Pick<HeadState & LocalState, 'timers' | 'pending' | 'down'>>,
+): PartialStep {
+  if (party === 'operator') return step;
+  return party === 'child' ? withLocal(step, change) : withHead(step, headOfParty(party), change);
+}
+
+/** Makes this composite the current one. */
+export const inComposite = (step: PartialStep, composite: number): PartialStep =>
+  step.composite === composite ? step : changed(step, { composite });
+
+/** Returns the state of the current composite. */
+export function compositeStateOf({ global, composite }: PartialStep): CompositeState {
+  const compositeState = global.composites[composite];
+  if (compositeState === undefined) throw new RangeError(`no composite ${composite}`);
+  return compositeState;
+}
+
+/** Changes the state of the current composite. */
+export function withCompositeState(step: PartialStep, change: Partial<CompositeState>): PartialStep {
+  const old = compositeStateOf(step);
+  const { log = old.log, revoked = old.revoked, memory = old.memory } = change;
+  if (log === old.log && revoked === old.revoked && memory === old.memory) return step;
+  return withGlobal(step, { composites: step.global.composites.with(step.composite, { log, revoked, memory }) });
+}
+
+export const withFollowUp = (step: PartialStep, followUp: FollowUp): PartialStep =>
+  changed(step, { followUps: [...step.followUps, followUp] });
+
+/** Records that a machine has taken this row of its table. A row in which the machine ignores the event is no transition. */
+export function withTransition(step: PartialStep, role: MachineRole, table: MachineTable, row: number): PartialStep {
+  if (table.ignored[row] === 1) return step;
+  return changed(step, { transitions: [...step.transitions, transitionId(role, row)] });
+}

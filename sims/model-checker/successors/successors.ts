@@ -1,198 +1,241 @@
 /**
- * The steps of one state in full: their targets and all observations, in order. Slow; used to read a path back, and by
- * callers that need more than numbers. Children keep their places.
+ * This file computes all steps of one state in full, each with its name, its observations and the next state. One step is
+ * an action, then its follow-ups at every child, and then the heads' reactions to triggers until none is due.
+ *
+ * Counterexamples, liveness and the explorer use these steps. The main search computes the same steps as bare integers, in
+ * `search/expansion.ts`. Nothing here sorts the children, so a child keeps its index along a path.
  */
-
 import { MachineRefused } from '../../../model/machine/table.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
+import type { ObservationId } from '../observer.ts';
+import { childOfField, FIRST_CHILD_FIELD, GLOBAL_FIELD, globalIdIn, type StateVector } from '../state/state-vector.ts';
+import type { Action } from './action.ts';
+import { endFieldOf, type FollowUp } from './follow-ups.ts';
+import { type Guard, guardHolds } from './guard.ts';
+import { type MessageTypeSet, NO_MESSAGE_TYPES } from './message-types.ts';
 import type { PartialStep } from './partial-step.ts';
-import { holds, type StateSpace } from './state-space.ts';
+import type { StateSpace } from './state-space.ts';
+import { StepOutputs } from './step-outputs.ts';
+import { type DueTrigger, MAX_TRIGGERS_PER_STEP } from './triggers.ts';
 
-/** One letter, and the place of the child that it is about, or null. */
-export interface Spoken {
-  readonly letter: number;
+/** Names an action in a state. `child` is the index of the child that the action is about, or null for a global action. */
+export interface ActionLabel {
+  readonly name: string;
+  readonly child: number | null;
+}
+
+export interface StepObservation {
+  readonly id: ObservationId;
+  /** The index of the child that the observation is about, or null. */
   readonly child: number | null;
   readonly composite: number;
 }
 
-export interface Successor {
-  readonly name: string;
-  /** The child that the step is about, or null. */
-  readonly child: number | null;
-  readonly said: readonly Spoken[];
-  readonly next: Int32Array;
-  /** The step uses a budget, so it never has to happen. */
-  readonly fault: boolean;
-  /** One bit per property of the observer that the step violates. */
+/** What the parts of a step add up to. */
+interface StepResult {
+  readonly next: StateVector;
+  readonly observations: readonly StepObservation[];
   readonly violated: PropertySet;
-  /** The firings of the timers that the step starts anew, also by the orders and folds that follow from it. */
-  readonly armed: readonly Pick<Successor, 'name' | 'child'>[];
-  /** As bits: the type of the message that it delivers, or 0, and of those that it sends. */
-  readonly delivers: number;
-  readonly sent: number;
-  /** A fault keeps an answer of the log from its caller. */
+  /** For each timer that the step starts, the action in which that timer would fire. */
+  readonly startedTimers: readonly ActionLabel[];
+  readonly sent: MessageTypeSet;
+  /** A fault has kept the log's answer from the caller. */
   readonly isUnanswered: boolean;
 }
 
-interface Partial {
-  readonly isUnanswered: boolean;
-  readonly state: Int32Array;
-  readonly armed: Successor['armed'];
-  readonly sent: number;
-  readonly said: readonly Spoken[];
-  readonly violated: PropertySet;
+/** One step of the system. */
+export interface Successor extends ActionLabel, StepResult, Pick<Action, 'isFault' | 'delivers'> {}
+
+/** One part of a step: a result of an action, a follow-up at one child, or a reaction to a trigger. */
+interface Part extends Omit<StepResult, 'next'> {
+  readonly guard: Guard;
+  readonly globalId: number;
+  /** The field of the child that the part changes, and its new value. `field` is `GLOBAL_FIELD` if it changes no child. */
+  readonly field: number;
+  readonly localId: number;
+  readonly followUps: readonly FollowUp[];
 }
 
-/**
- * The effect of a step, or a part of one, at one place. Computed once for all states with the same whole and tuple
- * there.
- */
-interface Part {
-  readonly name: string;
-  readonly fault: boolean;
-  readonly armed: readonly string[];
-  readonly delivers: number;
-  readonly sent: number;
-  readonly isUnanswered: boolean;
-  readonly when: number;
-  readonly whole: number;
-  readonly tuple: number;
-  readonly program: readonly number[];
-  readonly said: readonly Spoken[];
-  readonly violated: PropertySet;
+/** The part with which a step begins, and the action that it is a result of. */
+interface FirstPart extends Pick<Action, 'name' | 'isFault' | 'delivers'> {
+  readonly part: Part;
 }
 
-const MOST_REACTIONS = 64;
+const NOTHING: readonly never[] = [];
 
-export const successorsOf = (rows: StateSpace, state: Int32Array): readonly Successor[] =>
-  new Successors(rows).of(state);
+/** Returns the steps of a single state. For many states, keep one `Successors`. */
+export const successorsOf = (space: StateSpace, state: StateVector): readonly Successor[] =>
+  new Successors(space).of(state);
 
-/** Caches its results, which helps if the steps of many states are needed. */
+/** A part depends only on the global state and on one field, so many states share it. This class caches the parts. */
 export class Successors {
-  private readonly rows: StateSpace;
-  private readonly steps = new Memo<readonly Part[]>();
-  private readonly orders = new Memo<Part>();
-  private readonly folds = new Memo<readonly Part[]>();
+  private readonly space: StateSpace;
+  private readonly outputs: StepOutputs;
+  private readonly firstParts = new Memo<readonly FirstPart[]>();
+  private readonly followUpParts = new Memo<Part | undefined>();
+  private readonly triggerParts = new Memo<readonly Part[]>();
 
-  constructor(rows: StateSpace) {
-    this.rows = rows;
+  constructor(space: StateSpace) {
+    this.space = space;
+    this.outputs = new StepOutputs(space.machines);
   }
 
-  of(state: Int32Array): readonly Successor[] {
-    const facts = this.rows.factsPerComposite(state);
-    const found: Successor[] = [];
-    const start: Partial = { state, armed: [], sent: 0, said: [], violated: NO_PROPERTIES, isUnanswered: false };
-    for (let place = 0; place < state.length; place++) {
-      const child = place === 0 ? null : place - 1;
-      for (const part of this.stepsAt(state[0] as number, state[Math.max(1, place)] as number, place)) {
-        if (part.when !== 0 && !holds(part.when, facts)) continue;
-        const { name, fault, delivers } = part;
-        const begun = applied(start, place, part);
-        for (const { state: next, said, violated, armed, sent, isUnanswered } of this.goOn(begun, part.program, 0))
-          found.push({ name, child, said, next, fault, violated, armed, delivers, sent, isUnanswered });
+  of(state: StateVector): readonly Successor[] {
+    const facts = this.space.triggers.factsByComposite(state);
+    const unchanged: StepResult = {
+      next: state,
+      observations: NOTHING,
+      violated: NO_PROPERTIES,
+      startedTimers: NOTHING,
+      sent: NO_MESSAGE_TYPES,
+      isUnanswered: false,
+    };
+    const successors: Successor[] = [];
+    for (let field = GLOBAL_FIELD; field < state.length; field++) {
+      const child = childOrNull(field);
+      const firstParts = this.firstPartsOf(globalIdIn(state), state[field] as number, field);
+      for (const { name, isFault, delivers, part } of firstParts) {
+        if (!guardHolds(part.guard, facts)) continue;
+        for (const result of this.complete(unchanged, part, 0)) {
+          const { next, observations, violated, startedTimers, sent, isUnanswered } = result;
+          successors.push({
+            name,
+            child,
+            isFault,
+            delivers,
+            next,
+            observations,
+            violated,
+            startedTimers,
+            sent,
+            isUnanswered,
+          });
+        }
       }
     }
-    return found;
+    return successors;
   }
 
-  /** `place` 0: the steps that are not about a child. */
-  private stepsAt(whole: number, tuple: number, place: number): readonly Part[] {
-    const { stimuli, reactions } = this.rows;
-    return this.steps.of(whole, place === 0 ? 0 : tuple, place, () => {
-      if (place > 1) return this.stepsAt(whole, tuple, 1).map((part) => movedTo(place, part));
-      const before = reactions.start(this.rows.wholeOf(whole), this.rows.tupleOf(tuple));
-      const steps = place === 0 ? stimuli.ofWhole(before) : stimuli.ofChild(before);
-      return steps.flatMap(({ name, results, fault, delivers }) =>
-        results.map((at) => this.partOf(at, place, name, fault === true, delivers)),
-      );
-    });
+  /** Applies a part and all that follows from it. A reaction to a trigger may branch, so there may be several results. */
+  private complete(before: StepResult, part: Part, triggersSoFar: number): readonly StepResult[] {
+    const result = this.withFollowUps(withPart(before, part), part.followUps);
+    const due = this.dueTrigger(result.next);
+    if (due === undefined) return [result];
+    const reactions = this.triggerPartsOf(due, globalIdIn(result.next));
+    if (triggersSoFar === MAX_TRIGGERS_PER_STEP) throw new MachineRefused('coordinator-head: it never comes to rest');
+    const facts = this.space.triggers.factsByComposite(result.next);
+    return reactions
+      .filter(({ guard }) => guardHolds(guard, facts))
+      .flatMap((reaction) => this.complete(result, reaction, triggersSoFar + 1));
   }
 
-  /** The heads' orders, then their reactions to folds. Each outcome of a log access gives a separate result. */
-  private goOn(before: Partial, program: readonly number[], reactions: number): readonly Partial[] {
-    let now = before;
-    for (const item of program) {
-      const last = item >= 0 ? now.state.length : 2;
-      for (let place = 1; place < last; place++) {
-        if (item >= 0 && !this.rows.reactions.isFor(item, this.rows.tupleOf(now.state[place] as number).kind)) continue;
-        now = applied(now, place, this.carriedOut(item, now.state, place));
+  private withFollowUps(before: StepResult, followUps: readonly FollowUp[]): StepResult {
+    let result = before;
+    for (const followUp of followUps) {
+      for (let field = FIRST_CHILD_FIELD; field < endFieldOf(followUp, result.next); field++) {
+        const part = this.followUpPartOf(followUp, result.next, field);
+        if (part !== undefined) result = withPart(result, part);
       }
     }
-    const ends = this.settled(now.state);
-    if (ends === undefined) return [now];
-    if (reactions === MOST_REACTIONS) throw new MachineRefused('coordinator-head: it never comes to rest');
-    const facts = this.rows.factsPerComposite(now.state);
-    return ends
-      .filter(({ when }) => when === 0 || holds(when, facts))
-      .flatMap((part) => this.goOn(applied(now, 0, part), part.program, reactions + 1));
+    return result;
   }
 
-  private carriedOut(item: number, state: Int32Array, place: number): Part {
-    const [whole, tuple] = [state[0] as number, state[place] as number];
-    const part = this.orders.of(item, whole, tuple, () => {
-      const before = this.rows.reactions.start(this.rows.wholeOf(whole), this.rows.tupleOf(tuple));
-      return this.partOf(this.rows.reactions.carriesOut(before, item), 1, '', false);
-    });
-    return place > 1 ? movedTo(place, part) : part;
-  }
-
-  /** The reaction of the first head that is not at rest. */
-  private settled(state: Int32Array): readonly Part[] | undefined {
-    const { rows } = this;
-    const [whole, tuple] = [state[0] as number, state[1] as number];
-    for (let head = 0; head < rows.assembly.heads; head++) {
-      const event = rows.foldOf(whole, rows.factsOf(state, head), head);
-      if (event === undefined) continue;
-      return this.folds.of(head, event, whole, () => {
-        const before = rows.reactions.start(rows.wholeOf(whole), rows.tupleOf(tuple));
-        return rows.reactions.folds(before, head, event).map((at) => this.partOf(at, 0, '', false));
-      });
+  /** Unlike `Triggers.dueIn`, this asks every head, so the table of a head also notes the events that it ignores. */
+  private dueTrigger(state: StateVector): DueTrigger | undefined {
+    const { triggers, assembly } = this.space;
+    for (let head = 0; head < assembly.heads; head++) {
+      const due = triggers.dueAt(globalIdIn(state), head, triggers.factsIn(state, head));
+      if (due !== undefined) return due;
     }
     return undefined;
   }
 
-  private partOf(at: PartialStep, place: number, name: string, fault: boolean, delivers = 0): Part {
+  /** Returns the results of the global actions for `GLOBAL_FIELD`, and otherwise those of the child in that field. */
+  private firstPartsOf(globalId: number, idInField: number, field: number): readonly FirstPart[] {
+    const { space } = this;
+    return this.firstParts.of(globalId, idInField, field, () => {
+      if (field > FIRST_CHILD_FIELD) {
+        const ofFirstChild = this.firstPartsOf(globalId, idInField, FIRST_CHILD_FIELD);
+        return ofFirstChild.map((first) => ({ ...first, part: movedTo(field, first.part) }));
+      }
+      const actions =
+        field === GLOBAL_FIELD ? space.actionsOfGlobal(globalId) : space.actionsOfChild(globalId, idInField);
+      return actions.flatMap(({ name, isFault, delivers, results }) =>
+        results.map((step) => ({ name, isFault, delivers, part: this.partOf(step, field) })),
+      );
+    });
+  }
+
+  private followUpPartOf(followUp: FollowUp, state: StateVector, field: number): Part | undefined {
+    const [globalId, localId] = [globalIdIn(state), state[field] as number];
+    const ofFirstChild = this.followUpParts.of(followUp.id, globalId, localId, () => {
+      const step = this.space.afterFollowUp(followUp, globalId, localId);
+      return step === undefined ? undefined : this.partOf(step, FIRST_CHILD_FIELD);
+    });
+    return ofFirstChild === undefined || field === FIRST_CHILD_FIELD ? ofFirstChild : movedTo(field, ofFirstChild);
+  }
+
+  private triggerPartsOf(due: DueTrigger, globalId: number): readonly Part[] {
+    return this.triggerParts.of(due.head, due.event, globalId, () =>
+      this.space.afterTrigger(due, globalId).map((step) => this.partOf(step, GLOBAL_FIELD)),
+    );
+  }
+
+  private partOf(step: PartialStep, field: number): Part {
+    const { space, outputs } = this;
+    const child = childOrNull(field);
+    const timers = outputs.startedTimers(step);
     return {
-      name,
-      fault,
-      armed: this.rows.stimuli.armedIn(at),
-      delivers,
-      sent: this.rows.stimuli.traffic.sentIn(at),
-      isUnanswered: at.isUnanswered,
-      when: at.when,
-      whole: this.rows.numberOf(at.whole),
-      tuple: place === 0 ? 0 : this.rows.tupleAfter(at),
-      program: at.program,
-      violated: at.violated,
-      said: at.said.map(({ letter, ofChild, composite }) => ({ letter, child: ofChild ? place - 1 : null, composite })),
+      guard: step.guard,
+      globalId: space.globalIdAfter(step),
+      field,
+      localId: child === null ? 0 : space.localIdAfter(step),
+      followUps: step.followUps,
+      observations: step.observations.map(({ id, isAboutChild, composite }) => ({
+        id,
+        child: isAboutChild ? child : null,
+        composite,
+      })),
+      violated: step.violated,
+      startedTimers: timers.length === 0 ? NOTHING : timers.map((name) => ({ name, child })),
+      sent: outputs.sentTypes(step),
+      isUnanswered: step.isUnanswered,
     };
   }
 }
 
-/** The same part, about the child at another place. */
-function movedTo(place: number, part: Part): Part {
-  if (part.said.length === 0) return part;
-  const said = part.said.map(({ letter, child, composite }) => ({
-    letter,
-    child: child === null ? null : place - 1,
+const childOrNull = (field: number): number | null => (field === GLOBAL_FIELD ? null : childOfField(field));
+
+/** Turns a part of the first child into the same part of another child. That is cheaper than computing it again. */
+function movedTo(field: number, part: Part): Part {
+  const { guard, globalId, localId, followUps, violated, sent, isUnanswered } = part;
+  const child = childOfField(field);
+  const observations = part.observations.map(({ id, child: about, composite }) => ({
+    id,
+    child: about === null ? null : child,
     composite,
   }));
-  return { ...part, said };
+  const startedTimers = part.startedTimers.map(({ name }) => ({ name, child }));
+  return { guard, globalId, field, localId, followUps, observations, violated, startedTimers, sent, isUnanswered };
 }
 
-/** Applies a part of a step to the state. `place` 0: it is not about a child. */
-function applied({ state, armed, sent, said, violated, isUnanswered }: Partial, place: number, part: Part): Partial {
-  const next = state.slice();
-  next[0] = part.whole;
-  if (place > 0) next[place] = part.tuple;
-  const child = place === 0 ? null : place - 1;
+function withPart(result: StepResult, part: Part): StepResult {
+  const next = result.next.slice();
+  next[GLOBAL_FIELD] = part.globalId;
+  if (part.field !== GLOBAL_FIELD) next[part.field] = part.localId;
   return {
-    state: next,
-    armed: part.armed.length === 0 ? armed : [...armed, ...part.armed.map((name) => ({ name, child }))],
-    sent: sent | part.sent,
-    isUnanswered: isUnanswered || part.isUnanswered,
-    said: said.length === 0 ? part.said : part.said.length === 0 ? said : [...said, ...part.said],
-    violated: violated | part.violated,
+    next,
+    observations: joined(result.observations, part.observations),
+    violated: result.violated | part.violated,
+    startedTimers: joined(result.startedTimers, part.startedTimers),
+    sent: result.sent | part.sent,
+    isUnanswered: result.isUnanswered || part.isUnanswered,
   };
+}
+
+/** Returns one of the two lists if the other is empty, since a graph keeps these lists for all of its edges. */
+function joined<Item>(first: readonly Item[], second: readonly Item[]): readonly Item[] {
+  if (second.length === 0) return first;
+  return first.length === 0 ? second : [...first, ...second];
 }

@@ -1,9 +1,12 @@
-/** What a draft assumes for Theorem 2. Every search for closure starts from this, and the prover's goal does too. */
+/**
+ * Theorem 2 holds only under assumptions of fairness, and two switches of a draft weaken them. This file applies those switches
+ * for the model checker's check of closure and for the prover.
+ */
 import type { Draft } from '../../../model/composite/draft.ts';
-import { FAIR } from '../../model-checker/liveness/closure.ts';
-import type { Fairness } from '../../model-checker/liveness/fair-cycles.ts';
+import type { Fairness } from '../../model-checker/liveness/fairness.ts';
+import { FAIR } from '../../model-checker/liveness/fairness.ts';
 
-/** `asked`: what is left after the user has dropped assumptions of their own. */
+/** `asked` has the assumptions that the user has not dropped on the command line. */
 export const fairnessOf = ({ switches }: Pick<Draft, 'switches'>, asked: Fairness = FAIR): Fairness => ({
   ...asked,
   A7: asked.A7 && switches.A7 === 'on',

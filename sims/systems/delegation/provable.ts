@@ -14,7 +14,7 @@ import { DelegationSystem } from './system.ts';
 const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
 
 const summarize: Summary = (moves, { local }) => {
-  const paths = statePaths(moves.reactions.child, moves.locals.value(local).child).map((path) => path.split('.'));
+  const paths = statePaths(moves.machines.child, moves.locals.get(local).child).map((path) => path.split('.'));
   const stateOf = (region: string): string => paths.find(([name]) => name === region)?.at(-1) ?? 'absent';
   return [`budget ${stateOf('budget')}, the obligation`, stateOf('obligation')];
 };

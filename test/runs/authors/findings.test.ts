@@ -8,7 +8,7 @@ import { findings } from '../../../runs/authors/findings.ts';
 import type { Fallen, Scene } from '../../../runs/authors/scenes.ts';
 import type { Job, JobResults, JobRunner, SceneJob } from '../../../runs/workers/jobs.ts';
 
-const way = { steps: [], trace: [], at: -1, length: 0 };
+const way = { steps: [], trace: [], lastIndex: -1, length: 0 };
 const fallen = (...ids: readonly string[]): Scene => ({
   states: 1,
   upTo: null,

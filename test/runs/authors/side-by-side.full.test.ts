@@ -24,7 +24,7 @@ function expectEndsWith(run: TellingSchedule, violation: string): void {
 }
 
 /** Taken from the search, and not from the timeline that is printed. A release and the loss of its reservation are one step. */
-function violatingWords({ way: { trace, at }, endless }: Fallen): string {
+function violatingWords({ way: { trace, lastIndex: at }, endless }: Fallen): string {
   const isRelease = trace[at]?.type === 'dropped' && trace[at - 1]?.type === 'released';
   return endless?.at(-1) ?? (isRelease ? 'RELEASES' : (traceWords(trace)[at] as string));
 }

@@ -20,11 +20,11 @@ export interface Followed {
  * it must then show them in order and count as that many.
  */
 export function follow(
-  rows: StateSpace,
+  space: StateSpace,
   schedule: readonly RegistryStep[],
   nameOf: (place: number) => string,
 ): Followed {
-  const start = Int32Array.from([rows.initialWhole, ...rows.initialTuples]);
+  const start = space.initial;
   /** By number of completed steps. */
   const reached = Array.from({ length: schedule.length + 1 }, () => new Map<string, Int32Array>());
   reached[0]?.set(start.join(), start);
@@ -32,10 +32,10 @@ export function follow(
   for (const [done, states] of reached.entries()) {
     if (states.size > 0) farthest = done;
     for (const state of states.values()) {
-      for (const step of successorsOf(rows, state)) {
-        const length = lengthOf(rows, step);
+      for (const step of successorsOf(space, state)) {
+        const length = lengthOf(space, step);
         const wanted = schedule.slice(done, done + length);
-        if (wanted.length < length || !showsAll(rows, step, wanted, nameOf)) continue;
+        if (wanted.length < length || !showsAll(space, step, wanted, nameOf)) continue;
         reached[done + length]?.set(step.next.join(), step.next);
       }
     }
@@ -44,22 +44,22 @@ export function follow(
   return { refusedAt: null, ends: [...(reached.at(-1)?.values() ?? [])] };
 }
 
-const lengthOf = ({ assembly }: StateSpace, { said }: Successor): number =>
-  assembly.observer?.length(
-    said.map(({ letter, child, composite }) => ({ letter, ofChild: child !== null, composite })),
+const lengthOf = ({ assembly }: StateSpace, { observations }: Successor): number =>
+  assembly.observer?.countRegistrySteps(
+    observations.map(({ id, child, composite }) => ({ id, isAboutChild: child !== null, composite })),
     false,
   ) ?? 0;
 
 function showsAll(
-  rows: StateSpace,
-  { said }: Successor,
+  space: StateSpace,
+  { observations }: Successor,
   wanted: readonly RegistryStep[],
   nameOf: (place: number) => string,
 ): boolean {
-  const { observer } = rows.assembly;
+  const { observer } = space.assembly;
   let next = 0;
-  for (const { letter, child, composite } of said) {
-    const seen = observer?.observation(letter, 0, child === null ? undefined : nameOf(child), composite);
+  for (const { id, child, composite } of observations) {
+    const seen = observer?.observation(id, 0, child === null ? undefined : nameOf(child), composite);
     const step = wanted[next];
     if (seen !== undefined && step !== undefined && isSuch(seen, step)) next++;
   }

@@ -5,7 +5,7 @@ import { CompositeJudge } from '../../../properties/judge.ts';
 import { judgementFor } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { childAt } from '../../../sims/composite/act.ts';
-import { pathToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
@@ -23,14 +23,14 @@ function searched(name: string, bounds: Partial<CompositeBounds>, children: numb
   if (!parsed.ok) throw new Error(`not a draft: ${name}`);
   const draft = parsed.value;
   const act = actOf(children);
-  const rows = new StateSpace(compositeAssembly(draft, act, { ...FAULT_FREE, ...bounds }, BY_STEP), {
+  const space = new StateSpace(compositeAssembly(draft, act, { ...FAULT_FREE, ...bounds }, BY_STEP), {
     deadMessages: true,
   });
   return {
-    rows,
+    space,
     draft,
     act,
-    explored: explore(rows, { ...PLAIN_SEARCH, symmetry: true, ...(until === undefined ? {} : { until }) }),
+    explored: explore(space, { ...PLAIN_SEARCH, symmetry: true, ...(until === undefined ? {} : { until }) }),
   };
 }
 
@@ -71,7 +71,7 @@ describe('two composites that share no register', () => {
 });
 
 describe('two composites under one id in a log that is keyed by the id alone (AMB-22)', () => {
-  const { rows, draft, act, explored } = searched('reference+cdl_key=id', { composites: 2 }, 2);
+  const { space, draft, act, explored } = searched('reference+cdl_key=id', { composites: 2 }, 2);
 
   test('EXTRA and BIND fall: the other list posts on a COMMIT that was not for it', () => {
     expect(ids(explored.violated)).toEqual(expect.arrayContaining(['BIND', 'EXTRA']));
@@ -80,7 +80,7 @@ describe('two composites under one id in a log that is keyed by the id alone (AM
   test.each(['EXTRA', 'BIND'])('the trace of %s names both, and is judged the same without tables', (id) => {
     const found = explored.violated.find((each) => each.id === id);
     if (found === undefined) throw new Error(`${id} holds`);
-    const { trace, at } = pathToViolation(rows, found, true, (place) => childAt(act, place));
+    const { trace, lastIndex: at } = pathToViolation(space, found, true, (place) => childAt(act, place));
     expect(new Set(trace.map(({ composite }) => composite))).toEqual(new Set(['C', 'C#2']));
     const cut = trace.slice(0, at + 1);
     const last = cut.at(-1)?.composite;

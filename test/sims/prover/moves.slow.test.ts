@@ -25,12 +25,12 @@ import { allowing, invariantOf, named } from './proofs.ts';
 /** How many views of concrete states the invariant lacks. Both sides number their states themselves, so names translate. */
 function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): number {
   const { moves, views } = invariantOf({ ...problem, claims: [] });
-  const ours = moves.reactions;
+  const ours = moves.machines;
   const rows = new StateSpace(
     { ...concrete, ...(ours.assembly.observer && { observer: ours.assembly.observer }) },
     { deadMessages },
   );
-  const theirs = rows.reactions;
+  const theirs = rows.machines;
   const pairs = new Set<number>();
   const visit = (state: Int32Array) => {
     for (let child = 1; child < state.length; child++)
@@ -40,15 +40,15 @@ function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): n
   expect(pairs.size).toBeGreaterThan(50);
   const state = (role: 'head' | 'leg' | 'child' | 'log' | 'operator', number: number) =>
     ours[role]?.keys.indexOf(theirs[role]?.keys[number] as string) ?? 0;
-  const access = (number: number) => ours.accesses.pending.number(theirs.accesses.pending.value(number));
+  const access = (number: number) => ours.pendingAccesses.idOf(theirs.pendingAccesses.get(number));
   const sent = (link: 'toChild' | 'toLeg', bits: number) =>
-    theirs[link].messagesOf(bits).reduce((all, each) => all | ours[link].bitOf(each), 0);
+    theirs[link].messagesOf(bits).reduce((all, each) => ours[link].with(all, each), 0);
   const kinds = theirs.kinds.map((kind) =>
     ours.kinds.findIndex((each) => JSON.stringify(each) === JSON.stringify(kind)),
   );
   const byKey = new Map(views.map((view) => [`${view.heads} ${view.shared} ${view.local}`, view]));
   return [...pairs].filter((pair) => {
-    const [whole, tuple] = [rows.wholeOf(Math.floor(pair / 2 ** 24)), rows.tupleOf(pair % 2 ** 24)];
+    const [whole, tuple] = [rows.globals.get(Math.floor(pair / 2 ** 24)), rows.locals.get(pair % 2 ** 24)];
     const { heads, shared, local } = moves.viewOf(
       {
         ...whole,
@@ -59,7 +59,7 @@ function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): n
         })),
         composites: whole.composites.map((part) => ({ ...part, log: state('log', part.log) })),
         operator: state('operator', whole.operator),
-        strays: whole.strays.map(access).sort((a, b) => a - b),
+        orphanedWrites: whole.orphanedWrites.map(access).sort((a, b) => a - b),
         logDown: false,
       },
       {

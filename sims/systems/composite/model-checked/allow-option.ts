@@ -1,9 +1,13 @@
-/** `finality verify --allow`: reads and writes the mishaps that may happen in an exploration. */
+/**
+ * This file parses and prints the value of `finality verify --allow`, which lists the faults that may happen in a search.
+ * An item is a fault's name, perhaps with a value: `child-crash=2` is a budget, and `replica` turns a switch on.
+ */
 import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { FAULTS, MODEL_CHECKED_FAULTS } from '../../../composite/faults.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
-type Row = (typeof MODEL_CHECKED_FAULTS)[number];
+/** One fault that the model checker knows, with its name in `--allow` and the member of the bounds that limits it. */
+type Fault = (typeof MODEL_CHECKED_FAULTS)[number];
 
 export const MOST_ALLOWED = 15;
 const NOTHING = 'none';
@@ -13,39 +17,39 @@ const REPLIES: Readonly<Record<string, CompositeBounds['lostReplies']>> = {
   all: 'all',
 };
 
-/** Stands in a list for what `finality verify` allows without `--allow`. */
+/** In a list, this word stands for the faults that `finality verify` allows by default. */
 const USUAL = 'usual';
-const USUALLY = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { usual } }) =>
+const USUAL_FAULTS = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { usual } }) =>
   usual === undefined ? [] : [`${name}=${usual}`],
 ).join();
 
-/** `stop=1,replica`: what is not named does not happen. */
+/** Parses a list such as `stop=1,replica`. The result has only the named faults, and all others do not happen. */
 export function allowedFrom(text: string): Parsed<Partial<CompositeBounds>> {
   const items = text === NOTHING ? [] : text.split(',').map((item) => item.trim());
-  const usual = items.includes(USUAL) ? allowedFrom(USUALLY) : parsed({});
+  const usual = items.includes(USUAL) ? allowedFrom(USUAL_FAULTS) : parsed({});
   if (!usual.ok) return usual;
   let bounds: Partial<CompositeBounds> = {};
   for (const item of items.filter((each) => each !== USUAL)) {
     const [name = '', value, ...more] = item.split('=');
-    const row = MODEL_CHECKED_FAULTS.find((each) => each.name === name);
-    if (row === undefined) return refused('', notExplored(name), `use ${namesOf()}, ${USUAL} or ${NOTHING}`);
-    if (row.bound.limits in bounds) return refused('', `${name} is named twice`, 'leave one of them out');
-    const bound = more.length > 0 ? undefined : boundFrom(row, value);
-    if (bound === undefined) return refused('', `${item} is not possible`, `use ${formOf(row)}`);
+    const fault = MODEL_CHECKED_FAULTS.find((each) => each.name === name);
+    if (fault === undefined) return refused('', notExplored(name), `use ${namesOf()}, ${USUAL} or ${NOTHING}`);
+    if (fault.bound.limits in bounds) return refused('', `${name} is named twice`, 'leave one of them out');
+    const bound = more.length > 0 ? undefined : boundFrom(fault, value);
+    if (bound === undefined) return refused('', `${item} is not possible`, `use ${formOf(fault)}`);
     bounds = { ...bounds, ...bound };
   }
   return parsed({ ...usual.value, ...bounds });
 }
 
 function notExplored(name: string): string {
-  const row = FAULTS.find((each) => each.name === name);
-  return row !== undefined && 'notExplored' in row
-    ? `"${name}" is only for finality sim: in an exploration, ${row.notExplored}`
+  const fault = FAULTS.find((each) => each.name === name);
+  return fault !== undefined && 'notExplored' in fault
+    ? `"${name}" is only for finality sim: in an exploration, ${fault.notExplored}`
     : `there is no "${name}"`;
 }
 
-/** Without a value: once, or all. */
-export function boundFrom({ bound }: Row, value: string | undefined): Partial<CompositeBounds> | undefined {
+/** Parses what follows the `=` of one fault. Without a value, a budget is 1, a switch is on, and all replies may be lost. */
+export function boundFrom({ bound }: Fault, value: string | undefined): Partial<CompositeBounds> | undefined {
   switch (bound.kind) {
     case 'number':
       return /^\d{1,2}$/.test(value ?? '1') && Number(value ?? 1) <= MOST_ALLOWED
@@ -62,7 +66,7 @@ export function boundFrom({ bound }: Row, value: string | undefined): Partial<Co
   }
 }
 
-/** The options of `finality verify` for these bounds. */
+/** Returns the options with which `finality verify` uses these bounds. */
 export function boundOptions(bounds: Partial<CompositeBounds>): string[] {
   const { composites = 1, logAccess = 'atomic' } = bounds;
   return [
@@ -72,7 +76,7 @@ export function boundOptions(bounds: Partial<CompositeBounds>): string[] {
   ];
 }
 
-/** The inverse of `allowedFrom`. */
+/** Prints bounds as a list that `allowedFrom` parses. */
 export function allowedText(bounds: Partial<CompositeBounds>): string {
   const items = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { limits } }) => {
     const value = bounds[limits];
@@ -82,13 +86,14 @@ export function allowedText(bounds: Partial<CompositeBounds>): string {
   return items.join() || NOTHING;
 }
 
-/** The faults that these bounds allow at least once. */
+/** Returns the names of the faults that these bounds allow at least once. */
 export const allowedNames = (bounds: CompositeBounds): readonly string[] =>
   MODEL_CHECKED_FAULTS.filter(({ bound: { limits } }) => bounds[limits] !== FAULT_FREE[limits]).map(({ name }) => name);
 
 const namesOf = (): string => MODEL_CHECKED_FAULTS.map(({ name }) => name).join(', ');
 
-export function formOf({ name, bound: { kind } }: Row): string {
+/** Returns the syntax of one fault's item, for an error message or a help text. */
+export function formOf({ name, bound: { kind } }: Fault): string {
   switch (kind) {
     case 'number':
       return `${name}=N, with N from 0 to ${MOST_ALLOWED}`;
@@ -103,12 +108,12 @@ export function formOf({ name, bound: { kind } }: Row): string {
   }
 }
 
-/** The table for a help text. */
+/** Returns the table of all faults for the help text. */
 export function allowanceLines(): readonly string[] {
   const width = Math.max(...MODEL_CHECKED_FAULTS.map(({ name }) => name.length));
   const rows = MODEL_CHECKED_FAULTS.map(({ name, about, bound: { kind, note } }) => {
     const form = { number: '=N', switch: '', replies: '=…' }[kind];
     return `  ${`${name}${form}`.padEnd(width + 2)}  ${about}${note === undefined ? '' : ` ${note}`}`;
   });
-  return [...rows, `  ${USUAL.padEnd(width + 2)}  ${USUALLY}`];
+  return [...rows, `  ${USUAL.padEnd(width + 2)}  ${USUAL_FAULTS}`];
 }

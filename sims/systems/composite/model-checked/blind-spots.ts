@@ -1,6 +1,7 @@
 /**
- * What a wrong rule needs before it can be noticed. If an exploration excludes it, the properties that would notice are
- * reported as not judged; otherwise a wrong draft could pass.
+ * Some wrong rules show only under a certain fault, or with two composites. A search without that would pass the wrong draft.
+ * This file knows these blind spots for the switches and the mutations. It names the properties that would catch the rule, and
+ * `verdicts.ts` then reports them as not judged.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
@@ -12,12 +13,12 @@ import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { EXPLORED_MUTANTS, type ExploredMutant } from './mutants.ts';
 import { isStepProperty } from './observer.ts';
 
-/** Per property: why it is not judged for this draft within these bounds. */
+/** Returns, for each property that cannot be trusted in this search, the reason for the report. */
 export function blindSpots(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
-  closure: boolean,
+  checksClosure: boolean,
 ): ReadonlyMap<PropertyId, string> {
   const found = new Map<PropertyId, string>();
   const { mutation, rules } = draft;
@@ -33,39 +34,43 @@ export function blindSpots(
     note(found, ['BIND'], `an unchecked compensation shows only with ${boundOptions({ attacks: 1 }).join(' ')}`);
   if (mutation === undefined) return found;
   const { id } = mutation;
-  const noticing = (EXPECTED_VERDICTS.find((each) => each.id === id)?.caughtBy.map(({ by }) => by) ?? [
+  // The registry says which properties catch each mutation.
+  const catching = (EXPECTED_VERDICTS.find((each) => each.id === id)?.caughtBy.map(({ by }) => by) ?? [
     mutation.caughtBy,
   ]) as readonly PropertyId[];
-  const row = EXPLORED_MUTANTS.find((each) => each.id === id);
-  const missing = row === undefined ? undefined : missingFor(row, draft, act, bounds);
-  if (missing !== undefined) note(found, noticing, `${id} shows only with ${missing}`);
-  const elsewhere = noticing.filter((each) => !isStepProperty(property(each)) && !(each === 'T2' && closure));
+  const mutant = EXPLORED_MUTANTS.find((each) => each.id === id);
+  const missing = mutant === undefined ? undefined : missingOptions(mutant, draft, act, bounds);
+  if (missing !== undefined) note(found, catching, `${id} shows only with ${missing}`);
+  const notSearched = catching.filter((each) => !isStepProperty(property(each)) && !(each === 'T2' && checksClosure));
   note(
     found,
-    elsewhere,
-    `${id} is noticed by it: finality sim judges it${elsewhere.includes('T2') ? ', and so does this command without --no-closure' : ''}`,
+    notSearched,
+    `${id} is noticed by it: finality sim judges it${notSearched.includes('T2') ? ', and so does this command without --no-closure' : ''}`,
   );
   return found;
 }
 
+/** A property keeps the first reason that it gets. */
 function note(found: Map<PropertyId, string>, ids: readonly PropertyId[], reason: string): void {
   for (const id of ids) if (!found.has(id)) found.set(id, reason);
 }
 
-/** The options that a mutant's row has and these bounds do not. */
-function missingFor(row: ExploredMutant, draft: Draft, act: Act, bounds: CompositeBounds): string | undefined {
-  if (row.under !== undefined && draft.rules.coordinator !== 'rogue') return `the draft's switch ${row.under.slice(1)}`;
-  /** All bounds of the row, because `--allow` takes the place of what is allowed without it. */
-  const isVisible = Object.entries(row.bounds).every(([key, wanted]) =>
+/** Returns what the user must add so that the search can find the mutation, or undefined if nothing is missing. */
+function missingOptions(mutant: ExploredMutant, draft: Draft, act: Act, bounds: CompositeBounds): string | undefined {
+  if (mutant.under !== undefined && draft.rules.coordinator !== 'rogue')
+    return `the draft's switch ${mutant.under.slice(1)}`;
+  const isVisible = Object.entries(mutant.bounds).every(([key, wanted]) =>
     isAllowed(key as keyof CompositeBounds, wanted, bounds),
   );
-  const options = isVisible ? [] : boundOptions(row.bounds);
+  // The hint lists all faults of the mutant and not only the missing ones, because `--allow` replaces the defaults.
+  const options = isVisible ? [] : boundOptions(mutant.bounds);
   const required = act.children.filter((child) => groupOf(child) !== 'optional').length;
-  if (required < (row.children ?? 2)) options.push(`--children ${row.children ?? 2}`);
-  if (act.children.length - required < (row.optional ?? 0)) options.push('a document with an optional child');
+  if (required < (mutant.children ?? 2)) options.push(`--children ${mutant.children ?? 2}`);
+  if (act.children.length - required < (mutant.optional ?? 0)) options.push('a document with an optional child');
   return options.length === 0 ? undefined : options.join(' ');
 }
 
+/** Whether the bounds allow a fault at all. A budget may be smaller than the mutant's, but both composites must be there. */
 function isAllowed(
   name: keyof CompositeBounds,
   wanted: CompositeBounds[keyof CompositeBounds],

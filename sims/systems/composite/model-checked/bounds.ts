@@ -1,25 +1,25 @@
-/** What may go wrong in an exploration of a composite, and how often. */
-
+/** The bounds of a search say which faults may happen to a composite, and how often. They keep the state space finite. */
 import { MODEL_CHECKED_FAULTS, type ModelCheckedRow } from '../../../composite/faults.ts';
 import type { Assembly } from '../../../model-checker/assembly.ts';
 
+/** The three kinds of limits on a fault. */
 interface Limits {
-  /** A budget for all parties together. */
+  /** The fault may happen so often on one path, at all parties together. */
   readonly number: number;
-  /** Whether it may happen, then any number of times. */
+  /** If this is true, the fault may happen any number of times. */
   readonly switch: boolean;
   /** Which answers of the log may be lost. */
   readonly replies: 'none' | 'of writes' | 'all';
 }
 
-/** A limit for each mishap that an exploration knows. */
-type MishapLimits = { readonly [Row in ModelCheckedRow as Row['bound']['limits']]: Limits[Row['bound']['kind']] };
+/** Has one member for each fault in the table `MODEL_CHECKED_FAULTS`, such as `childCrashes: number` or `replica: boolean`. */
+type FaultLimits = { readonly [Row in ModelCheckedRow as Row['bound']['limits']]: Limits[Row['bound']['kind']] };
 
-export interface CompositeBounds extends MishapLimits {
+export interface CompositeBounds extends FaultLimits {
   /** How many steps an access to the log takes; see `Assembly.logAccess`. */
   readonly logAccess: Assembly['logAccess'];
   /**
-   * 2: a second composite has the same children at the same sinks, and its own coordinator. A crash of a sink affects
+   * With 2, a second composite has the same children at the same sinks, and its own coordinator. A crash of a sink affects
    * only one composite; two crashes in a row affect both.
    */
   readonly composites: 1 | 2;
@@ -29,17 +29,17 @@ export interface CompositeBounds extends MishapLimits {
 
 const NEVER: Limits = { number: 0, switch: false, replies: 'none' };
 
-/** No faults; only the order of events varies. */
+/** Under these bounds nothing goes wrong, and only the order of events varies. */
 export const FAULT_FREE: CompositeBounds = {
   logAccess: 'atomic',
   composites: 1,
   ...(Object.fromEntries(
     MODEL_CHECKED_FAULTS.map(({ bound }) => [bound.limits, NEVER[bound.kind]]),
-  ) as unknown as MishapLimits),
+  ) as unknown as FaultLimits),
   refusedWithoutValue: false,
 };
 
-/** The bounds that are not zero, in words and in a fixed order. */
+/** Lists the bounds for a report, in a fixed order, and leaves out the faults that cannot happen. */
 export function namedBounds(bounds: CompositeBounds): readonly { readonly name: string; readonly value: string }[] {
   return Object.keys(FAULT_FREE).flatMap((key) => {
     const value = bounds[key as keyof CompositeBounds];

@@ -1,5 +1,8 @@
-/** A composite act as a scene: an end is good if nothing is violated that the draft claims, and nothing stays open. */
-
+/**
+ * This file says what a good end of a composite is, for the explorer and for the point of no return. The composite must be
+ * closed, and no property that the draft claims may be violated. The path there may not count on a fault, and some faults use
+ * no budget, so they are recognized here by the name of the step and by its observations.
+ */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { propertySet } from '../../../../properties/property-set.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
@@ -10,24 +13,25 @@ import { isRequired } from '../required.ts';
 import { compositeAssembly } from './assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 
-/** Time bounds need a clock. */
-const JUDGED = PROPERTIES.filter(({ id }) => id !== 'TB');
+/** TB, the property of time bounds, needs a clock. */
+const UNTIMED_PROPERTIES = PROPERTIES.filter(({ id }) => id !== 'TB');
 
-/** A sink's own refusal, or an answer that never comes: it may happen at any time, but it need not. */
-const LUCK = /\bact:(refused|at_once)\b|\bverification:EF-081\b|\bpresented:(?!bound\b)/;
+/** Matches the name of a delivery at which the sink refuses or posts at once, its store is down, or an attacker presents a handle. */
+const FAULTY_DELIVERY = /\bact:(refused|at_once)\b|\bverification:EF-081\b|\bpresented:(?!bound\b)/;
 
 export function compositeContext(draft: Draft, act: Act, bounds: CompositeBounds): ExplorationContext {
-  const rows = new StateSpace(compositeAssembly(draft, act, bounds, JUDGED), { deadMessages: true });
-  const { observer } = rows.assembly;
-  const required = propertySet(JUDGED.flatMap((each, index) => (isRequired(each, draft) ? [index] : [])));
-  const isUnheard = (letter: number) => {
-    const heard = observer?.observation(letter, 0, undefined, 0);
-    return heard?.type === 'log.answered' && (heard.outcome === 'unknown' || heard.outcome === 'refused_no_value');
+  const space = new StateSpace(compositeAssembly(draft, act, bounds, UNTIMED_PROPERTIES), { deadMessages: true });
+  const { observer } = space.assembly;
+  const required = propertySet(UNTIMED_PROPERTIES.flatMap((each, index) => (isRequired(each, draft) ? [index] : [])));
+  const isLostAnswer = (id: number) => {
+    const observation = observer?.observation(id, 0, undefined, 0);
+    return observation?.type === 'log.answered' && ['unknown', 'refused_no_value'].includes(observation.outcome);
   };
   return {
-    rows,
-    nameOf: (place) => childAt(act, place),
+    space,
+    nameOf: (child) => childAt(act, child),
     required,
-    isLuck: ({ name, said }) => LUCK.test(name) || said.some(({ letter }) => isUnheard(letter)),
+    isUnbudgetedFault: ({ name, observations }) =>
+      FAULTY_DELIVERY.test(name) || observations.some(({ id }) => isLostAnswer(id)),
   };
 }

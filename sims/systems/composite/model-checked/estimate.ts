@@ -1,8 +1,7 @@
 /**
- * Estimates how many states a search would have, from smaller composites that are explored first: without monitors up
- * to three children, with them at two. Rough, but enough to decide whether the search can succeed.
+ * A search that cannot fit into memory should not be started. This file estimates the number of states of a large composite
+ * from three searches of smaller ones. The estimate is rough, so a search is refused only if it exceeds the limit by far.
  */
-
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf, resized } from '../../../composite/act.ts';
@@ -13,11 +12,11 @@ import { type Reductions, StateSpace } from '../../../model-checker/successors/s
 import { compositeAssembly } from './assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 
-/** The estimate is made from this number of children on. */
-const LEAST = 5;
-/** Limit for each small exploration. One that exceeds it shows that the search is too large. */
-const MOST = 3_000_000;
-const BYTES_A_STATE = 40;
+/** A search of fewer children that can prepare is simply tried. */
+const MIN_CHILDREN = 5;
+/** Each small search stops at so many states. If it gets that far, the estimate is too large anyway. */
+const MAX_SAMPLE_STATES = 3_000_000;
+const BYTES_PER_STATE = 40;
 /** The estimate must exceed the limit by this factor before a search is refused. */
 const MARGIN = 8;
 
@@ -26,9 +25,7 @@ export interface Estimate {
   readonly bytes: number;
 }
 
-/**
- * The estimate for a search that does not fit into so many bytes. Undefined if it may fit, or if no estimate was made.
- */
+/** Returns an estimate only if the search is far too large for `mostBytes`. */
 export function* tooLarge(
   draft: Draft,
   act: Act,
@@ -37,27 +34,32 @@ export function* tooLarge(
   options: Reductions & { readonly symmetry: boolean; readonly mostBytes: number },
 ): Slices<Estimate | undefined> {
   const preparing = act.children.filter((child) => groupOf(child) === 'preparing').length;
-  if (preparing < LEAST) return undefined;
+  if (preparing < MIN_CHILDREN) return undefined;
   const sizes: number[] = [];
-  for (const [children, judged] of [
+  for (const [children, monitors] of [
     [2, []],
     [3, []],
     [2, properties],
   ] as const) {
-    const rows = new StateSpace(compositeAssembly(draft, resized(act, children), bounds, judged), options);
-    const explored = yield* exploring(rows, { ...PLAIN_SEARCH, symmetry: options.symmetry, mostStates: MOST });
+    const space = new StateSpace(compositeAssembly(draft, resized(act, children), bounds, monitors), options);
+    const explored = yield* exploring(space, {
+      ...PLAIN_SEARCH,
+      symmetry: options.symmetry,
+      mostStates: MAX_SAMPLE_STATES,
+    });
     if (explored.ended === 'interrupted') return undefined;
     sizes.push(explored.states);
   }
   const states = estimateOf(sizes as [number, number, number], preparing);
-  const bytes = states * BYTES_A_STATE;
+  const bytes = states * BYTES_PER_STATE;
   return bytes > options.mostBytes * MARGIN ? { states, bytes } : undefined;
 }
 
 /**
- * `sizes`: states with two and with three children without monitors, and with two children with monitors. Each further
- * child multiplies the number like the third one; the monitors' factor is the root of their factor for two.
+ * Extrapolates from three counts of states: two and three children without monitors, and two children with monitors. Each
+ * further child multiplies the count as the third one does. For each child, the monitors multiply it by the square root of
+ * their factor for two children.
  */
-export function estimateOf([two, three, judged]: readonly [number, number, number], children: number): number {
-  return Math.round(three * (three / two) ** (children - 3) * (judged / two) ** (children / 2));
+export function estimateOf([two, three, twoWithMonitors]: readonly [number, number, number], children: number): number {
+  return Math.round(three * (three / two) ** (children - 3) * (twoWithMonitors / two) ** (children / 2));
 }

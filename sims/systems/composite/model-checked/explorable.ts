@@ -1,4 +1,4 @@
-/** A composite act that people walk through by hand, and how its failure files say what could go wrong. */
+/** This file prepares a composite for `finality explore`, in which a user chooses each step by hand and can save a failing path. */
 import * as z from 'zod';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
@@ -11,6 +11,7 @@ import { allowedFrom, allowedText } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { compositeContext } from './context.ts';
 
+/** What a failure file of the explorer stores, so that a replay can build the same state space. */
 export const compositeSettingSchema = z.strictObject({
   act: actSchema,
   allow: z.string().max(1_024).describe('As `finality verify --allow` takes it.'),
@@ -28,10 +29,11 @@ export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBou
     },
     subject: act.compositeId,
     setting: { act, allow: allowedText(bounds), logAccess: bounds.logAccess },
-    scene: compositeContext(draft, act, bounds),
+    context: compositeContext(draft, act, bounds),
   };
 }
 
+/** Turns the setting of a failure file back into bounds. */
 export function compositeBounds({
   allow,
   logAccess,

@@ -1,4 +1,4 @@
-/** The combinations of some faults. A search of all faults together is often too large, and these are searched in its place. */
+/** A search with all faults together is often too large. This file lists the combinations of a few faults, to be searched instead. */
 import { allowedFrom, allowedText } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
@@ -7,7 +7,7 @@ function subsetsOf<Item>(items: readonly Item[], size: number): readonly (readon
   return items.flatMap((item, index) => subsetsOf(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]));
 }
 
-/** Each way to choose `size` of the faults that `bounds` allows. A chosen fault keeps its budget. */
+/** Returns one set of bounds for each choice of `size` faults among those that `bounds` allows. A chosen fault keeps its budget. */
 export function faultSets(bounds: CompositeBounds, size: number): readonly CompositeBounds[] {
   const faults = allowedText(bounds).split(',');
   return subsetsOf(faults, size).flatMap((chosen) => {

@@ -1,59 +1,59 @@
 /**
- * What must be allowed to go wrong so that a property can be exercised. If it is not allowed, the property is reported
- * as not exercised and not required, with the option that would change this.
+ * Some properties are about a fault, such as what a child does after a crash. If the bounds of a search exclude that fault,
+ * the property cannot be exercised, and must not make the search inconclusive. This table says which fault each one needs.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { CompositeBounds } from './bounds.ts';
 
-interface Occasion {
+interface Need {
+  /** The option of `finality verify` that would allow the fault. */
   readonly option: string;
-  readonly isThere: (bounds: CompositeBounds, act: Act, draft: Draft) => boolean;
+  readonly isMet: (bounds: CompositeBounds, act: Act, draft: Draft) => boolean;
 }
 
-const holds = ({ logOutages, unreachable, lostReplies }: CompositeBounds): boolean =>
+/** A child gets into the state HOLD only if it can fail to read the log. */
+const mayMissTheLog = ({ logOutages, unreachable, lostReplies }: CompositeBounds): boolean =>
   logOutages > 0 || unreachable || lostReplies === 'all';
 
 /** Without a log there is only the coordinator's own journal, which no other party can ask. */
 const hasLog = ({ rules }: Draft): boolean => rules.profile !== 'mitigation_nocdl';
 
-const OCCASIONS: Partial<Readonly<Record<PropertyId, Occasion>>> = {
+const NEEDS: Partial<Readonly<Record<PropertyId, Need>>> = {
   A2: {
     option: '--allow coordinator-crash',
-    isThere: ({ coordinatorCrashes }, _, draft) => hasLog(draft) || coordinatorCrashes > 0,
+    isMet: ({ coordinatorCrashes }, _, draft) => hasLog(draft) || coordinatorCrashes > 0,
   },
   A3: {
     option: '--allow second-coordinator',
-    isThere: ({ secondCoordinator }, _, draft) => hasLog(draft) || secondCoordinator,
+    isMet: ({ secondCoordinator }, _, draft) => hasLog(draft) || secondCoordinator,
   },
   LIN: {
     option: '--allow coordinator-crash',
-    isThere: ({ coordinatorCrashes }, _, draft) => hasLog(draft) || coordinatorCrashes > 0,
+    isMet: ({ coordinatorCrashes }, _, draft) => hasLog(draft) || coordinatorCrashes > 0,
   },
-  I4: { option: '--allow log-outage', isThere: holds },
-  HOLD: { option: '--allow log-outage', isThere: holds },
-  REDRIVE: { option: '--allow coordinator-crash', isThere: ({ coordinatorCrashes }) => coordinatorCrashes > 0 },
-  DURA: { option: '--allow child-crash', isThere: ({ childCrashes }) => childCrashes > 0 },
-  BIND: { option: '--allow attack', isThere: ({ attacks }) => attacks > 0 },
+  I4: { option: '--allow log-outage', isMet: mayMissTheLog },
+  HOLD: { option: '--allow log-outage', isMet: mayMissTheLog },
+  REDRIVE: { option: '--allow coordinator-crash', isMet: ({ coordinatorCrashes }) => coordinatorCrashes > 0 },
+  DURA: { option: '--allow child-crash', isMet: ({ childCrashes }) => childCrashes > 0 },
+  BIND: { option: '--allow attack', isMet: ({ attacks }) => attacks > 0 },
   CUR: {
     option: '--allow revocation',
-    isThere: ({ revocations }, act) => revocations > 0 || act.compositeHandle !== 'current',
+    isMet: ({ revocations }, act) => revocations > 0 || act.compositeHandle !== 'current',
   },
   CODES: {
     option: '--allow store-down or --allow attack',
-    isThere: ({ storeDown, attacks, revocations }, { children }) =>
+    isMet: ({ storeDown, attacks, revocations }, { children }) =>
       storeDown || attacks > 0 || revocations > 0 || children.some(({ verification }) => verification !== 'ok'),
   },
-  OPS: { option: '--allow operator', isThere: ({ operatorActs }) => operatorActs > 0 },
-  FENCE: { option: '--allow stop', isThere: ({ stops }) => stops > 0 },
-  COVER: { option: '--allow stop', isThere: ({ stops }) => stops > 0 },
+  OPS: { option: '--allow operator', isMet: ({ operatorActs }) => operatorActs > 0 },
+  FENCE: { option: '--allow stop', isMet: ({ stops }) => stops > 0 },
+  COVER: { option: '--allow stop', isMet: ({ stops }) => stops > 0 },
 };
 
-/** Why a property cannot be exercised within these bounds; null if it can. */
+/** Says why a property cannot be exercised within these bounds, or returns null if it can. */
 export function missingBound(id: PropertyId, bounds: CompositeBounds, act: Act, draft: Draft): string | null {
-  const occasion = OCCASIONS[id];
-  return occasion === undefined || occasion.isThere(bounds, act, draft)
-    ? null
-    : `comes up only with ${occasion.option}`;
+  const need = NEEDS[id];
+  return need === undefined || need.isMet(bounds, act, draft) ? null : `comes up only with ${need.option}`;
 }

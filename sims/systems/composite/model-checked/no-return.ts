@@ -1,27 +1,34 @@
-/** The point of no return of a simulated run, searched for in an exploration of the same act with the same mishaps. */
+/**
+ * The point of no return of a failing simulated run is its first step after which no good end can be reached. This file hands
+ * the run to the model checker, which looks for that step in the state space of the same act with the same faults.
+ */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
-import { noReturnIn } from '../../../model-checker/no-return/point-of-no-return.ts';
+import { noReturnOfTrace } from '../../../model-checker/no-return/point-of-no-return.ts';
 import type { NoReturn } from '../../../run/timeline/no-return.ts';
 import { compositeContext } from './context.ts';
 import { asExploration } from './simulated-run.ts';
 
-const MOST_CHILDREN = 4;
-const LIMITS = { mostFollowed: 40_000, mostSearched: 80_000 };
+const MAX_CHILDREN = 4;
+const STEP_BUDGETS = { forMatching: 40_000, forGoodEnds: 80_000 };
 
-/** `trace`: the observations of the composite that failed, up to the violation. */
+/** `trace` has the observations of the composite that has failed, up to the violation. */
 export function compositeNoReturn(draft: Draft, act: Act, scenario: Scenario, trace: readonly Observation[]): NoReturn {
   const { length } = act.children;
   if (trace.at(-1)?.type === 'bound.passed')
     return { unknown: 'a time bound was missed, and it is searched for in an exploration, which has no clock' };
-  if (length > MOST_CHILDREN)
-    return { unknown: `it is searched for with up to ${MOST_CHILDREN} children, and this schedule has ${length}` };
+  if (length > MAX_CHILDREN)
+    return { unknown: `it is searched for with up to ${MAX_CHILDREN} children, and this schedule has ${length}` };
   const explored = asExploration(draft, act, scenario, trace);
   const find = (replica: boolean) =>
-    noReturnIn(compositeContext(draft, explored.act, { ...explored.bounds, replica }), explored.trace, LIMITS);
+    noReturnOfTrace(
+      compositeContext(draft, explored.act, { ...explored.bounds, replica }),
+      explored.trace,
+      STEP_BUDGETS,
+    );
   const found = find(false);
-  /** No observation says which node of the log has answered. */
+  // No observation says whether a replica of the log has answered, so replicas are tried only if the run does not fit without.
   return 'unknown' in found && scenario.faults.replica > 0 ? find(true) : found;
 }

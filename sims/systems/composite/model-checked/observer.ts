@@ -1,7 +1,10 @@
-/** The monitors of a draft as the observer of an exploration. */
-
+/**
+ * This file wraps the monitors of a composite as the model checker's `Observer`. The compiled draft has numbered the
+ * observations and has joined the monitors into one, as it does for the simulator. So most members here only translate the
+ * model checker's question into a look-up there.
+ */
 import type { Draft } from '../../../../model/composite/draft.ts';
-import type { Observation } from '../../../../model/observation.ts';
+import type { Observation, ObservationBody } from '../../../../model/observation.ts';
 import { LOG_REPLIES, type LogAccess } from '../../../../model/outputs.ts';
 import { IntLists } from '../../../../properties/int-tables.ts';
 import type { Property } from '../../../../properties/property.ts';
@@ -9,23 +12,18 @@ import { PROPERTIES } from '../../../../properties/registry.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import { EngineLetters, SECOND } from '../../../composite/engine-letters.ts';
+import { EngineLetters, SECOND, SIDE } from '../../../composite/engine-letters.ts';
 import { CAS_ABORT, CAS_COMMIT, READ } from '../../../composite/log-accesses.ts';
-import type { Heard, Observer, Said } from '../../../model-checker/observer.ts';
+import type { MonitorResult, ObservationId, ObservationSource, Observer } from '../../../model-checker/observer.ts';
 
-/** TB needs a clock, and liveness depends on cycles, not on single steps. */
+/** Whether the main search can check a property. TB needs a clock, and liveness depends on cycles, not on single steps. */
 export function isStepProperty({ id, kind }: Property): boolean {
   return kind === 'safety' && id !== 'TB';
 }
 
 export const STEP_PROPERTIES = PROPERTIES.filter(isStepProperty);
 
-/** A received decision must have been sent before, so this adds the sending. */
-const sentBefore = (received: Observation & { readonly type: 'decision.received' }): Observation =>
-  ({ ...received, type: 'decision.sent', role: 'coordinator', party: 'coordinator', child: 'child' }) as Observation;
-/** An observation that does not count as a step. */
-const LATER = { seq: 0, composite: '', role: 'engine', party: 'engine', type: 'log.up' } as Observation;
-
+/** The role that a trace shows for each source of observations. */
 const ROLES = {
   head: 'coordinator',
   leg: 'coordinator',
@@ -34,19 +32,30 @@ const ROLES = {
   operator: 'operator',
   engine: 'engine',
 } as const;
-const accessOf = (access: LogAccess): number =>
-  access.operation === 'read' ? READ : access.value === 'ABORT' ? CAS_ABORT : CAS_COMMIT;
+
+/** The index of each party in the tables of the engine's observations. */
+const SIDES = {
+  head: SIDE.coordinator,
+  'second head': SIDE.secondCoordinator,
+  child: SIDE.child,
+  operator: SIDE.operator,
+} as const;
+
+function indexOfAccess(access: LogAccess): number {
+  if (access.operation === 'read') return READ;
+  return access.value === 'ABORT' ? CAS_ABORT : CAS_COMMIT;
+}
 
 export function compositeObserver(draft: Draft, act: Act, properties: readonly Property[]): Observer {
   const compiled = new CompiledDraft(draft, properties);
-  const letters = new EngineLetters(compiled);
+  const ofEngine = new EngineLetters(compiled);
   const { judge } = compiled;
-  const step = (whole: number, child: number, letter: number): Heard => {
-    judge.step(whole, child, letter, compiled.letters[letter] as (typeof compiled.letters)[number]);
+  const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
+    judge.step(globalMemory, localMemory, id, compiled.letters[id] as (typeof compiled.letters)[number]);
     const { exercised, violated, unjudged } = judge.effect.sets;
-    return { whole: judge.whole, child: judge.child, exercised, violated, unjudged };
+    return { globalMemory: judge.whole, localMemory: judge.child, exercised, violated, unjudged };
   };
-  const prologue = letters.issued(
+  const prologue = ofEngine.issued(
     act.children.map((child) => ({
       child: child.child,
       required: child.required,
@@ -54,71 +63,94 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     })),
     act.joinRule,
   );
+  const observation = observationDecoder(compiled, act);
+  return {
+    properties: properties.map(({ id }) => id),
+    initialMemory: step(0, 0, prologue).globalMemory,
+    prologue,
+    step,
+    ended: (globalMemory, { A7, up }) =>
+      step(globalMemory, 0, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
+    memories: judge,
+    statesOf: (monitor, globalMemory, localMemory) => judge.statesOf(monitor, globalMemory, localMemory),
+    emitted: observationEncoder(compiled),
+    forGroup: (id, group) => {
+      if (group === 'preparing') return id;
+      return group === 'optional' ? compiled.aboutOptional(id) : compiled.aboutUnprepared(id);
+    },
+    asForeignWrite: (id) => compiled.foreign(id),
+    delivered: (event) => [ofEngine.decisionReceived(event), ofEngine.prepareReceived(event)],
+    fired: (party, timer) => ofEngine.timerFired(SIDES[party], timer),
+    crashed: (party) => ofEngine.crashed[SIDES[party]] as ObservationId,
+    restarted: (party) => ofEngine.restarted[SIDES[party]] as ObservationId,
+    invoked: (party, access) => ofEngine.logInvoked(SIDES[party], indexOfAccess(access)),
+    answered: (party, access, reply) =>
+      ofEngine.logAnswered(SIDES[party], indexOfAccess(access), LOG_REPLIES.indexOf(reply)),
+    countRegistrySteps: registryStepCounter(observation),
+    observation,
+  };
+}
+
+/** A transition emits the same object every time, so each source caches its ids by that object. */
+function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
+  const caches = new Map<ObservationSource, WeakMap<ObservationBody, ObservationId>>(
+    (['head', 'leg', 'child', 'log', 'operator'] as const).map((source) => [source, new WeakMap()]),
+  );
+  return (source, head, body, isAboutChild) => {
+    const cache = caches.get(source);
+    let id = cache?.get(body);
+    if (id === undefined) {
+      id = compiled.letter(ROLES[source], body, isAboutChild);
+      cache?.set(body, id);
+    }
+    return head === 1 ? compiled.bySecond(id, SECOND) : id;
+  };
+}
+
+/** The model checker has no clock, so the position of an observation is also its time. */
+function observationDecoder(compiled: CompiledDraft, act: Act): Observer['observation'] {
   const handles = new Map(act.children.map(({ child, handle }) => [child, handle]));
-  /** An exploration has no clock, so the time of an observation is its position. */
-  const observation = (letter: number, seq: number, child: string | undefined, composite: number): Observation => {
-    const source = compiled.letters[letter];
-    if (source === undefined) throw new RangeError(`no letter ${letter}`);
-    const party = source.role === 'child' && child !== undefined ? child : (source.party ?? source.role);
-    const handle = child === undefined || source.role !== 'child' ? undefined : handles.get(child);
-    const about = { ...(child === undefined ? {} : { child }), ...(handle === undefined ? {} : { handle }) };
+  return (id, seq, child, composite) => {
+    const template = compiled.letters[id];
+    if (template === undefined) throw new RangeError(`no observation has the id ${id}`);
+    const { role, body } = template;
+    const isByChild = role === 'child' && child !== undefined;
+    const handle = isByChild ? handles.get(child) : undefined;
     return {
       seq,
       at: seq,
       composite: compositeName(act, composite),
-      role: source.role,
-      party,
-      ...about,
-      ...source.body,
+      role,
+      party: isByChild ? child : (template.party ?? role),
+      ...(child === undefined ? {} : { child }),
+      ...(handle === undefined ? {} : { handle }),
+      ...body,
     } as Observation;
   };
-  /** By object, because a table returns the same observation for a row every time. */
-  const letterMap = () => new WeakMap<object, number>();
-  const spoken = { head: letterMap(), leg: letterMap(), child: letterMap(), log: letterMap(), operator: letterMap() };
+}
+
+/** This observation is no registry step. It is appended where the real trace goes on, since a trace's last one counts differently. */
+const FILLER = { seq: 0, composite: '', role: 'engine', party: 'engine', type: 'log.up' } as Observation;
+
+const sendingOf = (received: Observation): Observation =>
+  ({ ...received, type: 'decision.sent', role: 'coordinator', party: 'coordinator', child: 'child' }) as Observation;
+
+/** `registrySteps` expects a full trace, so the observations of one step get as much of a trace around them as it needs. */
+function registryStepCounter(observation: Observer['observation']): Observer['countRegistrySteps'] {
   const keys = new IntLists();
-  const lengths: number[] = [];
-  const length = (said: readonly Said[], isEnd: boolean): number => {
-    for (const { letter, ofChild, composite } of said) keys.add(letter).add(composite * 2 + Number(ofChild));
-    const key = keys.add(Number(isEnd)).number();
-    const known = lengths[key];
+  const knownCounts: number[] = [];
+  return (observations, isEndOfTrace) => {
+    for (const { id, isAboutChild, composite } of observations) keys.add(id).add(composite * 2 + Number(isAboutChild));
+    const key = keys.add(Number(isEndOfTrace)).number();
+    const known = knownCounts[key];
     if (known !== undefined) return known;
-    const trace = said.map(({ letter, ofChild, composite }, seq) =>
-      observation(letter, seq, ofChild ? 'child' : undefined, composite),
+    const ofStep = observations.map(({ id, isAboutChild, composite }, seq) =>
+      observation(id, seq, isAboutChild ? 'child' : undefined, composite),
     );
-    const before = trace.flatMap((each) => (each.type === 'decision.received' ? [sentBefore(each)] : []));
-    const counted = registrySteps([...before, ...trace, ...(isEnd ? [] : [LATER])]).length;
-    lengths[key] = counted;
-    return counted;
-  };
-  return {
-    properties: properties.map(({ id }) => id),
-    initial: step(0, 0, prologue).whole,
-    prologue,
-    step,
-    memories: judge,
-    statesOf: (bit, whole, child) => judge.statesOf(bit, whole, child),
-    said: (speaker, head, body, ofChild) => {
-      const isOfTable = speaker !== 'engine';
-      const known = isOfTable ? spoken[speaker].get(body) : undefined;
-      const letter = known ?? compiled.letter(ROLES[speaker], body, ofChild);
-      if (isOfTable && known === undefined) spoken[speaker].set(body, letter);
-      return head === 1 ? compiled.bySecond(letter, SECOND) : letter;
-    },
-    about: (letter, group) =>
-      group === 'preparing'
-        ? letter
-        : group === 'optional'
-          ? compiled.aboutOptional(letter)
-          : compiled.aboutUnprepared(letter),
-    foreign: (letter) => compiled.foreign(letter),
-    delivered: (event) => [letters.decisionReceived(event), letters.prepareReceived(event)],
-    fired: (side, timer) => letters.timerFired(side, timer),
-    crashed: (side) => letters.crashed[side] as number,
-    restarted: (side) => letters.restarted[side] as number,
-    invoked: (side, access) => letters.logInvoked(side, accessOf(access)),
-    answered: (side, access, reply) => letters.logAnswered(side, accessOf(access), LOG_REPLIES.indexOf(reply)),
-    ended: (whole, { A7, up }) => step(whole, 0, letters.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
-    length,
-    observation,
+    // A decision that is received in this step was sent in an earlier one.
+    const earlier = ofStep.filter(({ type }) => type === 'decision.received').map(sendingOf);
+    const count = registrySteps([...earlier, ...ofStep, ...(isEndOfTrace ? [] : [FILLER])]).length;
+    knownCounts[key] = count;
+    return count;
   };
 }

@@ -1,3 +1,4 @@
+/** This file hands a composite to the model checker. It also builds the plain composite that is searched if the user gives none. */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Act, childAt } from '../../../composite/act.ts';
 import type { Searchable } from '../../../model-checker/assembly.ts';
@@ -7,7 +8,7 @@ import type { Setting } from './settings.ts';
 
 export const boundsOfSetting = ({ bounds }: Setting): CompositeBounds => ({ ...FAULT_FREE, ...bounds });
 
-/** An act of children without special properties. */
+/** Returns a composite whose children all prepare and have valid handles. */
 export function plainAct(required: number, optional = 0): Act {
   return {
     compositeId: 'C',
@@ -26,5 +27,5 @@ export function plainAct(required: number, optional = 0): Act {
 export const searchableComposite = (draft: Draft, act: Act, bounds: CompositeBounds): Searchable => ({
   setting: { act, bounds },
   assembly: (properties) => compositeAssembly(draft, act, bounds, properties),
-  nameOf: (place) => childAt(act, place),
+  nameOf: (child) => childAt(act, child),
 });

@@ -1,8 +1,7 @@
 /**
- * Seeded runs in addition to a search, for properties that need a clock or the end of a run, and for faults that the
- * bounds of the search exclude. Without them, a draft that is wrong only in such cases would pass.
+ * `finality verify` adds seeded runs of the simulator to its search. They check the properties that need a clock or the end of
+ * a run, and they inject faults that the search leaves out by default. Without them, a draft that is wrong only there would pass.
  */
-
 import type { Act } from '../../../composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
 import type { Faults, Scenario } from '../../../composite/scenario.ts';
@@ -11,19 +10,20 @@ import type { AnyScenario } from '../../../system.ts';
 import type { CompositeSystem } from '../system.ts';
 import type { CompositeBounds } from './bounds.ts';
 
+/** The properties that the runs have exercised and violated. */
 export type SeenInRuns = Sample<Act, AnyScenario>;
 
 /** The consequences of a broken promise are rare in random runs, so a third of the runs begins with one. */
 const AFTER_A_SPLIT = MAIN_SCENARIOS.filter(({ name }) => name === 'promises-broken');
 
-/** Yields the number of runs so far. */
+/** Makes the runs with a fixed seed, and yields their number so far. */
 export function inSeededRuns(
   system: CompositeSystem,
   act: Act,
   bounds: CompositeBounds,
   runs: number,
 ): Generator<number, Sample<Act, Scenario>, boolean | undefined> {
-  const within = (scenarios: readonly Scenario[]) => scenarios.map((each) => withoutRuledOut(each, bounds));
+  const within = (scenarios: readonly Scenario[]) => scenarios.map((each) => withoutExcludedFaults(each, bounds));
   const planOf = (scenarios: readonly Scenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
   return sampling(system, [
     { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
@@ -31,16 +31,14 @@ export function inSeededRuns(
   ]);
 }
 
-/**
- * Faults that a search allows by default, but that the user has excluded, are excluded from the additional runs too.
- */
-function withoutRuledOut(scenario: Scenario, bounds: CompositeBounds): Scenario {
+/** If the user has excluded a fault that a search allows by default, the runs exclude it too. */
+function withoutExcludedFaults(scenario: Scenario, bounds: CompositeBounds): Scenario {
   const isLogReached = bounds.logOutages === 0 && !bounds.unreachable;
-  const ruledOut: Partial<Faults> = {
+  const excluded: Partial<Faults> = {
     ...(bounds.coordinatorCrashes === 0 ? { coordinatorCrash: 0 } : {}),
     ...(bounds.childCrashes === 0 ? { childCrash: 0 } : {}),
     ...(isLogReached ? { logOutage: 0, logGone: 0 } : {}),
     ...(bounds.lostReplies === 'none' ? { replyLoss: 0 } : {}),
   };
-  return { ...scenario, faults: { ...scenario.faults, ...ruledOut } };
+  return { ...scenario, faults: { ...scenario.faults, ...excluded } };
 }

@@ -1,6 +1,6 @@
 /**
- * Kinds of faults, one per setting: together they exercise every property that single steps can violate. Each setting
- * is small, so all of them together cost less than one search in which everything may happen.
+ * A setting is one small search with one kind of fault. `finality compare` searches a draft in each of these settings. Together
+ * they exercise every property that a single step can violate, and they cost less than one search with all faults at once.
  */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { allowedNames, allowedText } from './allow-option.ts';
@@ -9,9 +9,9 @@ import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 export interface Setting {
   readonly name: string;
   readonly bounds: Partial<CompositeBounds>;
-  /** Number of required children, if the setting needs more than were requested. */
+  /** The number of required children, if the setting needs more than the user has asked for. */
   readonly children?: number;
-  /** Only for drafts that this can affect; absent: for all. */
+  /** Restricts the setting to the drafts that it can affect. */
   readonly when?: (draft: Draft) => boolean;
 }
 
@@ -19,11 +19,11 @@ export interface Setting {
 export const mixesComposites = ({ rules }: Draft): boolean =>
   rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending';
 
-const lost = { lostReplies: 'of writes' } as const;
+const LOST_REPLIES = { lostReplies: 'of writes' } as const;
 
 export const SETTINGS: readonly Setting[] = [
   { name: 'nothing goes wrong', bounds: {} },
-  { name: 'lost replies to writes, a crash of the coordinator', bounds: { ...lost, coordinatorCrashes: 1 } },
+  { name: 'lost replies to writes, a crash of the coordinator', bounds: { ...LOST_REPLIES, coordinatorCrashes: 1 } },
   { name: 'a crash of a child', bounds: { childCrashes: 1 } },
   { name: 'an outage of the log', bounds: { logOutages: 1 } },
   { name: 'sinks that refuse, and whose store is down', bounds: { refusals: true, storeDown: true } },
@@ -34,9 +34,9 @@ export const SETTINGS: readonly Setting[] = [
   { name: 'an operator', bounds: { operatorActs: 1 } },
   { name: 'an attack at a sink', bounds: { attacks: 1 } },
   { name: 'another node of the log', bounds: { replica: true } },
-  { name: 'a restart of the log', bounds: { ...lost, logRestarts: 1 } },
-  { name: 'a log that collects old decisions', bounds: { ...lost, logCollections: 1 } },
-  { name: 'a second coordinator', bounds: { ...lost, secondCoordinator: true } },
+  { name: 'a restart of the log', bounds: { ...LOST_REPLIES, logRestarts: 1 } },
+  { name: 'a log that collects old decisions', bounds: { ...LOST_REPLIES, logCollections: 1 } },
+  { name: 'a second coordinator', bounds: { ...LOST_REPLIES, secondCoordinator: true } },
   {
     name: 'another list under the same id',
     bounds: { composites: 2 },
@@ -45,14 +45,14 @@ export const SETTINGS: readonly Setting[] = [
   { name: 'two acts of a rogue', bounds: { rogueActs: 2 }, when: ({ rules }) => rules.coordinator === 'rogue' },
 ];
 
-/** The settings in which these drafts are compared: the user's own, or else each one that can affect them. */
+/** Returns the settings in which these drafts are compared. `allowed` is the user's `--allow`, which replaces the usual settings. */
 export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds | undefined): readonly Setting[] {
   if (allowed === undefined) return SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
-  /** A second composite, a third child and an access in three steps are no faults, so `--allow` does not rule them out. */
+  // A second composite, a third child and an access in three steps are no faults, so `--allow` does not rule them out.
   const hasOtherShape = ({ bounds, children }: Setting): boolean =>
     (bounds.composites ?? bounds.logAccess ?? children) !== undefined;
   const isAllowed = ({ bounds }: Setting): boolean =>
     allowedNames({ ...FAULT_FREE, ...bounds }).every((name) => allowedNames(allowed).includes(name));
-  const beside = settingsFor(drafts, undefined).filter(hasOtherShape).filter(isAllowed);
-  return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...beside];
+  const further = settingsFor(drafts, undefined).filter(hasOtherShape).filter(isAllowed);
+  return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...further];
 }

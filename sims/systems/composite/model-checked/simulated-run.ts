@@ -1,4 +1,7 @@
-/** A simulated run as an exploration can show it: without a clock, of one composite, and with no more mishaps than it had. */
+/**
+ * This file translates a simulated run of one composite for the model checker, which then looks for the same path in its own
+ * state space. It returns the act, the smallest bounds that allow the run's faults, and the observations that must be matched.
+ */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Role } from '../../../../model/names.ts';
 import type { Observation } from '../../../../model/observation.ts';
@@ -7,9 +10,10 @@ import { SECOND } from '../../../composite/engine-letters.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
+/** A trace does not show how many of a coordinator's acts were rogue, so it gets this budget. */
 const ROGUE_ACTS = 4;
 
-/** What only the clock and the engine of a simulated run say. An exploration has other steps for it, or none. */
+/** Only the simulator makes these observations in this form, so they are removed from the trace. */
 const NOT_EXPLORED: ReadonlySet<Observation['type']> = new Set([
   'composite.issued',
   'bound.passed',
@@ -18,10 +22,12 @@ const NOT_EXPLORED: ReadonlySet<Observation['type']> = new Set([
   'log.up',
   'run.ended',
 ]);
+/** These observations show that a sink has refused something, or that somebody has attacked it. */
 const REFUSALS: ReadonlySet<Observation['type']> = new Set(['rejected', 'prepare.failed', 'compensation.answered']);
 const ATTACKS: ReadonlySet<Observation['type']> = new Set(['effect.changed', 'undo.refused', 'compensation.posted']);
 
-const UNHEARD: ReadonlySet<string> = new Set(['unknown', 'refused_no_value']);
+/** With these outcomes, the caller has not learnt what the log holds. */
+const LOST_ANSWERS: ReadonlySet<string> = new Set(['unknown', 'refused_no_value']);
 
 interface SimulatedRun {
   readonly act: Act;
@@ -34,7 +40,7 @@ export function asExploration(draft: Draft, act: Act, scenario: Scenario, trace:
   return { act: asIssued(act, trace), bounds: boundsOf(draft, explored, scenario), trace: explored };
 }
 
-/** A scenario can make the last child optional. */
+/** Returns the act as the run has issued it, since a scenario can make the last child optional. */
 function asIssued(act: Act, trace: readonly Observation[]): Act {
   const issued = trace.find((each) => each.type === 'composite.issued');
   if (issued === undefined) return act;
@@ -45,12 +51,12 @@ function asIssued(act: Act, trace: readonly Observation[]): Act {
   return { ...act, joinRule: issued.joinRule, children };
 }
 
-/** Budgets for what happened. More would only add states. */
+/** Allows each fault as often as the trace shows it. Larger budgets would only add states. */
 function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Scenario): CompositeBounds {
   const count = (is: (each: Observation) => boolean) => trace.filter(is).length;
   const happened = (type: Observation['type']) => count((each) => each.type === type);
   const crashes = (role: Role) => count((each) => each.type === 'crashed' && each.role === role);
-  const isUnheard = trace.some((each) => each.type === 'log.answered' && UNHEARD.has(each.outcome));
+  const hasLostAnswer = trace.some((each) => each.type === 'log.answered' && LOST_ANSWERS.has(each.outcome));
   const isRefused = trace.some(({ type }) => REFUSALS.has(type));
   const promised = new Set(trace.filter(({ type }) => type === 'prepared').map(({ party }) => party));
   return {
@@ -58,9 +64,9 @@ function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Sc
     logAccess: logAccess === 'split' ? 'split' : 'late',
     coordinatorCrashes: crashes('coordinator'),
     childCrashes: crashes('child'),
-    unreachable: isUnheard,
-    lostReplies: isUnheard ? 'all' : 'none',
-    refusedWithoutValue: isUnheard,
+    unreachable: hasLostAnswer,
+    lostReplies: hasLostAnswer ? 'all' : 'none',
+    refusedWithoutValue: hasLostAnswer,
     refusals: isRefused,
     storeDown: isRefused,
     atOnce: trace.some(({ type, party }) => type === 'posted' && !promised.has(party)),

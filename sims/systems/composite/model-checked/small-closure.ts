@@ -1,8 +1,8 @@
 /**
- * Theorem 2 in a few small explorations, each with one kind of fault. They are cheap enough to be done with every
- * search. Theorem 2 is claimed for one composite whose children are not stopped, so nothing else is needed here.
+ * Checking Theorem 2 (closure) needs the full graph of states, which is too large within the usual bounds. So `finality verify`
+ * checks it in a few small settings, each with few children and few faults. The theorem is claimed only for one composite whose
+ * children are not stopped, so the settings have neither a second composite nor a legal stop.
  */
-
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
@@ -13,77 +13,91 @@ import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { faultSets } from './fault-sets.ts';
 import { searchableComposite } from './searchable.ts';
 
+/** These faults need no budget, and all three settings allow them. */
 const COMMON = { lostReplies: 'of writes', refusals: true } as const;
 
-/** `children`: number of children that can prepare. */
-const SCENES: readonly { readonly children: number; readonly bounds: Partial<CompositeBounds> }[] = [
+/** `children` is the number of children that can prepare. Only a single child is small enough for all faults at once. */
+const BASE_SETTINGS: readonly { readonly children: number; readonly bounds: Partial<CompositeBounds> }[] = [
   { children: 2, bounds: { ...COMMON, coordinatorCrashes: 1 } },
   { children: 2, bounds: { ...COMMON, childCrashes: 1 } },
   { children: 1, bounds: { ...COMMON, coordinatorCrashes: 1, childCrashes: 1, logOutages: 1, losses: 1 } },
 ];
 
-/** A party that cannot reach the log while others can. That ends, unless the draft assumes A6 only of the log as a whole. */
+/** In this setting a party may fail to reach the log while others can. It matters only if A6 lets that go on for ever. */
 export const CUT_OFF = { children: 1, bounds: { unreachable: true } } as const;
 
 const MOST_STATES = 60_000;
 
-/** In words, for a report. */
-const scenesText = (children: number): string =>
+/** Describes the settings for a report. */
+const settingsText = (children: number): string =>
   `in small composites of at most ${children} children that can prepare, with a crash, an outage, a lost message and refusals`;
 
-export const SMALL_SETTINGS_TEXT = scenesText(2);
+export const SMALL_SETTINGS_TEXT = settingsText(2);
 export const smallSettingsText = (draft: Draft, act: Act): string =>
-  scenesText(Math.max(2, Math.min(countSpecialChildren(draft) + 1, act.children.length)));
+  settingsText(Math.max(2, Math.min(countSpecialChildren(draft) + 1, act.children.length)));
 
-/** The first children that can prepare, and one child of each other kind. */
+/** Shrinks an act to so many children that can prepare, and to one child of each other group. */
 export function smaller(act: Act, preparing: number): Act {
-  const kept = { preparing, unprepared: 1, optional: 1 };
-  const left = { ...kept };
+  const left = { preparing, unprepared: 1, optional: 1 };
   const isKept = act.children.map((child) => left[groupOf(child)]-- > 0);
   return withChildren(act, (index) => isKept[index] === true);
 }
 
-/** How many of the first and the last child have a machine of their own. */
+/** A draft may give the first and the last child a machine of their own. Returns how many of the two have one. */
 export function countSpecialChildren({ written, open }: Draft): number {
   const ownMachines = { ...open?.charts, ...written?.starts };
   return [ownMachines.firstChild, ownMachines.lastChild].filter((machine) => machine !== undefined).length;
 }
 
-/** The fewest children among which each machine of a child runs. */
+/** Returns how many children it takes to run every machine that these drafts have for a child. */
 export const countKindsOfChildren = (drafts: readonly Draft[]): number =>
   Math.max(...drafts.map(countSpecialChildren)) + 1;
 
-/** A lone child runs only one of several machines, so one child of each machine also meets the faults that are otherwise left to a lone child. */
-function scenesOf(draft: Draft): typeof SCENES {
+/**
+ * Returns the settings for a draft. Outages and losses are usually tried on a single child. If children have different
+ * machines, a single child runs only one of them, so each of those faults also gets a setting with one child per machine.
+ */
+function settingsOf(draft: Draft): typeof BASE_SETTINGS {
   const cutOff = fairnessOf(draft).owesNoAnswer === true ? [CUT_OFF] : [];
   const special = countSpecialChildren(draft);
-  const loneFaults = special === 0 ? [] : [{ logOutages: 1 }, { losses: 1 }, ...cutOff.map(({ bounds }) => bounds)];
-  const scenes = [...SCENES, ...cutOff, ...loneFaults.map((bounds) => ({ children: special + 1, bounds }))];
-  return scenes.filter(({ children }) => children >= special);
+  const faultsOfSingleChild =
+    special === 0 ? [] : [{ logOutages: 1 }, { losses: 1 }, ...cutOff.map(({ bounds }) => bounds)];
+  const settings = [
+    ...BASE_SETTINGS,
+    ...cutOff,
+    ...faultsOfSingleChild.map((bounds) => ({ children: special + 1, bounds })),
+  ];
+  return settings.filter(({ children }) => children >= special);
 }
 
-/** What a proof must cover in order to replace the scenes. */
+/** Returns the faults of all settings together. A proof must cover them in order to replace these searches. */
 export const faultsOfSmallSettings = (draft: Draft): CompositeBounds =>
-  Object.assign({ ...FAULT_FREE }, ...scenesOf(draft).map(({ bounds }) => bounds));
+  Object.assign({ ...FAULT_FREE }, ...settingsOf(draft).map(({ bounds }) => bounds));
 
-/** Ends with the first scene that does not close. */
+/** Checks Theorem 2 in each setting, up to the first that violates it. */
 export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
-  const scenes = scenesOf(draft).map(({ children, bounds }) =>
+  const settings = settingsOf(draft).map(({ children, bounds }) =>
     searchableComposite(draft, smaller(act, children), { ...FAULT_FREE, ...bounds }),
   );
-  return checkingClosure(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
+  return checkingClosure(settings, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
 }
 
 /**
- * In place of a proof that has failed. That proof combines a lost message with every other fault, and the scenes do so only for a lone
- * child. A further search that is too large leaves the verdict of the scenes as it is.
+ * This is the check after a proof of Theorem 2 has failed. The proof would have combined a lost message with every other
+ * fault, and the settings do so only for a single child. So each such pair of faults is also searched with two children. If
+ * one of those searches is too large, the verdict of the settings stands.
  */
 export function* checkingClosureWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
   const small = yield* checkingSmallSettings(draft, act, mostStates);
   const twoChildren = smaller(act, 2);
   if (small.verdict !== 'held' || twoChildren.children.length < 2) return small;
   const withLoss = faultSets(faultsOfSmallSettings(draft), 2).filter(({ losses }) => losses > 0);
-  const scenes = withLoss.map((bounds) => searchableComposite(draft, twoChildren, bounds));
-  const further = yield* checkingClosure(scenes, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
+  const settings = withLoss.map((bounds) => searchableComposite(draft, twoChildren, bounds));
+  const further = yield* checkingClosure(
+    settings,
+    property('T2'),
+    Math.min(mostStates, MOST_STATES),
+    fairnessOf(draft),
+  );
   return further.verdict === 'violated' ? further : small;
 }

@@ -1,97 +1,104 @@
 /**
- * The verdict of a verification on each property: from the search if possible, otherwise from the closure or from the
- * additional seeded runs.
+ * This file decides what `finality verify` reports for each property of a composite. A report has a verdict, says whether the
+ * property is `required` for a pass, and has an `excuse`, which is a remark on why the property is not required or on how it
+ * was checked. The searches decide first. Seeded runs then fill their gaps, and a blind spot finally withdraws a pass.
  */
-
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Property } from '../../../../properties/property.ts';
-import { property } from '../../../../properties/registry.ts';
+import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { ExploredProperty } from '../../../../properties/results/result.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Closure, ClosureScope } from '../../../model-checker/liveness/closure.ts';
-import type { Fairness } from '../../../model-checker/liveness/fair-cycles.ts';
-import type { SearchResult } from '../../../model-checker/search/options.ts';
-import { NO_CLOSURE, verdictOf, whyOpen } from '../../../model-checker/verification.ts';
+import type { Fairness } from '../../../model-checker/liveness/fairness.ts';
+import type { SearchResult } from '../../../model-checker/search/result.ts';
+import { NO_CLOSURE, verdictOf, whyClosureIsNotJudged } from '../../../model-checker/verification-result.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../required.ts';
+import { blindSpots } from './blind-spots.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { missingBound } from './needed-faults.ts';
 import { isStepProperty } from './observer.ts';
 import type { SeenInRuns } from './seeded-runs.ts';
 
-const NOT_JUDGED_BY_STEP: Readonly<Record<'TB' | 'liveness', string>> = {
-  TB: 'needs a clock: finality sim judges it',
-  liveness: 'is about the end of a run: finality sim judges it',
-};
-
-/**
- * Properties that the search cannot judge, or that its bounds exclude, as judged by the additional runs. These do not
- * cover every schedule, so the remark gives their number.
- */
-export function judgedBeside(
-  each: ExploredProperty,
-  draft: Draft,
-  { runs, exercised, violated }: SeenInRuns,
-  { scope, isComplete }: { readonly scope: ClosureScope; readonly isComplete: boolean },
-): ExploredProperty {
-  const { property: id, verdict, required } = each;
-  if (runs === 0 || verdict === 'violated' || (id === 'T2' && scope.kind === 'left out')) return each;
-  if (violated.has(id))
-    return { property: id, required: true, excuse: `falls in ${runs} seeded runs`, verdict: 'violated' };
-  /** If the search had to stop, the additional verdicts do not count as `held` either. */
-  const isUnseen = verdict === 'not exercised' || (verdict === 'not judged' && !required);
-  const isOpen = isComplete && isUnseen && isRequired(property(id), draft) && exercised.includes(id);
-  return isOpen ? { property: id, required: true, excuse: `in ${runs} seeded runs`, verdict: 'held' } : each;
+/** What was verified, and what each kind of check has found. */
+export interface Evidence {
+  readonly draft: Draft;
+  readonly act: Act;
+  readonly bounds: CompositeBounds;
+  readonly search: SearchResult;
+  /** The check of Theorem 2 (T2), if it was made, and where the user has asked for it. */
+  readonly closure: Closure | undefined;
+  readonly closureScope: ClosureScope;
+  readonly seededRuns: SeenInRuns;
 }
 
-export function judged(
-  each: Property,
-  draft: Draft,
-  act: Act,
-  bounds: CompositeBounds,
-  explored: SearchResult,
-  closure: Closure | undefined,
-  scope: ClosureScope,
-): ExploredProperty {
-  const { id } = each;
-  if (isLeftOut(each, draft))
-    return { property: id, required: false, excuse: whyNotClaimed(each, draft), verdict: 'not judged' };
+export function propertyReports(evidence: Evidence): readonly ExploredProperty[] {
+  const { draft, act, bounds, closureScope } = evidence;
+  const blind = blindSpots(draft, act, bounds, closureScope.kind !== 'left out');
+  return PROPERTIES.map((property) => {
+    const report = withSeededRuns(reportOfSearches(property, evidence), property, evidence);
+    const blindSpot = blind.get(property.id);
+    if (blindSpot === undefined || report.verdict === 'violated') return report;
+    return { ...report, required: true, excuse: blindSpot, verdict: 'not judged' };
+  });
+}
+
+function reportOfSearches(property: Property, evidence: Evidence): ExploredProperty {
+  const { draft, search, closure, closureScope } = evidence;
+  const { id } = property;
+  const notClaimed = isRequired(property, draft) ? null : whyNotClaimed(property, draft);
+  if (isLeftOut(property, draft)) return { property: id, required: false, excuse: notClaimed, verdict: 'not judged' };
+
   if (id === 'T2' && closure !== undefined) {
-    const missing = scope.kind === 'within the bounds' ? dropped(bounds, scope.fairness) : null;
-    const excuse = isRequired(each, draft) ? missing : whyNotClaimed(each, draft);
-    /** If the search had to stop, the additional verdicts do not count as `held` either. */
-    const verdict = closure.verdict === 'held' && explored.ended !== 'complete' ? 'not judged' : closure.verdict;
-    return { property: id, required: excuse === null, excuse: excuse ?? whyOpen(closure), verdict };
+    const isWithinBounds = closureScope.kind === 'within the bounds';
+    const excuse = notClaimed ?? (isWithinBounds ? droppedAssumptions(evidence.bounds, closureScope.fairness) : null);
+    // Nothing counts as held if the main search had to stop early.
+    const verdict = closure.verdict === 'held' && search.ended !== 'complete' ? 'not judged' : closure.verdict;
+    return { property: id, required: excuse === null, excuse: excuse ?? whyClosureIsNotJudged(closure), verdict };
   }
-  if (!isStepProperty(each)) {
-    const leftOut = id === 'T2' && scope.kind === 'left out' ? NO_CLOSURE : undefined;
-    const excuse = !isRequired(each, draft)
-      ? whyNotClaimed(each, draft)
-      : (leftOut ?? NOT_JUDGED_BY_STEP[id === 'TB' ? 'TB' : 'liveness']);
+
+  if (!isStepProperty(property)) {
+    const excuse = notClaimed ?? whyNotSearched(property, closureScope);
     return { property: id, required: false, excuse, verdict: 'not judged' };
   }
-  const stepwise = verdictOf(id, explored);
-  const excuse = excuseOf(each, draft, act, bounds, stepwise === 'violated');
-  const verdict = stepwise !== 'violated' && explored.unjudged.includes(id) ? 'not judged' : stepwise;
-  return { property: id, required: excuse === null, excuse, verdict };
+
+  const verdict = verdictOf(id, search);
+  if (verdict === 'violated') return { property: id, required: notClaimed === null, excuse: notClaimed, verdict };
+  const excuse = notClaimed ?? whyNotExercisable(property, evidence);
+  return {
+    property: id,
+    required: excuse === null,
+    excuse,
+    verdict: search.unjudged.includes(id) ? 'not judged' : verdict,
+  };
 }
 
-/** A property that could not have noticed the draft's error does not count as `held`. */
-export function withoutOccasion(each: ExploredProperty, unseenBy: ReadonlyMap<string, string>): ExploredProperty {
-  const excuse = unseenBy.get(each.property);
-  if (excuse === undefined || each.verdict === 'violated') return each;
-  return { ...each, required: true, excuse, verdict: 'not judged' };
+/** Seeded runs can violate any property, and can pass one that the search says nothing about. The remark gives their number. */
+function withSeededRuns(report: ExploredProperty, property: Property, evidence: Evidence): ExploredProperty {
+  const { id } = property;
+  const { runs, exercised, violated } = evidence.seededRuns;
+  const isTurnedOff = id === 'T2' && evidence.closureScope.kind === 'left out';
+  if (runs === 0 || report.verdict === 'violated' || isTurnedOff) return report;
+  if (violated.has(id))
+    return { property: id, required: true, excuse: `falls in ${runs} seeded runs`, verdict: 'violated' };
+  const isLeftToRuns = report.verdict === 'not exercised' || (report.verdict === 'not judged' && !report.required);
+  const holdsInRuns = isRequired(property, evidence.draft) && exercised.includes(id);
+  if (!isLeftToRuns || !holdsInRuns || evidence.search.ended !== 'complete') return report;
+  return { property: id, required: true, excuse: `in ${runs} seeded runs`, verdict: 'held' };
 }
 
-/** Theorem 2 is claimed only if all of its assumptions hold. */
-function dropped({ stops }: CompositeBounds, fairness: Fairness): string | null {
-  const missing = [...(stops > 0 ? ['A4'] : []), ...(['A5', 'A6', 'A7'] as const).filter((each) => !fairness[each])];
-  return missing.length === 0 ? null : `not claimed without ${missing.join(', ')}`;
+/** Theorem 2 is claimed only under all of its assumptions. A4 says that no child is stopped. */
+function droppedAssumptions({ stops }: CompositeBounds, fairness: Fairness): string | null {
+  const dropped = [...(stops > 0 ? ['A4'] : []), ...(['A5', 'A6', 'A7'] as const).filter((name) => !fairness[name])];
+  return dropped.length === 0 ? null : `not claimed without ${dropped.join(', ')}`;
 }
 
-/** Why a property is not required. Not for violated properties, because they were exercised. */
-function excuseOf(each: Property, draft: Draft, act: Act, bounds: CompositeBounds, isViolated: boolean): string | null {
-  if (!isRequired(each, draft)) return whyNotClaimed(each, draft);
-  if (isViolated) return null;
-  if (!canComeUp(each, act)) return 'cannot come up in so small a composite';
-  return missingBound(each.id, bounds, act, draft);
+function whyNotSearched({ id }: Property, closureScope: ClosureScope): string {
+  if (id === 'T2' && closureScope.kind === 'left out') return NO_CLOSURE;
+  return id === 'TB' ? 'needs a clock: finality sim judges it' : 'is about the end of a run: finality sim judges it';
+}
+
+/** Returns null if the property's situation can come up in this act within these bounds. */
+function whyNotExercisable(property: Property, { draft, act, bounds }: Evidence): string | null {
+  if (!canComeUp(property, act)) return 'cannot come up in so small a composite';
+  return missingBound(property.id, bounds, act, draft);
 }

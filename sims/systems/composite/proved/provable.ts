@@ -22,10 +22,11 @@ import type { Provable } from '../../../prover/proving.ts';
 import { statePaths } from '../../../prover/view-words.ts';
 import { fairnessOf } from '../fairness.ts';
 import { allowedNames } from '../model-checked/allow-option.ts';
-import { compositeAssembly, hasSweeper } from '../model-checked/assembly.ts';
+import { compositeAssembly } from '../model-checked/assembly.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 import { plainAct } from '../model-checked/searchable.ts';
 import { mixesComposites } from '../model-checked/settings.ts';
+import { hasSweeper } from '../model-checked/spontaneous-events.ts';
 import { isRequired, whyNotClaimed } from '../required.ts';
 import { CompositeSystem } from '../system.ts';
 import { conditionsOf } from './conditions.ts';
@@ -94,7 +95,7 @@ const CHILDREN = {
 const summarize: Summary = (moves, view) => {
   const [whole, , group] = moves.remembered(view);
   const { log, byHand } = whole as GhostWhole;
-  const states = statePaths(moves.reactions.child, moves.locals.value(view.local).child).map((path) =>
+  const states = statePaths(moves.machines.child, moves.locals.get(view.local).child).map((path) =>
     path.replace(/\..*/, ''),
   );
   return [`${byHand ? 'after an act by hand' : `log ${log}`}, ${CHILDREN[group]}`, states.join(' and ')];

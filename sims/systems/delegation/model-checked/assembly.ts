@@ -1,8 +1,8 @@
 /**
- * A delegated task as an assembly of the explorer: the delegator's record is the child, which has timers and restarts; the
- * organization's side is its leg; what they tell each other is the set of messages between the two. There is no head and no log.
+ * This file describes a delegated task to the model checker, which knows only a coordinator with children. The delegator takes
+ * the role of the single child, because it has timers and restarts. The organization takes the role of that child's leg. So the
+ * messages between the two use the usual network, and the head and the log stay empty.
  */
-
 import type { DelegatorEvent } from '../../../../model/delegation/delegator-events.ts';
 import type { DelegationDraft } from '../../../../model/delegation/draft.ts';
 import { delegationMachineOf, needsOfTask } from '../../../../model/delegation/machines.ts';
@@ -35,85 +35,87 @@ export function delegationAssembly(
     timers: compiled.timers.map(({ name }) => name),
     addedMessages: ownMachinesOf(draft, needsOfTask(delegation)).messages,
     facts: [],
-    folds: [],
+    triggers: [],
     budgets: delegationBudgets(bounds),
     ...(bounds.losses > 0 ? { loss: 'losses' } : {}),
-    spontaneous: [...atDelegator(bounds), ...atOrganization(bounds)],
-    toldTo: () => [],
-    kindOf: (message) => JSON.stringify(message),
-    heardByChild: (message) => [message],
-    heardByLeg: (message) => heardByOrganization(message, bounds),
-    called: { child: 'delegator', leg: 'organization' },
+    spontaneous: [...delegatorEvents(bounds), ...organizationEvents(bounds)],
+    recipientsOf: () => [],
+    messageKey: (message) => JSON.stringify(message),
+    eventsAtChild: (message) => [message],
+    eventsAtLeg: (message) => eventsAtOrganization(message, bounds),
+    partyNames: { child: 'delegator', leg: 'organization' },
     observer: monitorObserver(compiled, {
       prologue: compiled.delegated(),
       end: compiled.letter('engine', { type: 'task.ended', quiet: true }),
-      roleOf: (speaker) => (speaker === 'child' ? 'delegator' : speaker === 'leg' ? 'organization' : 'engine'),
-      fired: (_side, timer) => compiled.timers[timer]?.fired as number,
+      roleOf: (source) => (source === 'child' ? 'delegator' : source === 'leg' ? 'organization' : 'engine'),
+      fired: (_party, timer) => compiled.timers[timer]?.fired as number,
     }),
   };
 }
 
-/** Whether what was done can be undone is the world's choice. */
-function heardByOrganization(message: Message, { refusals }: DelegationBounds): readonly OrganizationEvent[] {
-  const said = message as unknown as DelegationMessage;
-  switch (said.type) {
+/** The outside world decides whether an effect can be reversed, so a request for that arrives as one event for each answer. */
+function eventsAtOrganization(message: Message, { refusals }: DelegationBounds): readonly OrganizationEvent[] {
+  const sent = message as unknown as DelegationMessage;
+  switch (sent.type) {
     case 'COMPENSATE': {
       const acts = refusals ? (['possible', 'in part', 'impossible'] as const) : (['possible'] as const);
-      return acts.map((act) => ({ ...said, act }));
+      return acts.map((act) => ({ ...sent, act }));
     }
     case 'CANCEL_AND_COMPENSATE': {
       const acts = refusals ? (['possible', 'impossible'] as const) : (['possible'] as const);
-      return acts.map((act) => ({ ...said, act }));
+      return acts.map((act) => ({ ...sent, act }));
     }
     case 'CANCEL':
       return refusals ? [{ type: 'CANCEL' }, { type: 'CANCEL.impossible' }] : [{ type: 'CANCEL' }];
     default:
-      return [said as OrganizationEvent];
+      return [sent as OrganizationEvent];
   }
 }
 
-const record = (name: string, event: DelegatorEvent, budget?: string): Spontaneous => ({
+/** These two build a spontaneous event at one of the parties. An event with a budget is a fault. */
+const atDelegator = (name: string, event: DelegatorEvent, budget?: string): Spontaneous => ({
   name,
   at: 'child',
   event,
   ...(budget === undefined ? {} : { budget }),
 });
-const remote = (name: string, event: OrganizationEvent, budget?: string): Spontaneous => ({
+const atOrganization = (name: string, event: OrganizationEvent, budget?: string): Spontaneous => ({
   name,
   at: 'leg',
   event,
   ...(budget === undefined ? {} : { budget }),
 });
 
+/** Restarts have a budget only under the bound `one each`. */
 const budgetOfRestarts = ({ restarts }: DelegationBounds, of: 'delegator' | 'organization'): string | undefined =>
   restarts === 'one each' ? `${of} restarts` : undefined;
 
-function atDelegator(bounds: DelegationBounds): readonly Spontaneous[] {
+function delegatorEvents(bounds: DelegationBounds): readonly Spontaneous[] {
   return [
-    record('the task is delegated', { type: 'DELEGATE' }),
-    record('the task is revoked', { type: 'REVOKE' }, 'revocations'),
+    atDelegator('the task is delegated', { type: 'DELEGATE' }),
+    atDelegator('the task is revoked', { type: 'REVOKE' }, 'revocations'),
     ...(bounds.restarts === 'none'
       ? []
-      : [record('the delegator restarts', { type: 'RESTART' }, budgetOfRestarts(bounds, 'delegator'))]),
-    record('the identity of the organization is revoked', { type: 'IDENTITY.revoked' }, 'identity revocations'),
-    record('an escalation is answered by a write-off', { type: 'WRITE_OFF' }),
-    record('the compensation is written off unasked', { type: 'WRITE_OFF.unasked' }, 'write-offs'),
+      : [atDelegator('the delegator restarts', { type: 'RESTART' }, budgetOfRestarts(bounds, 'delegator'))]),
+    atDelegator('the identity of the organization is revoked', { type: 'IDENTITY.revoked' }, 'identity revocations'),
+    atDelegator('an escalation is answered by a write-off', { type: 'WRITE_OFF' }),
+    atDelegator('the compensation is written off unasked', { type: 'WRITE_OFF.unasked' }, 'write-offs'),
     ...(bounds.jobs
       ? [
-          record('the owner of the budget asks for it', { type: 'RELEASE' }),
-          record('the archive job comes', { type: 'ARCHIVE' }),
-          record('a duplicate is found', { type: 'RECONCILE' }),
+          atDelegator('the owner of the budget asks for it', { type: 'RELEASE' }),
+          atDelegator('the archive job comes', { type: 'ARCHIVE' }),
+          atDelegator('a duplicate is found', { type: 'RECONCILE' }),
         ]
       : []),
     ...(bounds.forgeries
       ? FLAWS.flatMap((flaw) => [
-          record(`an acknowledgement arrives (${flaw})`, {
+          atDelegator(`an acknowledgement arrives (${flaw})`, {
             type: 'EVIDENCE',
             evidence: 'acknowledgement',
             says: 'reversed',
             flaw,
           }),
-          record(`a declaration arrives (${flaw})`, {
+          atDelegator(`a declaration arrives (${flaw})`, {
             type: 'EVIDENCE',
             evidence: 'declaration',
             says: 'nothing',
@@ -124,31 +126,33 @@ function atDelegator(bounds: DelegationBounds): readonly Spontaneous[] {
   ];
 }
 
-function atOrganization(bounds: DelegationBounds): readonly Spontaneous[] {
+function organizationEvents(bounds: DelegationBounds): readonly Spontaneous[] {
   return [
-    remote('a call takes effect', { type: 'CALL.lands' }),
-    remote('a call ends without effect', { type: 'CALL.ends' }),
-    remote('an unrecorded call takes effect', { type: 'CALL.lands.unseen' }),
-    remote('an unrecorded call ends without effect', { type: 'CALL.ends.unseen' }),
-    remote('a call of its delegates takes effect', { type: 'DELEGATES.land' }),
-    remote('a call of its delegates ends without effect', { type: 'DELEGATES.end' }),
-    remote('its delegates reverse what they have done', { type: 'DELEGATES.reverse', act: 'possible' }),
+    atOrganization('a call takes effect', { type: 'CALL.lands' }),
+    atOrganization('a call ends without effect', { type: 'CALL.ends' }),
+    atOrganization('an unrecorded call takes effect', { type: 'CALL.lands.unseen' }),
+    atOrganization('an unrecorded call ends without effect', { type: 'CALL.ends.unseen' }),
+    atOrganization('a call of its delegates takes effect', { type: 'DELEGATES.land' }),
+    atOrganization('a call of its delegates ends without effect', { type: 'DELEGATES.end' }),
+    atOrganization('its delegates reverse what they have done', { type: 'DELEGATES.reverse', act: 'possible' }),
     ...(bounds.refusals
-      ? [remote('its delegates cannot reverse', { type: 'DELEGATES.reverse', act: 'impossible' })]
+      ? [atOrganization('its delegates cannot reverse', { type: 'DELEGATES.reverse', act: 'impossible' })]
       : []),
-    remote('the answer of its delegates arrives', { type: 'DELEGATES.report' }),
-    ...(bounds.restarts === 'none' ? [] : [remote('its delegates restart', { type: 'DELEGATES.restart' })]),
-    remote('a human approves a call', { type: 'APPROVAL' }),
+    atOrganization('the answer of its delegates arrives', { type: 'DELEGATES.report' }),
+    ...(bounds.restarts === 'none' ? [] : [atOrganization('its delegates restart', { type: 'DELEGATES.restart' })]),
+    atOrganization('a human approves a call', { type: 'APPROVAL' }),
     ...(bounds.forgeries
-      ? APPROVAL_FLAWS.map((flaw) => remote(`an approval arrives (${flaw})`, { type: 'APPROVAL', flaw }))
+      ? APPROVAL_FLAWS.map((flaw) => atOrganization(`an approval arrives (${flaw})`, { type: 'APPROVAL', flaw }))
       : []),
-    ...(bounds.restarts === 'none' ? [] : [remote('the organization repeats its run', { type: 'RUN.repeats' })]),
-    remote('the organization completes the task', { type: 'FINISH' }),
-    remote('the task fails', { type: 'FAIL' }, 'failures'),
-    remote('the organization rejects the task', { type: 'REJECT' }, 'failures'),
-    remote('the result of a canceled task is sent after all', { type: 'ANSWER.late' }, 'late answers'),
     ...(bounds.restarts === 'none'
       ? []
-      : [remote('the organization restarts', { type: 'RESTART' }, budgetOfRestarts(bounds, 'organization'))]),
+      : [atOrganization('the organization repeats its run', { type: 'RUN.repeats' })]),
+    atOrganization('the organization completes the task', { type: 'FINISH' }),
+    atOrganization('the task fails', { type: 'FAIL' }, 'failures'),
+    atOrganization('the organization rejects the task', { type: 'REJECT' }, 'failures'),
+    atOrganization('the result of a canceled task is sent after all', { type: 'ANSWER.late' }, 'late answers'),
+    ...(bounds.restarts === 'none'
+      ? []
+      : [atOrganization('the organization restarts', { type: 'RESTART' }, budgetOfRestarts(bounds, 'organization'))]),
   ];
 }

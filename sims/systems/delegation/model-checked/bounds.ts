@@ -1,25 +1,32 @@
-/** How much may go wrong in an exploration of a delegated task. Numbers are budgets; what is true may happen at any time. */
+/**
+ * The bounds say which faults may happen in a search of a delegated task. A number is a budget for one path. A fault whose
+ * member is true may happen any number of times.
+ */
+
 export interface DelegationBounds {
+  /** How often the task may be revoked. */
   readonly revocations: number;
-  /** Times in which the task fails or is rejected. */
+  /** How often the task may fail or be rejected. */
   readonly failures: number;
-  /** `any`: both sides restart whenever they like. A side that loses nothing by it is the same as before. */
+  /** With `any`, both sides restart as often as they like. That adds no states as long as a restart loses nothing. */
   readonly restarts: 'any' | 'one each' | 'none';
-  /** Messages that are lost for good, so that only a repeat brings them back; others arrive at some time, or never. */
+  /** How many messages may be lost, so that only a retry brings them back. Any other message may still be delayed for ever. */
   readonly losses: number;
+  /** How often the organization's identity may be revoked. */
   readonly identityRevocations: number;
-  /** Write-offs that no escalation asked for. */
+  /** How often a compensation may be written off although no escalation has asked for that. */
   readonly writeOffs: number;
-  /** Results that are sent although the task was canceled (AG-05). */
+  /** How often a result may be sent although the task was canceled (AG-05). */
   readonly lateAnswers: number;
   /** Whether an effect may resist its reversal. */
   readonly refusals: boolean;
   /** Whether evidence arrives that is not bound to this delegation. */
   readonly forgeries: boolean;
-  /** Whether the archive job, reconciliation and the owner of the budget come by. */
+  /** Whether the archive job and reconciliation run, and whether the owner of the budget asks for its release. */
   readonly jobs: boolean;
 }
 
+/** These are the bounds of `finality verify`. */
 export const DELEGATION_BOUNDS: DelegationBounds = {
   revocations: 1,
   failures: 1,
@@ -33,6 +40,7 @@ export const DELEGATION_BOUNDS: DelegationBounds = {
   jobs: true,
 };
 
+/** Returns the budgets under the names that the spontaneous events in `assembly.ts` use. */
 export const delegationBudgets = (bounds: DelegationBounds): Readonly<Record<string, number>> => ({
   revocations: bounds.revocations,
   failures: bounds.failures,
@@ -44,7 +52,7 @@ export const delegationBudgets = (bounds: DelegationBounds): Readonly<Record<str
   'late answers': bounds.lateAnswers,
 });
 
-/** In the order and words in which they are printed. */
+/** Lists the bounds for a report. */
 export function namedDelegationBounds(
   bounds: DelegationBounds,
 ): readonly { readonly name: string; readonly value: string }[] {
@@ -54,7 +62,7 @@ export function namedDelegationBounds(
   }));
 }
 
-/** The faults that may happen, each with its budget if it has one. */
+/** Lists the faults that may happen in one line, each with its budget if it has one. */
 export const delegationFaultsText = (bounds: DelegationBounds): string =>
   namedDelegationBounds(bounds)
     .filter(({ value }) => !['0', 'no', 'none'].includes(value))

@@ -90,7 +90,7 @@ describe('timers', () => {
 
   test('a retry at a stopped server goes on for ever, and the schedule replays until the fault is gone', () => {
     const stopped = asking(true, { faults: { stop: { server: 1 } } });
-    const { result, walks = [] } = verified(stopped);
+    const { result, savedPaths: walks = [] } = verified(stopped);
     const texts = result.failures[0]?.timeline?.events.map(({ text }) => text).join('\n');
     expect(texts).toMatch(
       /CRASHES for good\n.*FOR EVER\ntimer "500 ms of asking" expires.*\nThis never ends, and served is still owed/,

@@ -21,7 +21,7 @@ test.each([
   'capacity-hides-takeover',
 ])('%s is violated, and replays', async (name) => {
   const system = await pitfall(name);
-  expect(verified(system).walks?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
+  expect(verified(system).savedPaths?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
     'STILL FAILS',
   ]);
 });
@@ -70,7 +70,7 @@ test('an order that matters only late is kept too', async () => {
     roles: { ...roles, clock, replica: { ...roles.replica, spontaneous: [{ event: { type: 'CLOSE' }, when }] } },
   };
   expect(systemOf(system).compiled.model.remade, 'the first states do not show it').toBeDefined();
-  expect(verified(system).walks?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
+  expect(verified(system).savedPaths?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
     'STILL FAILS',
   ]);
 });
@@ -222,7 +222,7 @@ test('a schedule that was saved with sorted keys replays where their order count
     properties: { whole: always((world: World) => !isIn('a', 'broken')(world)) },
   };
   const ordered = systemOf({ ...system, ordered: true });
-  expect(verified(system).walks?.map((walk) => replayedOpenWalk(ordered, walk).result.verdict)).toEqual([
+  expect(verified(system).savedPaths?.map((walk) => replayedOpenWalk(ordered, walk).result.verdict)).toEqual([
     'STILL FAILS',
   ]);
 });

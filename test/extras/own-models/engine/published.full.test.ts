@@ -48,7 +48,7 @@ const VARIANTS = [
 
 describe.each(VARIANTS)('$name', ({ wrong, broken }) => {
   test('the wrong variant fails, and its schedule replays', () => {
-    const { result, walks = [] } = verified(wrong, { ample: 1, liveness: false });
+    const { result, savedPaths: walks = [] } = verified(wrong, { ample: 1, liveness: false });
     expect(result.failures.map(({ property }) => property)).toEqual([broken]);
     expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved).result.verdict)).toEqual(['STILL FAILS']);
   });

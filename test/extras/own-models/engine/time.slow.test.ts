@@ -24,7 +24,7 @@ describe.each<readonly [string, object, object, number]>([
   });
 
   test('fails a millisecond below it, with a time at each step, and that replays', () => {
-    const { result, walks = [] } = verified(wrong);
+    const { result, savedPaths: walks = [] } = verified(wrong);
     const steps =
       result.failures[0]?.timeline?.events.map(({ text }) => Number(/\[([\d.]+) ms]$/.exec(text)?.[1])) ?? [];
     expect([steps.every((time, index) => time >= (steps[index - 1] ?? 0)), steps.at(-1)]).toEqual([true, ms]);

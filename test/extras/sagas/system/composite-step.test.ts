@@ -34,7 +34,12 @@ const STEP = {
 const PLAN = { ...planOf('procurement'), steps: [STEP], invariants: [] };
 
 function outcomesOfStandIn(): readonly string[] {
-  const { child, kinds = [], heardByChild, spontaneous } = searchableSaga(DRAFT, PLAN, NO_MISHAPS).assembly([]);
+  const {
+    child,
+    kinds = [],
+    eventsAtChild: heardByChild,
+    spontaneous,
+  } = searchableSaga(DRAFT, PLAN, NO_MISHAPS).assembly([]);
   const table = new MachineTable(child);
   const byItself = spontaneous.flatMap(
     ({ at, budget, event }) => (at === 'child' && budget === undefined && event) || [],

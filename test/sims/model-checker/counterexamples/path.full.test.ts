@@ -5,7 +5,7 @@ import { CompositeJudge } from '../../../../properties/judge.ts';
 import { judgementFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
-import { pathToViolation } from '../../../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
 import { coverageOf } from '../../../../sims/model-checker/search/coverage.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
@@ -32,18 +32,18 @@ describe('every way to a violation', () => {
     (mutation) => {
       const draft = draftOf(`reference+${mutation}`);
       for (const order of ['breadth first', 'registry steps', 'depth first'] as const) {
-        const rows = new StateSpace(compositeAssembly(draft, actOf(2), BOUNDS, BY_STEP), { deadMessages: true });
-        const { violated } = explore(rows, { ...PLAIN_SEARCH, symmetry: true, order, mostStates: 20_000 });
+        const space = new StateSpace(compositeAssembly(draft, actOf(2), BOUNDS, BY_STEP), { deadMessages: true });
+        const { violated } = explore(space, { ...PLAIN_SEARCH, symmetry: true, order, mostStates: 20_000 });
         expect(violated.length).toBeGreaterThan(0);
         for (const found of violated) {
-          const way = pathToViolation(rows, found, true, (place) => `child ${place + 1}`);
-          const cut = way.trace.slice(0, way.at + 1);
+          const way = pathToViolation(space, found, true, (place) => `child ${place + 1}`);
+          const cut = way.trace.slice(0, way.lastIndex + 1);
           const judge = new CompositeJudge(PROPERTIES, judgementFor(draft.switches));
           const broken = cut.map((observation) => judge.observe(observation));
           expect(broken.at(-1)).toContain(found.id);
           expect(broken.slice(0, -1).flat()).not.toContain(found.id);
           expect(way.length).toBe(registrySteps(cut).length);
-          expect(way.steps.flatMap(({ said }) => said)).toEqual(way.trace.slice(1));
+          expect(way.steps.flatMap(({ observations: said }) => said)).toEqual(way.trace.slice(1));
         }
       }
     },
@@ -53,9 +53,9 @@ describe('every way to a violation', () => {
 test('the order of registry steps finds no longer way than the order of steps, and often a shorter one', () => {
   const draft = draftOf('reference+M-20');
   const lengths = (['breadth first', 'registry steps'] as const).map((order) => {
-    const rows = new StateSpace(compositeAssembly(draft, actOf(2), BOUNDS, BY_STEP), { deadMessages: true });
-    const { violated, states, edges } = explore(rows, { ...PLAIN_SEARCH, symmetry: true, order });
-    const ways = violated.map((found) => [found.id, pathToViolation(rows, found, true, String).length] as const);
+    const space = new StateSpace(compositeAssembly(draft, actOf(2), BOUNDS, BY_STEP), { deadMessages: true });
+    const { violated, states, edges } = explore(space, { ...PLAIN_SEARCH, symmetry: true, order });
+    const ways = violated.map((found) => [found.id, pathToViolation(space, found, true, String).length] as const);
     return { ways: new Map(ways), states, edges };
   });
   const [steps, registry] = lengths;
@@ -66,11 +66,17 @@ test('the order of registry steps finds no longer way than the order of steps, a
 
 test('depth first sees the same states, edges and transitions of the machines', () => {
   const explored = (order: 'breadth first' | 'depth first') => {
-    const rows = new StateSpace(compositeAssembly(draftOf('reference'), actOf(2), BOUNDS, BY_STEP), {
+    const space = new StateSpace(compositeAssembly(draftOf('reference'), actOf(2), BOUNDS, BY_STEP), {
       deadMessages: true,
     });
-    const { states, edges, changingEdges, exercised, took } = explore(rows, { ...PLAIN_SEARCH, symmetry: true, order });
-    return { states, edges, changingEdges, exercised, coverage: coverageOf(rows.reactions, took) };
+    const {
+      states,
+      edges,
+      changingEdges,
+      exercised,
+      transitions: took,
+    } = explore(space, { ...PLAIN_SEARCH, symmetry: true, order });
+    return { states, edges, changingEdges, exercised, coverage: coverageOf(space.machines, took) };
   };
   expect(explored('depth first')).toEqual(explored('breadth first'));
 });

@@ -7,35 +7,34 @@ import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bou
 import { compositeContext } from '../../../../sims/systems/composite/model-checked/context.ts';
 import { actOf } from '../acts.ts';
 
-function walks(): StepChoices {
+function stepChoices(): StepChoices {
   const draft = parseDraft('reference');
   const allowed = allowedFrom('usual');
   if (!draft.ok || !allowed.ok) throw new Error('no reference');
   return new StepChoices(compositeContext(draft.value, actOf(2), { ...FAULT_FREE, ...allowed.value }));
 }
 
-const wordsAlong = (walk: StepChoices, numbers: readonly number[]) => {
-  const state = walk.along(numbers)?.at(-1)?.next ?? walk.start;
-  return walk.choicesAt(state).map(({ words, step }) => `${words} (${step.name})`);
+const wordsAlong = (choices: StepChoices, numbers: readonly number[]) => {
+  return choices.after(choices.stepsOf(numbers) ?? []).map(({ words, step }) => `${words} (${step.name})`);
 };
 
 test('the order of the possible steps does not depend on where one has been before', () => {
-  const fresh = walks();
-  const used = walks();
+  const fresh = stepChoices();
+  const used = stepChoices();
   for (const first of [1, 2, 3])
-    for (const second of [0, 1, 2]) for (const third of [0, 1, 2]) used.along([first, second, third]);
-  for (const way of [[0], [0, 1], [0, 1, 2], [0, 2, 1, 3]])
-    expect(wordsAlong(used, way)).toEqual(wordsAlong(fresh, way));
+    for (const second of [0, 1, 2]) for (const third of [0, 1, 2]) used.stepsOf([first, second, third]);
+  for (const path of [[0], [0, 1], [0, 1, 2], [0, 2, 1, 3]])
+    expect(wordsAlong(used, path)).toEqual(wordsAlong(fresh, path));
 });
 
 test('the numbers of steps lead to the same steps again', () => {
-  const walk = walks();
+  const choices = stepChoices();
   const numbers = [0, 2, 1, 3, 2];
-  const steps = walk.along(numbers);
+  const steps = choices.stepsOf(numbers);
   expect(steps).toHaveLength(5);
-  expect(walk.numbersOf(steps ?? [])).toEqual(numbers);
+  expect(choices.indexesOf(steps ?? [])).toEqual(numbers);
 });
 
 test('a step that is not possible leads nowhere', () => {
-  expect(walks().along([0, 99])).toBeUndefined();
+  expect(stepChoices().stepsOf([0, 99])).toBeUndefined();
 });

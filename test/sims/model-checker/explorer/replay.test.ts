@@ -20,7 +20,7 @@ function explorable(name: string) {
 function wayBy(places: Explorer, steps: readonly string[]): readonly number[] {
   const taken: number[] = [];
   for (const wanted of steps) {
-    const next = places.at(taken)?.next ?? [];
+    const next = places.pageAfter(taken)?.next ?? [];
     const number = next.findIndex(({ step }) => step === wanted);
     if (number < 0) throw new Error(`"${wanted}" is none of ${next.map(({ step }) => step).join('; ')}`);
     taken.push(number);
@@ -31,7 +31,7 @@ function wayBy(places: Explorer, steps: readonly string[]): readonly number[] {
 function found(): { readonly places: Explorer; readonly saved: SavedPath; readonly taken: readonly number[] } {
   const places = new Explorer(explorable('reference+M-20'));
   const taken = wayBy(places, TWO_WRITES);
-  const saved = savedPathOf(places.explorable, places.walks.along(taken) ?? []);
+  const saved = savedPathOf(places.explorable, places.choices.stepsOf(taken) ?? []);
   if (saved === undefined) throw new Error('nothing is violated');
   return { places, saved, taken };
 }
@@ -43,7 +43,7 @@ describe('a schedule that was found by hand', () => {
     const withoutFaults: number[] = [];
     const seen = new Set<string>();
     while (withoutFaults.length < 14) {
-      const { next } = places.at(withoutFaults) ?? expect.unreachable();
+      const { next } = places.pageAfter(withoutFaults) ?? expect.unreachable();
       const number = next.findIndex(
         ({ step, isMishap }) => !isMishap && !seen.has(step) && !step.includes(' fires at '),
       );
@@ -51,18 +51,18 @@ describe('a schedule that was found by hand', () => {
       seen.add(next[number]?.step ?? '');
       withoutFaults.push(number);
     }
-    const { timeline } = places.at(withoutFaults) ?? expect.unreachable();
+    const { timeline } = places.pageAfter(withoutFaults) ?? expect.unreachable();
     const names = layoutOf(timeline, mainEvents(timeline)).arrows.map(({ message }) => message);
     expect(names).toContain('VOTE.PREPARED');
     expect(names).not.toContain(undefined);
   });
 
   it('says at each place what a step violates, and where the last chance is lost', () => {
-    const before = places.at(taken.slice(0, -1));
+    const before = places.pageAfter(taken.slice(0, -1));
     expect(before?.goodEnd).toBe('lost');
     expect(before?.violated).toEqual([]);
     expect(before?.next[taken.at(-1) ?? -1]?.violates).toContain('T1');
-    const after = places.at(taken);
+    const after = places.pageAfter(taken);
     expect(after?.violated).toContain('T1');
     const { noReturn, events } = after?.timeline ?? { events: [] };
     if (noReturn === undefined || 'unknown' in noReturn) throw new Error('no point of no return');
@@ -73,7 +73,7 @@ describe('a schedule that was found by hand', () => {
   it('is a file that its own schema accepts, and that ends with the violation', () => {
     expect(savedPathSchema.parse(JSON.parse(JSON.stringify(saved)))).toEqual(saved);
     expect(saved.schedule).toHaveLength(TWO_WRITES.length);
-    expect(savedPathOf(places.explorable, places.walks.along(taken.slice(0, -1)) ?? [])).toBeUndefined();
+    expect(savedPathOf(places.explorable, places.choices.stepsOf(taken.slice(0, -1)) ?? [])).toBeUndefined();
   });
 
   it('still fails under the same draft, and is fixed by the reference', () => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Closure, checkingClosure } from '../../../../sims/model-checker/liveness/closure.ts';
-import type { Fairness } from '../../../../sims/model-checker/liveness/fair-cycles.ts';
+import type { Fairness } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { fullTest, sample } from '../../../level.ts';

@@ -169,7 +169,7 @@ export function m1(children: number, bug: Bug = 0): Assembly {
     leg,
     child: child(bug),
     log,
-    heardByChild: ({ type }) =>
+    eventsAtChild: ({ type }) =>
       (type as string) === 'prep' ? [{ type: 'prep.accepted' }, { type: 'prep.refused' }] : [{ type }],
     outcomes: (caller, access) => {
       if (access.operation === 'read') return ['answered'];
@@ -184,7 +184,7 @@ export function m1(children: number, bug: Bug = 0): Assembly {
       some('some posted', children, 'posted'),
       some('some released', children, 'released'),
     ],
-    folds: [{ fact: 'some refused', event: { type: 'REFUSED' } }],
+    triggers: [{ fact: 'some refused', event: { type: 'REFUSED' } }],
     spontaneous: [
       { name: 'C1, C5, C8 send', at: 'leg', event: { type: 'SEND' } },
       { name: 'C3 CasCommit', at: 'head', event: { type: 'COMMIT' }, when: 'all voted' },

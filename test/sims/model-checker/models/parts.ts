@@ -31,19 +31,19 @@ export const none = (name: string, ...tags: readonly string[]): Fact => ({ name,
 
 export const bare = {
   heads: 1,
-  toldTo: () => ['preparing'],
+  recipientsOf: () => ['preparing'],
   logAccess: 'atomic',
   facts: [],
-  folds: [],
+  triggers: [],
   spontaneous: [],
   budgets: {},
   timers: [],
-  kindOf: ({ type }) => type,
-  heardByChild: ({ type }) => [{ type }],
-  heardByLeg: ({ type }) => [{ type }],
-  asked: ({ operation, ...rest }) => [
+  messageKey: ({ type }) => type,
+  eventsAtChild: ({ type }) => [{ type }],
+  eventsAtLeg: ({ type }) => [{ type }],
+  eventsAtLog: ({ operation, ...rest }) => [
     { event: { type: operation === 'read' ? 'READ' : `CAS.${'value' in rest ? rest.value : ''}` } },
   ],
-  unknown: () => 'CAS.unknown',
+  timeoutReply: () => 'CAS.unknown',
   outcomes: () => ['answered'],
 } as const satisfies Partial<Assembly>;

@@ -12,7 +12,7 @@ import { actOf } from '../acts.ts';
 
 const MOST_STATES = 60_000;
 
-function sceneOf(name: string) {
+function contextOf(name: string) {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
   return compositeContext(draft.value, actOf(1), { ...FAULT_FREE, logAccess: 'late', childCrashes: 1, impatience: 1 });
@@ -22,15 +22,17 @@ test.each([
   ['reference', false],
   ['reference+M-20', true],
 ])('under %s the states with a good end ahead are those from which the graph leads to one', (name, isBroken) => {
-  const scene = sceneOf(name);
-  const slices = buildingGraph(scene.rows, MOST_STATES);
+  const context = contextOf(name);
+  const slices = buildingGraph(context.space, MOST_STATES);
   let slice = slices.next();
   while (slice.done !== true) slice = slices.next();
   const graph = slice.value;
   if (graph === undefined) throw new Error('the graph is too large');
-  const ends = new GoodEnds(scene, new Successors(scene.rows), Number.POSITIVE_INFINITY);
-  const happens = graph.edges.map((edges) => edges.filter(({ step }) => !step.fault && !scene.isLuck(step)));
-  const isHarmful = ({ step }: Edge) => (step.violated & scene.required) !== NO_PROPERTIES;
+  const ends = new GoodEnds(context, new Successors(context.space), Number.POSITIVE_INFINITY);
+  const happens = graph.edges.map((edges) =>
+    edges.filter(({ step }) => !step.isFault && !context.isUnbudgetedFault(step)),
+  );
+  const isHarmful = ({ step }: Edge) => (step.violated & context.required) !== NO_PROPERTIES;
   const allBefore = (targets: readonly number[], by: (edge: Edge) => boolean): ReadonlySet<number> => {
     const before: number[][] = graph.states.map(() => []);
     for (const [from, edges] of happens.entries()) for (const edge of edges) if (by(edge)) before[edge.to]?.push(from);
@@ -44,17 +46,19 @@ test.each([
     () => true,
   );
   const good = numbers.filter(
-    (number) => scene.rows.isClosed(graph.states[number] as Int32Array, scene.required) && !harmful.has(number),
+    (number) => context.space.isClosed(graph.states[number] as Int32Array, context.required) && !harmful.has(number),
   );
   const open = allBefore(good, (edge) => !isHarmful(edge));
-  expect(graph.states.map((state) => ends.isOpen(state))).toEqual(graph.states.map((_, number) => open.has(number)));
+  expect(graph.states.map((state) => ends.isReachableFrom(state))).toEqual(
+    graph.states.map((_, number) => open.has(number)),
+  );
   expect(open.size < graph.states.length).toBe(isBroken);
 });
 
 test('too few steps to look at leave the question open', () => {
-  const scene = sceneOf('reference');
-  const start = Int32Array.from([scene.rows.initialWhole, ...scene.rows.initialTuples]);
-  const successors = new Successors(scene.rows);
-  expect(new GoodEnds(scene, successors, 2).isOpen(start)).toBeUndefined();
-  expect(new GoodEnds(scene, successors, 1_000).isOpen(start)).toBe(true);
+  const context = contextOf('reference');
+  const start = context.space.initial;
+  const successors = new Successors(context.space);
+  expect(new GoodEnds(context, successors, 2).isReachableFrom(start)).toBeUndefined();
+  expect(new GoodEnds(context, successors, 1_000).isReachableFrom(start)).toBe(true);
 });

@@ -6,7 +6,7 @@ import { MachineRefused } from '../../../../model/machine/table.ts';
 import { judgedIn, searchableIn } from '../../../../runs/authors/scenes.ts';
 import { InputError } from '../../../../runs/input-error.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
-import { pathToViolation } from '../../../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
@@ -22,17 +22,17 @@ const MAX_STATES = sizeOf({ sample: 30_000, whole: 1_000_000 });
 /** Returns the states of the two searches. If the plain search does not end, the two are compared as deep as both have come. */
 function expectSameFindings({ draft, setting }: Pick<Mutant, 'draft' | 'setting'>): { plain: number; reduced: number } {
   const { assembly, nameOf } = searchableIn(draft, setting);
-  const rows = new StateSpace(assembly(judgedIn({ ...setting, judgedBy: 'steps' })), { deadMessages: true });
+  const space = new StateSpace(assembly(judgedIn({ ...setting, judgedBy: 'steps' })), { deadMessages: true });
   const states = { plain: 0, reduced: 0 };
   for (const symmetry of 'act' in setting ? [true, false] : [false]) {
     const options = { ...PLAIN_SEARCH, order: 'registry steps', symmetry, mostStates: MAX_STATES } as const;
-    const plain = explore(rows, options);
-    const reduced = explore(rows, { ...options, skipsCovered: true });
+    const plain = explore(space, options);
+    const reduced = explore(space, { ...options, skipsCovered: true });
     const isComplete = plain.ended === 'complete';
     const depth = isComplete ? Number.POSITIVE_INFINITY : Math.min(plain.depth, reduced.depth);
-    const findingsOf = ({ violated, ended, exercised, unjudged, took }: typeof plain) => {
+    const findingsOf = ({ violated, ended, exercised, unjudged, transitions: took }: typeof plain) => {
       const lengths = violated.map(
-        (found) => [found.id, pathToViolation(rows, found, symmetry, nameOf).length] as const,
+        (found) => [found.id, pathToViolation(space, found, symmetry, nameOf).length] as const,
       );
       return {
         lengths: Object.fromEntries(lengths.filter(([, length]) => length < depth)),

@@ -16,24 +16,24 @@ import { actOf } from '../acts.ts';
 function searched(name: string, bounds: CompositeBounds, deadMessages: boolean) {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
-  const rows = new StateSpace(compositeAssembly(draft.value, actOf(2), bounds, PROPERTIES.filter(isStepProperty)), {
+  const space = new StateSpace(compositeAssembly(draft.value, actOf(2), bounds, PROPERTIES.filter(isStepProperty)), {
     deadMessages,
   });
-  const dead = new DeadMessages(rows.reactions);
+  const dead = new DeadMessages(space.machines);
   const states = new Set<string>();
   const visit = (state: Int32Array) => {
-    const whole = rows.wholeOf(state[0] as number);
-    const tuples = Array.from(state.subarray(1), (tuple) => {
-      const { toChild, toLeg, ...rest } = dead.forget(rows.tupleOf(tuple), whole);
-      const sent = rows.reactions.toChild.messagesOf(toChild).map((message) => JSON.stringify(message));
-      const back = rows.reactions.toLeg.messagesOf(toLeg).map((message) => JSON.stringify(message));
+    const global = space.globalStateIn(state);
+    const locals = space.localStatesIn(state).map((local) => {
+      const { toChild, toLeg, ...rest } = dead.removeFrom(local, global);
+      const sent = space.machines.toChild.messagesOf(toChild).map((message) => JSON.stringify(message));
+      const back = space.machines.toLeg.messagesOf(toLeg).map((message) => JSON.stringify(message));
       return { ...rest, sent: sent.sort(), back: back.sort() };
     });
-    const seen = { ...whole, composites: whole.composites.map(({ memory: _, ...part }) => part) };
-    states.add(JSON.stringify([seen, tuples.map(({ memory: _, ...tuple }) => tuple)]));
+    const seen = { ...global, composites: global.composites.map(({ memory: _, ...part }) => part) };
+    states.add(JSON.stringify([seen, locals.map(({ memory: _, ...local }) => local)]));
   };
-  const explored = explore(rows, { ...PLAIN_SEARCH, visit });
-  return { explored, states, coverage: coverageOf(rows.reactions, explored.took) };
+  const explored = explore(space, { ...PLAIN_SEARCH, visit });
+  return { explored, states, coverage: coverageOf(space.machines, explored.transitions) };
 }
 
 const BOUNDS: CompositeBounds = { ...FAULT_FREE, coordinatorCrashes: 1 };

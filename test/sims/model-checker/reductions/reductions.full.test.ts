@@ -24,8 +24,8 @@ const REDUCTIONS = [
 function verdicts(name: string, bounds: CompositeBounds, reduced: { symmetry: boolean; deadMessages: boolean }) {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
-  const rows = new StateSpace(compositeAssembly(draft.value, actOf(2), bounds, BY_STEP), reduced);
-  const explored = explore(rows, { ...PLAIN_SEARCH, symmetry: reduced.symmetry, mostStates: MOST });
+  const space = new StateSpace(compositeAssembly(draft.value, actOf(2), bounds, BY_STEP), reduced);
+  const explored = explore(space, { ...PLAIN_SEARCH, symmetry: reduced.symmetry, mostStates: MOST });
   const { ended, states, exercised, unjudged } = explored;
   return { ended, states, exercised, unjudged, violated: explored.violated.map(({ id }) => id).sort() };
 }
@@ -98,10 +98,10 @@ describe('a log whose accesses are split into request, effect and reply', () => 
     const rules = { ...named.value.rules, onEmptyRead: 'cas_commit', commitWriters: 'ehc_holder' } as const;
     const crash: CompositeBounds = { ...FAULT_FREE, childCrashes: 1, logAccess: 'split' };
     const judged = PROPERTIES.filter(({ id }) => id === 'NoSplit');
-    const rows = new StateSpace(compositeAssembly({ ...named.value, rules }, actOf(2), crash, judged), {
+    const space = new StateSpace(compositeAssembly({ ...named.value, rules }, actOf(2), crash, judged), {
       deadMessages: true,
     });
-    const explored = explore(rows, { ...PLAIN_SEARCH, symmetry: true });
+    const explored = explore(space, { ...PLAIN_SEARCH, symmetry: true });
     expect(explored).toMatchObject({ ended: 'complete', violated: [], exercised: ['NoSplit'] });
   });
 

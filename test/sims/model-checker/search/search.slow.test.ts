@@ -61,7 +61,7 @@ describe('M1', () => {
     for (const symmetry of [false, true]) {
       const [found] = counted(m1(2, bug), { never: [T1], symmetry }).violated;
       expect(found?.id).toBe('T1');
-      expect(found?.chain).toHaveLength(length + 1);
+      expect(found?.states).toHaveLength(length + 1);
     }
   });
 });

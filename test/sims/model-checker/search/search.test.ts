@@ -32,12 +32,12 @@ law.prop([settings], { numRuns: 6 })('a complete search has the same result if i
   const { name, groupedFrom, ...options } = drawn;
   const draft = parseDraft(name);
   if (!draft.ok) throw new RangeError(`no draft ${name}`);
-  const rows = new StateSpace(compositeAssembly(draft.value, plainAct(2), FAULT_FREE, PROPERTIES), {
+  const space = new StateSpace(compositeAssembly(draft.value, plainAct(2), FAULT_FREE, PROPERTIES), {
     deadMessages: true,
   });
   const [plain, grouped] = [undefined, groupedFrom].map((from) => {
-    const { violated, bytes: _, ...counts } = explore(rows, { ...PLAIN_SEARCH, ...options, groupedFrom: from });
-    return { ...counts, paths: Object.fromEntries(violated.map(({ id, chain }) => [id, chain.length])) };
+    const { violated, bytes: _, ...counts } = explore(space, { ...PLAIN_SEARCH, ...options, groupedFrom: from });
+    return { ...counts, paths: Object.fromEntries(violated.map(({ id, states: chain }) => [id, chain.length])) };
   });
   expect(grouped).toEqual(plain);
 });

@@ -6,13 +6,13 @@ import { Layout, widthsFor } from '../../../../sims/model-checker/state/layout.t
 const drawn = fc
   .record({
     children: fc.integer({ min: 1, max: 9 }),
-    whole: fc.integer({ min: 1, max: 32 }),
-    child: fc.integer({ min: 1, max: 32 }),
+    global: fc.integer({ min: 1, max: 32 }),
+    local: fc.integer({ min: 1, max: 32 }),
   })
-  .chain(({ children, whole, child }) => {
+  .chain(({ children, global, local }) => {
     const number = (bits: number) => fc.bigInt({ min: 0n, max: 2n ** BigInt(Math.min(bits, 31)) - 1n }).map(Number);
-    const state = fc.tuple(number(whole), ...Array.from({ length: children }, () => number(child)));
-    return fc.tuple(fc.constant(new Layout(children, { whole, child })), state, state);
+    const state = fc.tuple(number(global), ...Array.from({ length: children }, () => number(local)));
+    return fc.tuple(fc.constant(new Layout(children, { global, local })), state, state);
   });
 
 const encoded = (layout: Layout, state: readonly number[]): Int32Array => {
@@ -42,11 +42,11 @@ describe('packing', () => {
 
   law.prop([fc.integer({ min: 1, max: 1_000_000 }), fc.integer({ min: 1, max: 1_000_000 })])(
     'widths have room for what they are asked for, and less would not do',
-    (wholes, tuples) => {
-      const { whole, child } = widthsFor(wholes, tuples);
+    (globals, locals) => {
+      const { global, local } = widthsFor(globals, locals);
       for (const [bits, count] of [
-        [whole, wholes],
-        [child, tuples],
+        [global, globals],
+        [local, locals],
       ] as const) {
         expect(2 ** bits).toBeGreaterThanOrEqual(count);
         if (bits > 1) expect(2 ** (bits - 1)).toBeLessThan(count);

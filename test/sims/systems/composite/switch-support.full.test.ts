@@ -9,7 +9,7 @@ import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
-import { FAIR } from '../../../../sims/model-checker/liveness/closure.ts';
+import { FAIR } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
@@ -104,7 +104,7 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
     const rows = new StateSpace(assembly(STEP_PROPERTIES), { deadMessages: true });
     const edges = finished(buildingGraph(rows, OPTIONS.mostStates))?.edges.flat() ?? [];
     const steps = edges.map(({ step }) =>
-      JSON.stringify([observationsOf({ rows, nameOf }, step), step.armed, `${step.violated}`]),
+      JSON.stringify([observationsOf({ space: rows, nameOf }, step), step.startedTimers, `${step.violated}`]),
     );
     const { properties } = finished(
       verifying(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),

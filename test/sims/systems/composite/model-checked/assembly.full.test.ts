@@ -22,10 +22,10 @@ const MITIGATION = 'reference+profile=mitigation_cdl';
 const TWO: CompositeBounds = { ...FAULT_FREE, coordinatorCrashes: 1, lostReplies: 'all', refusedWithoutValue: true };
 
 function exploreDraft(name: string, bounds: CompositeBounds, options: Partial<SearchOptions> = {}, act = actOf(2)) {
-  const rows = new StateSpace(compositeAssembly(draftOf(name), act, bounds, PROPERTIES.filter(isStepProperty)), {
+  const space = new StateSpace(compositeAssembly(draftOf(name), act, bounds, PROPERTIES.filter(isStepProperty)), {
     deadMessages: true,
   });
-  return explore(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: 2_000_000, ...options });
+  return explore(space, { ...PLAIN_SEARCH, symmetry: true, mostStates: 2_000_000, ...options });
 }
 
 /** test/sims/model-checker/references.full.test.ts makes a similar search through the command. */

@@ -4,7 +4,7 @@ import { type Draft, parseDraft } from '../../../../../model/composite/draft.ts'
 import { EXPECTED_VERDICTS } from '../../../../../model/registry/index.ts';
 import { EXPLORED_DIFFERENCES } from '../../../../../scripts/explored-differences.ts';
 import { type Act, childAt } from '../../../../../sims/composite/act.ts';
-import { pathToViolation } from '../../../../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
@@ -44,8 +44,10 @@ export const actFor = ({ children = 2, optional = 0 }: ExploredMutant): Act => p
 export function exploreMutant(mutant: ExploredMutant): ExploredRow {
   const draft = mutantDraft(mutant);
   const act = actFor(mutant);
-  const rows = new StateSpace(compositeAssembly(draft, act, boundsOf(mutant), STEP_PROPERTIES), { deadMessages: true });
-  const explored = explore(rows, { ...PLAIN_SEARCH, order: 'registry steps', symmetry: true });
+  const space = new StateSpace(compositeAssembly(draft, act, boundsOf(mutant), STEP_PROPERTIES), {
+    deadMessages: true,
+  });
+  const explored = explore(space, { ...PLAIN_SEARCH, order: 'registry steps', symmetry: true });
   const expected = EXPECTED_VERDICTS.find(({ id }) => id === mutant.id)?.caughtBy ?? [];
   return {
     id: mutant.id,
@@ -59,7 +61,8 @@ export function exploreMutant(mutant: ExploredMutant): ExploredRow {
         return {
           by,
           registry: steps,
-          steps: found === undefined ? null : pathToViolation(rows, found, true, (place) => childAt(act, place)).length,
+          steps:
+            found === undefined ? null : pathToViolation(space, found, true, (place) => childAt(act, place)).length,
           expected: difference?.steps ?? steps,
           reason: difference?.reason ?? null,
         };

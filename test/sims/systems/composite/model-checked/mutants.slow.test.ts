@@ -117,10 +117,10 @@ describe("the registry's schedule on our machines", () => {
     const mutant = EXPLORED_MUTANTS.find((each) => each.id === id);
     if (mutant === undefined) throw new Error(`${id} is not explored`);
     const properties = BY_STEP.filter((each) => each.id === by);
-    const rows = new StateSpace(compositeAssembly(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), properties), {
+    const space = new StateSpace(compositeAssembly(mutantDraft(mutant), actFor(mutant), boundsOf(mutant), properties), {
       deadMessages: true,
     });
-    const followed = follow(rows, schedule, (place) => `child ${place + 1}`);
+    const followed = follow(space, schedule, (place) => `child ${place + 1}`);
     expect(followed.refusedAt).toBe(refusedAt);
     expect(followed.ends.length > 0).toBe(refusedAt === null);
   });

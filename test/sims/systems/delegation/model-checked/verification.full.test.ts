@@ -66,12 +66,12 @@ describe('the shortest way to a leak or a double reversal', () => {
         ...EVERY_STATE,
         deadMessages: true,
       }),
-    ).find(([property]) => property.id === named);
-    expect(found?.[1].length).toBe(steps);
+    ).find(({ property }) => property.id === named);
+    expect(found?.path.length).toBe(steps);
     /** The same observations, one by one and without tables, say the same. */
     const judge = new CompositeJudge(DELEGATION_PROPERTIES, judgementFor(REFERENCE_SWITCHES));
-    const broken = found?.[1].trace.map((observation) => judge.observe(observation)) ?? [];
-    expect(broken[found?.[1].at ?? -1]).toContain(named);
+    const broken = found?.path.trace.map((observation) => judge.observe(observation)) ?? [];
+    expect(broken[found?.path.lastIndex ?? -1]).toContain(named);
   });
 
   it('every difference from the registry has its reason', () => {

@@ -1,0 +1,118 @@
+/**
+ * This file shows the monitors what happens in a step. Each method takes a partial step and one thing that has happened.
+ * It returns the step with that observation recorded, the monitors' memories advanced, and their findings added. If the
+ * assembly has no observer, the step is returned as it is.
+ */
+import type { ObservationBody } from '../../../model/observation.ts';
+import type { LogAccess, LogReply, Output } from '../../../model/outputs.ts';
+import { NO_PROPERTIES } from '../../../properties/property-set.ts';
+import type { MachineRole } from '../assembly.ts';
+import { NOT_OBSERVED, type ObservationId, type ObservationSource, type Observer, type Party } from '../observer.ts';
+import type { Machines } from './machines.ts';
+import {
+  changed,
+  compositeStateOf,
+  inComposite,
+  type PartialStep,
+  withCompositeState,
+  withFollowUp,
+  withLocal,
+} from './partial-step.ts';
+
+export class Monitoring {
+  private readonly machines: Machines;
+  private readonly observer: Observer | undefined;
+
+  constructor(machines: Machines) {
+    this.machines = machines;
+    this.observer = machines.assembly.observer;
+  }
+
+  /** Records one observation in the current composite. All other methods end here. */
+  record(step: PartialStep, id: ObservationId | undefined, isAboutChild: boolean): PartialStep {
+    const { observer, machines } = this;
+    if (observer === undefined || id === undefined || id === NOT_OBSERVED) return step;
+    const { composite, local } = step;
+    // The legs have not carried out an earlier order yet, and their observations must come first.
+    if (step.followUps.length > 0) return withFollowUp(step, machines.followUps.observation(id, composite));
+
+    const observed = isAboutChild ? observer.forGroup(id, machines.groupOf(local)) : id;
+    const result = observer.step(compositeStateOf(step).memory, isAboutChild ? local.memory : 0, observed);
+    let advanced = withCompositeState(step, { memory: result.globalMemory });
+    if (isAboutChild && result.localMemory !== local.memory)
+      advanced = withLocal(advanced, { memory: result.localMemory });
+
+    const observations = [...step.observations, { id: observed, isAboutChild, composite }];
+    const isFirstViolation = result.violated !== NO_PROPERTIES && step.violated === NO_PROPERTIES;
+    return changed(advanced, {
+      exercised: step.exercised | result.exercised,
+      violated: step.violated | result.violated,
+      unjudged: step.unjudged | result.unjudged,
+      lengthToViolation: isFirstViolation ? observer.countRegistrySteps(observations, true) : step.lengthToViolation,
+      observations,
+    });
+  }
+
+  /** Records an output of a machine, if that output is an observation. `head` is the coordinator of a head or a leg. */
+  output(step: PartialStep, role: MachineRole, output: Output, head = 0): PartialStep {
+    if (output.type !== 'observe') return step;
+    const isAboutChild = role === 'leg' || role === 'child' || role === 'operator';
+    const observedHead = this.machines.compositeCount === 1 ? head : 0;
+    return this.record(
+      step,
+      this.observer?.emitted(role, observedHead, output.observation, isAboutChild),
+      isAboutChild,
+    );
+  }
+
+  /** Records a fault that no machine reports. */
+  fault(step: PartialStep, body: ObservationBody, isAboutChild: boolean): PartialStep {
+    return this.record(step, this.observer?.emitted('engine', 0, body, isAboutChild), isAboutChild);
+  }
+
+  /** Records a fault of the log, which all composites observe. */
+  logFault(step: PartialStep, source: ObservationSource, body: ObservationBody): PartialStep {
+    const id = this.observer?.emitted(source, 0, body, false);
+    let recorded = step;
+    for (let composite = 0; composite < this.machines.compositeCount; composite++)
+      recorded = this.record(inComposite(recorded, composite), id, false);
+    return inComposite(recorded, step.composite);
+  }
+
+  /** Records an output of the log. If two composites share the register, the other one observes it as a foreign write. */
+  logOutput(step: PartialStep, output: Output): PartialStep {
+    const { observer, machines } = this;
+    let recorded = this.output(step, 'log', output);
+    if (machines.assembly.sharedRegister !== true || observer === undefined || output.type !== 'observe')
+      return recorded;
+    const foreignWrite = observer.asForeignWrite(observer.emitted('log', 0, output.observation, false));
+    for (let composite = 0; composite < machines.compositeCount; composite++)
+      if (composite !== step.composite) recorded = this.record(inComposite(recorded, composite), foreignWrite, false);
+    return inComposite(recorded, step.composite);
+  }
+
+  timerFired(step: PartialStep, party: Party, timer: number): PartialStep {
+    return this.record(step, this.observer?.fired(this.asObserved(party), timer), party === 'child');
+  }
+
+  crashed(step: PartialStep, party: Party): PartialStep {
+    return this.record(step, this.observer?.crashed(this.asObserved(party)), party === 'child');
+  }
+
+  restarted(step: PartialStep, party: Party): PartialStep {
+    return this.record(step, this.observer?.restarted(this.asObserved(party)), party === 'child');
+  }
+
+  logInvoked(step: PartialStep, party: Party, access: LogAccess): PartialStep {
+    return this.record(step, this.observer?.invoked(this.asObserved(party), access), party === 'child');
+  }
+
+  logAnswered(step: PartialStep, party: Party, access: LogAccess, reply: LogReply): PartialStep {
+    return this.record(step, this.observer?.answered(this.asObserved(party), access, reply), party === 'child');
+  }
+
+  /** With two composites, the second head is the only head that the monitors of its composite know. */
+  private asObserved(party: Party): Party {
+    return party === 'second head' && this.machines.compositeCount > 1 ? 'head' : party;
+  }
+}

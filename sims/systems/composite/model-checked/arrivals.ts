@@ -1,0 +1,100 @@
+/**
+ * What a message does at a sink depends on things outside the machines: whether the handle verifies, whether the provider
+ * refuses, whether the store is down. So one message can arrive as several events, and the model checker tries each of them.
+ * This file lists these events for a message to a child and for an access to the log, as far as the bounds allow them.
+ */
+import { heardByChild, refusalOf } from '../../../../model/composite/heard-events.ts';
+import { isRetry } from '../../../../model/composite/retries.ts';
+import type { EventObject } from '../../../../model/machine/setup.ts';
+import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
+import type { LogAccess, Message } from '../../../../model/outputs.ts';
+import type { Caller, LogEvent, Outcome } from '../../../model-checker/assembly.ts';
+import type { CompositeBounds } from './bounds.ts';
+import { ENOUGH_HAVE_PROMISED } from './spontaneous-events.ts';
+
+/** The draft's error codes for a revoked handle, and for a consume store that is down. */
+const REVOKED: Verification = 'EF-041';
+const STORE_DOWN: Verification = 'EF-081';
+
+/** `handle` is the result of verifying the child's handle, unless it has been revoked since. */
+export function eventsAtChild(
+  message: Message,
+  bounds: CompositeBounds,
+  handle: Verification | 'revoked',
+  isChildEdited: boolean,
+): readonly EventObject[] {
+  if (message.type === 'PREPARE') return prepareEvents(isRetry(message), bounds, handle, isChildEdited);
+  const accepted = heardByChild(message);
+  if (message.type !== 'ATTEMPT' && message.type !== 'COMPENSATE') return [accepted];
+  const refused = refusalOf(accepted);
+  if (message.type === 'ATTEMPT' && handle !== 'ok') return [refused];
+  return bounds.refusals ? [accepted, refused] : [accepted];
+}
+
+/** The built-in child refuses a bad handle whatever else goes wrong, so only an edited child is tried with both at once. */
+function prepareEvents(
+  isRepeated: boolean,
+  bounds: CompositeBounds,
+  handle: Verification | 'revoked',
+  isChildEdited: boolean,
+): readonly EventObject[] {
+  const attacks = bounds.attacks > 0 ? WRONG_PRESENTATIONS.map((wrong) => prepare(PRESENTATIONS[wrong], wrong)) : [];
+  const storeDown = bounds.storeDown ? [prepare(STORE_DOWN, 'bound')] : [];
+  if (handle === 'revoked')
+    return [prepare(REVOKED, 'revoked handle'), ...(isChildEdited ? [...storeDown, ...attacks] : [])];
+  if (handle !== 'ok') return [prepare(handle, 'bound'), ...(isChildEdited ? storeDown : []), ...attacks];
+  return [
+    { ...prepare('ok', 'bound'), ...(isRepeated && { retry: true }) },
+    ...(bounds.refusals ? [prepare('ok', 'bound', 'refused')] : []),
+    ...storeDown,
+    ...(bounds.atOnce ? [prepare('ok', 'bound', 'at_once')] : []),
+    ...attacks,
+  ];
+}
+
+/**
+ * `presented` says which handle the sender has shown, and is `bound` for the right one. `act` is what the provider does: it
+ * reserves, refuses, or makes the effect at once.
+ */
+const prepare = (
+  verification: Verification,
+  presented: Presentation,
+  act: 'accepted' | 'refused' | 'at_once' = 'accepted',
+) => ({ type: 'PREPARE', verification, act, presented });
+
+interface LogCircumstances {
+  /** The composite's handle is revoked. */
+  readonly isRevoked: boolean;
+  /** The log's machine may care whether a COMMIT is backed by enough promises. */
+  readonly logChecksVotes: boolean;
+  /** A second node of the log may get the access instead. */
+  readonly hasReplica: boolean;
+}
+
+export function eventsAtLog(
+  access: LogAccess,
+  caller: Caller,
+  { isRevoked, logChecksVotes, hasReplica }: LogCircumstances,
+): readonly LogEvent[] {
+  const atEachNode = (type: string): readonly LogEvent[] =>
+    (hasReplica ? [type, `${type}.replica`] : [type]).map((each) => ({ event: { type: each } }));
+  if (access.operation === 'read') return atEachNode('READ');
+  if (access.value === 'ABORT') return atEachNode('CAS.ABORT');
+  if (caller === 'child') return [{ event: { type: 'CAS.COMMIT.participant' } }];
+  // A guarded write asks the log to check the composite's handle in the same operation.
+  if (access.guarded === true && isRevoked) return [{ event: { type: 'CAS.COMMIT.revoked' } }];
+  if (!logChecksVotes) return atEachNode('CAS.COMMIT');
+  return [
+    ...atEachNode('CAS.COMMIT').map((commit) => ({ ...commit, when: ENOUGH_HAVE_PROMISED })),
+    { event: { type: 'CAS.COMMIT.unproven' }, unless: ENOUGH_HAVE_PROMISED },
+  ];
+}
+
+export function outcomesOfAccess({ operation }: LogAccess, bounds: CompositeBounds): readonly Outcome[] {
+  const outcomes: Outcome[] = ['answered'];
+  if (bounds.unreachable) outcomes.push('unreachable');
+  if (bounds.lostReplies === 'all' || (bounds.lostReplies === 'of writes' && operation === 'cas'))
+    outcomes.push('reply lost');
+  if (bounds.refusedWithoutValue) outcomes.push('refused without value');
+  return outcomes;
+}
