@@ -1,11 +1,12 @@
 /**
- * The stored comparison of two drafts as one report: the change, the claims, a run, the other rules, and the clauses to rewrite.
+ * The stored comparison of two drafts as one report: the change, the claims, a run, the other rules, the clauses to rewrite, and any vectors.
  * The Markdown, the HTML and the text only lay it out.
  */
 import type { TransitionChange } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { type Conclusion, conclusionOf } from './checks.ts';
+import { SINK_CHECK } from './draft-checks.ts';
 import { tallyText } from './explanation/index.ts';
 import { openChecks } from './formats/judged-checks.ts';
 import { IN_BASELINE, rowsOf, transitionsIn } from './run/comparison-facts.ts';
@@ -17,6 +18,8 @@ export interface TableBlock {
   readonly kind: 'table';
   readonly headings: readonly string[];
   readonly rows: readonly (readonly string[])[];
+  /** A reader copies this table, so no format leaves rows out. */
+  readonly isWhole?: true;
 }
 
 export type Block =
@@ -163,6 +166,19 @@ function passagesSection(facts: readonly Named[]): Section {
   return { title: PASSAGES_TITLE, blocks: rows.length === 0 ? [text(NO_PASSAGE)] : table(headings, rows) };
 }
 
+export const VECTORS_TITLE = 'Test vectors for the change';
+
+/** Empty unless the comparison was asked for its vectors. */
+function vectorsSections(facts: readonly Named[]): readonly Section[] {
+  const [summary, ...notes] = rowsOf(facts, 'note on the vectors').map(([label, note = '']) => text(note, label));
+  if (summary === undefined) return [];
+  const rows = rowsOf(facts, 'vector').map((cells, index) => [String(index + 1), ...cells]);
+  const ofSink = facts.some(({ name }) => name === 'target') ? ['the sink', 'it follows'] : [];
+  const headings = ['vector', 'steps', 'A allows', 'B allows', ...ofSink];
+  const tables = rows.length === 0 ? [] : [{ kind: 'table', headings, rows, isWhole: true } as const];
+  return [{ title: VECTORS_TITLE, blocks: [summary, ...tables, ...notes] }];
+}
+
 function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departures: readonly Check[]): string {
   const ofAll = `of the ${claims.length} claims`;
   if (broken.length > 0)
@@ -177,7 +193,8 @@ function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departur
 }
 
 function outcomeOf(checks: readonly Check[], departures: readonly Check[], breaksClaim: boolean): string {
-  const tally = `Its checks: ${tallyText(checks)}.`;
+  const ofSink = checks.filter(({ name }) => name === SINK_CHECK).map(({ why }) => why);
+  const tally = [`Its checks: ${tallyText(checks)}.`, ...ofSink].join(' ');
   const conclusion = conclusionOf(checks);
   if (conclusion === 'held') return `The comparison passes. ${tally}`;
   if (conclusion === 'inconclusive') return `The comparison does not pass, because something is undecided. ${tally}`;
@@ -207,7 +224,7 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
   const run = ofClaims.find(isShown)?.shows[0];
   const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
   const breaksClaim = ofClaims.some(({ required }) => required);
-  const open = openChecks(checks).filter(({ shows }) => shows.length === 0);
+  const open = openChecks(checks).filter(({ name, shows }) => shows.length === 0 && name !== SINK_CHECK);
   return {
     headline: headlineOf(claims, broken, departures),
     outcome: outcomeOf(checks, departures, breaksClaim),
@@ -218,6 +235,7 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
       ...(run === undefined ? [] : [{ title: runTitle(run), blocks: [{ kind: 'run', evidence: run } as const] }]),
       otherRulesSection(departures, open),
       passagesSection(facts),
+      ...vectorsSections(facts),
     ],
   };
 }

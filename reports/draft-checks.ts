@@ -16,7 +16,21 @@ import { commandWith, quoted } from './evidence.ts';
 export const comparisonChecks = (result: ComparisonResult): readonly Check[] => [
   ...claimChecks(result),
   ...propertyChecks(result),
+  ...sinkChecks(result),
 ];
+
+/** The vectors change with the draft, and a policy lists checks by name. So all vectors share one check. */
+export const SINK_CHECK = 'the sink follows the changed draft in its vectors';
+
+function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
+  if (sink === undefined) return [];
+  const verdict = ({ follows: 'held', 'does not follow': 'violated', 'not judged': 'not judged' } as const)[
+    sink.verdict
+  ];
+  return [
+    { suite: 'cases', subject: sink.target, name: SINK_CHECK, required: true, verdict, why: sink.summary, shows: [] },
+  ];
+}
 
 /** Theorem 1 is lost to a dishonest coordinator. No property stands for that. */
 export const isLostToLies = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>

@@ -18,7 +18,7 @@ import {
   departuresText,
 } from '../../reports/text/claims.ts';
 import type { Rereading } from '../../runs/authors/claims/repairs.ts';
-import type { ComparisonOptions } from '../../runs/authors/compared-scenes.ts';
+import type { ComparisonOptions, Pair } from '../../runs/authors/compared-scenes.ts';
 import {
   compareInStages,
   compositeStages,
@@ -37,7 +37,7 @@ import { FILE_DETAILS, switchesNamedIn } from '../../runs/inputs/drafts/file-det
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { COMPOSITE_KIND } from '../../runs/kinds/index.ts';
-import { refuseIdle } from '../../runs/library/given.ts';
+import { refuseIdle, refuseVectors } from '../../runs/library/given.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { withoutNotices } from '../../runs/notices.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
@@ -53,9 +53,10 @@ import { withRunner } from '../output/runner.ts';
 import { note, paint, print } from '../output/terminal.ts';
 import { firstAnswer } from './adapters.ts';
 import { betterComparison } from './better-comparison.ts';
+import type { VectorOptions } from './compare-vectors.ts';
 import { comparedFamilies } from './compared-families.ts';
 
-interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
+interface CompareOptions extends Reporting, WorkerOptions, SettingOptions, VectorOptions {
   readonly children?: string;
   readonly on?: string;
   readonly allow?: string;
@@ -64,6 +65,8 @@ interface CompareOptions extends Reporting, WorkerOptions, SettingOptions {
 }
 
 const MAX_STATES = 200_000;
+
+const OPTIONS_OF_SINK = ['yesSandbox', 'startCmd', 'killCmd', 'probe', 'callTimeout', 'sources'];
 
 export function compareCommand(): Command {
   const command = new Command('compare')
@@ -88,7 +91,20 @@ export function compareCommand(): Command {
       'states to search for each kind of fault; an unfinished search is reported',
       String(MAX_STATES),
     );
-  return withReporting(withWorkers(command), 'print the verdicts of both drafts, and a run for each difference')
+  withWorkers(command)
+    .optionsGroup('What a change of the child means for sinks:')
+    .option('--vectors', 'also list test vectors: shortest scripts after which the children of A and B differ')
+    .option(
+      '--sink <target>',
+      'also run those vectors on a whole sink: stdio:"COMMAND", http://…, module:FILE, or builtin:reference',
+    )
+    .option('--yes-sandbox', 'needed for a sink behind http: says that it is no production system')
+    .option('--start-cmd <command>', 'starts a sink behind http, with FINALITY_DATA_DIR')
+    .option('--kill-cmd <command>', 'kills that sink, as SIGKILL would')
+    .option('--probe <command>', 'a program that looks at the real system behind the sink, as for finality test')
+    .option('--call-timeout <ms>', 'how long to wait for a response of the sink, as for finality test')
+    .option('--sources <files...>', 'files and folders that the sink consists of, if its command does not name them');
+  return withReporting(command, 'print the verdicts of both drafts, and a run for each difference')
     .addHelpText(
       'after',
       `
@@ -100,14 +116,18 @@ The report ends with the clauses of the text to rewrite.
 \`finality draft init my-draft.ts\` writes a draft to edit; docs/guides/spec-author.md has an example.
 \`finality report latest --format markdown\` then prints the change, the claims and the run for a pull request.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
+--vectors and --sink are only for drafts of composites. For each vector, a sink follows A, B, both or neither.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
 seen (--max-states); 64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
+With --sink, also: 1 the sink does not follow B; 2 a vector was not judged, there is no vector, or the wire lacks a
+message of B; 3 the sink cannot start.
 
 Examples:
   finality compare reference reference+M-17
   finality compare reference ./my-draft.ts --accept TB
   finality compare reference ./my-draft.ts --allow log-outage,child-crash
+  finality compare reference ./my-draft.ts --sink stdio:"python3 sink.py"
   finality compare gate-reference ./my-gate.ts --on examples/a2a/purchase.task.json
   finality compare ./my-draft.ts@HEAD ./my-draft.ts --children 3
   finality compare examples/systems/two-phase.ts examples/systems/two-phase-hasty.ts`,
@@ -130,6 +150,8 @@ interface Comparison {
   readonly properties: readonly string[];
   /** The claims have warmed this thread up, and new threads would take longer for that than for the remaining searches. */
   readonly isSmall: boolean;
+  /** Only drafts of composites have a child, and so can have vectors. */
+  readonly composites?: Pair<Draft>;
   readonly stages: (runner: JobRunner, options: ComparisonOptions) => Stages;
 }
 
@@ -160,6 +182,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
     const generic = isOpen ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
     return {
+      composites: read,
       change: compositeChange(drafts),
       better: betterComparison(drafts),
       isSmall: children <= 2 && allowed === undefined,
@@ -174,6 +197,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
     };
   }
   refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
+  refuseVectors(options, 'drafts of the delegation gate or of sagas');
   const { drafts, settings, theorems, change } = families;
   const { task, plan: workflow } = Object(settings[0]);
   return {
@@ -197,12 +221,14 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const mostWorkers = workersFrom(options);
   refuseOverwriting(undefined, options);
+  if (given.sink === undefined)
+    refuseIdle(given, 'a comparison without --sink', (option) => OPTIONS_OF_SINK.includes(option));
   const names = [nameWith(a, given.set), nameWith(b, given.set)] as const;
   const limit = given.maxStates === undefined ? undefined : mostStates;
   const exitCode = await firstAnswer('compare', (compareOwn) => compareOwn(names, given, limit, options));
   if (exitCode !== undefined) return exitCode;
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, test, change, better, stages, theorems, properties, isSmall } = await comparisonOf(
+  const { drafts, plan, test, change, better, stages, theorems, properties, isSmall, composites } = await comparisonOf(
     a,
     b,
     children,
@@ -217,13 +243,20 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     ...(options.on === undefined ? [] : [options.on]),
   ];
   const asked = { drafts, ...(isDraftFile(b) && { draftFile: b }), ...plan, ...acceptance, mostStates };
-  const run = new OpenRun({ ...headerOf('comparison', files, asked), test }, options);
+  const header = { ...headerOf('comparison', files, asked), test };
+  /** The sink runs first, so that an author does not wait for the claims to learn that it cannot start. */
+  const withVectors =
+    composites !== undefined && (given.vectors === true || given.sink !== undefined)
+      ? await (await import('./compare-vectors.ts')).compareVectors(composites, change, header, given)
+      : undefined;
+  const run = new OpenRun(withVectors?.header ?? header, options);
   const started = performance.now();
   /** With `--json`, standard output has only the result. */
   const say = options.json === true ? note : print;
   const changes = changeLines(change.rules, change.transitions, options.verbose === true);
   if (options.json !== true && changes.length > 0) print(`${changes.join('\n')}\n`);
-  const { compared, interrupted } = await withRunner(workers, async ({ runner, stop, show }) => {
+  const { compared, interrupted } = await withRunner(workers, async ({ runner, stop: isStopped, show }) => {
+    const stop = (): boolean => withVectors?.interrupted === true || isStopped();
     const how: ComparisonOptions = {
       children,
       mostStates,
@@ -256,7 +289,9 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     ...(better && { betterComparison: better }),
     ...acceptance,
     ...withOptions({ children: given.children, on, allow, accept, 'max-states': given.maxStates }),
+    ...withVectors?.result,
   };
-  const text = (): string => departuresText(result, paint(), options.verbose === true);
+  const text = (): string =>
+    [departuresText(result, paint(), options.verbose === true), ...(withVectors?.lines ?? [])].join('\n');
   return conclude(run, { kind: 'comparison', result, interrupted }, text, options);
 }

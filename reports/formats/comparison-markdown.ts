@@ -27,7 +27,7 @@ function blockLines(block: Block): readonly string[] {
     case 'text':
       return ['', `${block.label === undefined ? '' : `**${literal(block.label)}:** `}${literal(block.text)}`];
     case 'table':
-      return markdownTable(block.headings, block.rows, MAX_ROWS);
+      return markdownTable(block.headings, block.rows, block.isWhole ? block.rows.length : MAX_ROWS);
     case 'transitions':
       return changedTransitionsMarkdown(block.transitions);
     case 'run':

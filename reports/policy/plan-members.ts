@@ -172,6 +172,8 @@ const COMPARISON = {
   ),
   /** Below its default, the proofs of the two drafts are not compared. */
   mostStates: compared(z.number(), (states) => atLeast('--max-states', states)),
+  vectors: compared(flag, (areListed) => withIf(areListed, '--vectors')),
+  sink: { members: { target: AS_FACT, probe: CONFORMANCE.probe, effort: EFFORT } },
 };
 
 /** The plan of `check`. */

@@ -90,7 +90,7 @@ const POLICY_FACTS: Readonly<Record<RunRecord['header']['kind'], FactNames>> = {
   replay: { facts: /^(failure|draft)$/, atLeast: /^$/ },
   verification: { facts: /^(draft|composite)$/, atLeast: /^(children|at most: .*)$/ },
   conformance: { facts: /^(target|role|requirements|profile|level)$/, atLeast: /^(suite|random schedules)$/ },
-  comparison: { facts: /^(draft|compared with)$/, atLeast: /^(children|settings)$/ },
+  comparison: { facts: /^(draft|compared with|target)$/, atLeast: /^(children|settings)$/ },
   matrix: { facts: /^draft$/, atLeast: /^(mutations|controls)$/ },
   proof: { facts: /^(draft|for)$/, atLeast: /^$/ },
   findings: { facts: /^$/, atLeast: /^findings$/ },

@@ -128,13 +128,14 @@ export function aboutOf(report: Report): readonly Named[] {
       ];
     }
     case 'comparison': {
-      const { drafts, children, settings, accepted } = report.result;
+      const { drafts, children, settings, accepted, sink } = report.result;
       return [
         named('draft', drafts[1]),
         named('compared with', drafts[0]),
         ...(children ? [named('children', children)] : []),
         named('settings', settings.length),
         ...(accepted ? [named('accepted', accepted.join(', '))] : []),
+        ...(sink ? [named('target', sink.target)] : []),
         ...comparisonFacts(report.result),
       ];
     }

@@ -15,7 +15,15 @@ import {
 } from '../text/change-notes.ts';
 import type { Named } from './record.ts';
 
-const TABLES = ['changed rule', 'changed transition', 'claim', 'note', 'affected clause'] as const;
+const TABLES = [
+  'changed rule',
+  'changed transition',
+  'claim',
+  'note',
+  'affected clause',
+  'vector',
+  'note on the vectors',
+] as const;
 type Table = (typeof TABLES)[number];
 
 export const IN_BASELINE = 'the baseline breaks it too';
@@ -63,6 +71,21 @@ export function comparisonFacts(result: ComparisonResult): readonly Named[] {
     ...affectedClauses.map(({ clause, statement, because, related }) =>
       row('affected clause', clause, statement, because.join(', '), related.join(', ')),
     ),
+    ...vectorFacts(result),
+  ];
+}
+
+/** The first note is the summary. A vector has its last two cells only if a sink was run. */
+function vectorFacts({ vectors, sink }: ComparisonResult): readonly Named[] {
+  if (vectors === undefined) return [];
+  return [
+    row('note on the vectors', '', vectors.summary),
+    ...vectors.list.map(({ text }, index) => {
+      const ofSink = sink?.vectors[index];
+      return row('vector', text.steps.join('; '), ...text.allowed, ...(ofSink ? [ofSink.text, ofSink.follows] : []));
+    }),
+    ...vectors.notes.map(({ label, text }) => row('note on the vectors', label, text)),
+    ...(sink === undefined ? [] : [row('note on the vectors', 'Sink', sink.summary)]),
   ];
 }
 

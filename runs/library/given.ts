@@ -68,3 +68,13 @@ export function refuseIdle(options: object, what: string, isIdle: (option: strin
   const flag = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   throw usageError(`--${value === false ? 'no-' : ''}${flag} would do nothing for ${what}: leave it out`);
 }
+
+/** `what`: models of another kind than drafts of composites. */
+export function refuseVectors(options: object, what: string): void {
+  const flag = ['sink', 'vectors'].find((name) => Object(options)[name] !== undefined);
+  if (flag === undefined) return;
+  throw usageError(
+    `--${flag}: vectors do not apply to ${what}. A vector is a script for the child of a composite, which a sink implements`,
+    `leave out --${flag}`,
+  );
+}

@@ -10,7 +10,7 @@ import { formOfSystem } from '../../../../runs/extras/own-models/system-form.ts'
 import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
 import { orThrow, usageError } from '../../../../runs/input-error.ts';
 import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
-import { refuseIdle } from '../../../../runs/library/given.ts';
+import { refuseIdle, refuseVectors } from '../../../../runs/library/given.ts';
 import { inSlices } from '../../../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
 import { attended } from '../../../output/attended.ts';
@@ -25,6 +25,7 @@ export const compareOwn: KindAdapter['compare'] = async ([a, b], given, mostStat
   const systems = comparedSystems(a, b, given);
   if (systems === undefined) return undefined;
   refuseIdle(given, 'systems of your own', (option) => option === 'accept');
+  refuseVectors(given, 'systems of your own');
   return compareSystems(systems, mostStates, options);
 };
 

@@ -1,0 +1,39 @@
+/** How the child of a real sink looks from outside: at its provider, and in the log. */
+
+import type { ChildOutcome } from '../../../properties/results/result.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { NotJudged } from '../../io/could-not-run.ts';
+import type { Scene } from '../cases/case.ts';
+
+export interface Sighting {
+  readonly outcome: ChildOutcome;
+  /** Whether a reservation that never became a promise would have been seen. */
+  readonly seesWithdrawals: boolean;
+}
+
+export async function sightingOf(scene: Scene, child: IssuedChild): Promise<Sighting> {
+  const { service, observer } = scene.trial.driver;
+  const outcomeOfChild = await childOutcomeOf(scene, child);
+  const { value: log } = service.log.register(child.compositeId, child.compositeDigest);
+  return { outcome: { child: outcomeOfChild, log }, seesWithdrawals: observer.reservations === 'at once' };
+}
+
+async function childOutcomeOf(scene: Scene, child: IssuedChild): Promise<ChildOutcome['child']> {
+  const { driver } = scene.trial;
+  const { state } = await driver.status(child);
+  const [effect, ...furtherEffects] = scene.effects(child);
+  if (furtherEffects.length > 0) return 'posted twice';
+  if (effect !== undefined) return effect.actDigest === child.handle.actDigest ? 'posted' : 'posted another act';
+  const hasExpired = driver.hasExpired(child);
+  if (hasExpired && (state === 'POSTING' || state === 'CANNOT_POST'))
+    throw new NotJudged("the sink's provider ended the reservation by itself before the post");
+  const hasPromised = driver.hasPromised(child);
+  /** The provider does not show a reservation in the sink's own ledger, or one that it has ended by itself. So the sink's word counts. */
+  const isHidden = hasExpired || driver.observer.reservations === 'never';
+  if (isHidden && hasPromised)
+    return ['RELEASED', 'REJECTED', 'NEVER_PREPARED'].includes(state) ? 'released' : 'reserved';
+  if (scene.isReserved(child)) return 'reserved';
+  const reservations = [...driver.service.world.reservations.values()];
+  if (!reservations.some(({ handleId }) => handleId === child.handle.handleId)) return 'never reserved';
+  return hasPromised ? 'released' : 'withdrawn';
+}

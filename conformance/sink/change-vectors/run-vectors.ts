@@ -1,0 +1,82 @@
+/** Runs the vectors of a change on a sink, each as a case of its own, with the runner of the sink suite. */
+
+import type { CaseResult, ChangeVectors } from '../../../properties/results/result.ts';
+import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
+import { CouldNotRun, NotJudged } from '../../io/could-not-run.ts';
+import type { Row } from '../cases/steps/row.ts';
+import { SINK } from '../role.ts';
+import { type Sighting, sightingOf } from './outcome.ts';
+import { needsOf, type Script, ScriptRun } from './script.ts';
+
+/** What was seen after one vector, or why nothing was. */
+export type VectorRun = Sighting | { readonly whyNotJudged: string };
+
+/** A sink that does nothing at all would have the right outcome in many vectors. So it first has to post in the plainest of runs. */
+const PLAIN_COMMIT: Script = {
+  position: 'any',
+  steps: [{ do: 'prepare' }, { do: 'decide', value: 'COMMIT' }, { do: 'tell', value: 'COMMIT' }],
+  quietAfterMs: 0,
+};
+
+const PLAIN_ID = 'plain-commit';
+const idOf = (index: number): string => `vector-${index + 1}`;
+
+/** No clause judges these cases, because the suite's clauses are those of `reference`. */
+const rowOf = (id: string, script: Script, steps: Row['steps']): Row => ({
+  id,
+  title: id,
+  hint: '',
+  clauses: [],
+  unwatched: true,
+  needs: needsOf(script),
+  steps,
+});
+
+/** Throws `CouldNotRun` if the sink does not start, or if the harness has failed. */
+export async function runVectors(vectors: ChangeVectors, options: SuiteOptions): Promise<readonly VectorRun[]> {
+  /** By the id of a case. The runner may repeat a case with more time, and the last run counts. */
+  const runs = new Map<string, VectorRun>();
+
+  const caseOf = (id: string, script: Script, timing = vectors): Row =>
+    rowOf(id, script, async (player) => {
+      try {
+        const run = new ScriptRun(player, script, timing);
+        await run.run();
+        const sighting = await sightingOf(player, run.child);
+        if (id === PLAIN_ID && !sighting.outcome.child.startsWith('posted'))
+          throw new NotJudged('the sink has not posted after a prepare and a COMMIT. `finality test sink` says why');
+        runs.set(id, sighting);
+        /** A case without a check would be repeated. */
+        player.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
+      } catch (error) {
+        runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
+        if (id === PLAIN_ID) player.trial.hopeless = 'it has failed in the plainest of runs';
+        throw error;
+      }
+    });
+
+  const cases = [
+    caseOf(PLAIN_ID, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
+    ...vectors.list.flatMap((vector, index) => (vector.needs === undefined ? [caseOf(idOf(index), vector)] : [])),
+  ];
+  const result = await runSuite({ ...SINK, cases }, { ...options, only: cases.map(({ id }) => id) });
+  for (const { verdict } of result.cases) {
+    const isStuck = verdict.verdict === 'could not run' && verdict.fault !== 'limit';
+    if (isStuck && (result.sink === null || verdict.fault === 'harness'))
+      throw new CouldNotRun(verdict.fault, verdict.why);
+  }
+  const runOf = (id: string): VectorRun => {
+    const ofCase = result.cases.find((each) => each.id === id);
+    return runs.get(id) ?? { whyNotJudged: whyNotRun(ofCase) };
+  };
+  const plain = runOf(PLAIN_ID);
+  return vectors.list.map(({ needs }, index) => {
+    if (needs !== undefined) return { whyNotJudged: `the child of B sends ${needs}, which the wire lacks` };
+    return 'whyNotJudged' in plain ? plain : runOf(idOf(index));
+  });
+}
+
+function whyNotRun(result: CaseResult | undefined): string {
+  if (result !== undefined && 'why' in result.verdict) return result.verdict.why;
+  return result?.failed[0]?.saw ?? 'it was not run';
+}

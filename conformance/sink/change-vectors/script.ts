@@ -1,0 +1,166 @@
+/** Takes the steps of one vector on a real sink, in the words of the suite's cases, and then lets the contract's time pass. */
+
+import type { ChangeVector, ChangeVectors, VectorStep } from '../../../properties/results/result.ts';
+import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { NotJudged, NotReached } from '../../io/could-not-run.ts';
+import { fault, log, send, sink } from '../cases/steps/index.ts';
+import type { NeedName } from '../cases/steps/needs.ts';
+import type { Player, Steps } from '../cases/steps/player.ts';
+import { Subject } from '../cases/steps/subject.ts';
+
+export type Script = Pick<ChangeVector, 'position' | 'steps' | 'quietAfterMs'>;
+
+/** The TTL and the timers for which the waits of a script are meant. */
+export type Timing = Pick<ChangeVectors, 'ttlMs' | 'addedTimersMs'>;
+
+type Fault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
+
+const overtaken = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): Steps => [
+  fault.once(method, 'plain', 'its own'),
+  fault.asItStrikes(method, log.holds(value)),
+];
+
+const FAULTS: Readonly<Record<Fault, { readonly steps: Steps; readonly needs?: NeedName }>> = {
+  'COMMIT before the write': { steps: overtaken('log.cas', 'COMMIT') },
+  'ABORT before the write': { steps: overtaken('log.cas', 'ABORT') },
+  'write lost': { steps: fault.once('log.cas', 'request lost', 'its own') },
+  'reply to the write lost': { steps: fault.once('log.cas', 'reply lost', 'its own') },
+  'ABORT before the reservation': { steps: overtaken('world.reserve', 'ABORT'), needs: 'world.reserve' },
+  'reservation refused': { steps: fault.once('world.reserve', 'refused for good', 'its own'), needs: 'world.reserve' },
+  'post refused': { steps: fault.once('world.post', 'refused for good', 'its own'), needs: 'world.post' },
+};
+
+const PLACES = { any: 0, first: 0, middle: 1, last: 2 } as const;
+
+/** One wait is split into at most so many advances of the clock. */
+const MOST_ADVANCES = 500;
+
+/** Without added timers, every wait ends at least this share of a TTL before or after a deadline. */
+const MARGIN_IN_TTLS = 0.2;
+
+/** A child that stays in HOLD is watched for this long after the last timer of the drafts. */
+const WATCHED_HOLD_IN_TTLS = 6;
+
+const ENDED: readonly string[] = ['NEVER_PREPARED', 'REJECTED', 'RELEASED', 'EFFECTUATED'];
+
+const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b));
+
+export const needsOf = ({ steps }: Script): readonly NeedName[] =>
+  steps.flatMap((step): readonly NeedName[] => {
+    if (step.do === 'fault') return [FAULTS[step.fault].needs ?? []].flat();
+    return step.do === 'crash' ? ['crashes'] : step.do === 'revoke' ? ['revocation'] : [];
+  });
+
+export class ScriptRun {
+  readonly child: IssuedChild;
+  private readonly player: Player;
+  private readonly script: Script;
+  private readonly timing: Timing;
+
+  constructor(player: Player, script: Script, timing: Timing) {
+    const { trial } = player;
+    this.player = player;
+    this.script = script;
+    this.timing = timing;
+    const wanted = { children: script.position === 'any' ? 1 : 3, ...(trial.isDriven && { ttlMs: timing.ttlMs }) };
+    this.child = trial.driver.issue(wanted).children[PLACES[script.position]] as IssuedChild;
+    player.subject = new Subject(player, this.child);
+  }
+
+  /** Throws `NotJudged` if the sink's time cannot be made to pass as the script means it. */
+  async run(): Promise<void> {
+    const { player, child, script } = this;
+    this.refuseOtherTiming();
+    await player.play(send.stage);
+    const began = player.trial.now();
+    let plannedMs = 0;
+    for (const step of script.steps) {
+      await player.play(this.stepsOf(step));
+      if (step.do === 'advance') plannedMs += this.scaled(step.ms);
+      const lateMs = player.trial.now() - began - plannedMs;
+      if (!player.trial.isDriven && lateMs >= MARGIN_IN_TTLS * child.ttlMs)
+        throw new NotReached(
+          `the sink has a clock of its own, and the steps took ${lateMs} ms too long for a TTL of ${child.ttlMs} ms`,
+        );
+      plannedMs += await this.untilPosted();
+    }
+    await this.wait(script.quietAfterMs);
+    const quietSince = player.trial.now();
+    await player.trial.until(() => this.owesNothing(player.trial.now() - quietSince));
+  }
+
+  private refuseOtherTiming(): void {
+    const { player, child, script, timing } = this;
+    if (timing.addedTimersMs.length > 0 && !(player.trial.isDriven && child.ttlMs === timing.ttlMs))
+      throw new NotJudged(
+        `a draft adds a timer, so the sink needs a virtual clock, and must take a TTL of ${timing.ttlMs} ms`,
+      );
+    if (player.retryMs > child.ttlMs && script.steps.some((step) => step.do === 'log back' || step.do === 'fault'))
+      throw new NotJudged(`the sink retries only every ${player.retryMs} ms, and its TTL is ${child.ttlMs} ms`);
+  }
+
+  private stepsOf(step: VectorStep): Steps {
+    switch (step.do) {
+      case 'prepare':
+        return send.prepare;
+      case 'tell':
+        return send.tell(step.value);
+      case 'decide':
+        return log.holds(step.value);
+      case 'advance':
+        return () => this.wait(step.ms);
+      case 'crash':
+        return sink.restart;
+      case 'log away':
+        return log.away();
+      case 'log back':
+        return log.back;
+      case 'revoke':
+        return send.revoke;
+      case 'stage another act':
+        return send.stageAnother();
+      case 'fault':
+        return FAULTS[step.fault].steps;
+    }
+  }
+
+  /** A sink may take another TTL than that of the script. Its waits then shrink or grow with it. */
+  private scaled(ms: number): number {
+    return Math.round((ms * this.child.ttlMs) / this.timing.ttlMs);
+  }
+
+  /**
+   * A sink may jump to the end of an advance, and only then start the timer that follows another. So the clock stops at every moment at
+   * which a timer of the script can be due.
+   */
+  private async wait(ms: number): Promise<void> {
+    const { trial } = this.player;
+    const waits = this.script.steps.flatMap((step) => (step.do === 'advance' ? [step.ms] : []));
+    const unitMs = [this.timing.ttlMs, ...this.timing.addedTimersMs, ...waits].reduce(greatestCommonDivisor);
+    const strideMs = unitMs * Math.ceil(ms / unitMs / MOST_ADVANCES);
+    for (let passedMs = 0; passedMs < ms; passedMs += strideMs)
+      await trial.advance(this.scaled(Math.min(ms, passedMs + strideMs)) - this.scaled(passedMs));
+  }
+
+  /** A draft posts at once, and a sink may post in batches. So a post that has begun ends before the next step. Returns the ms that this took. */
+  private async untilPosted(): Promise<number> {
+    const { trial } = this.player;
+    const began = trial.now();
+    const isDone = async (): Promise<boolean> => (await trial.driver.status(this.child)).state !== 'POSTING';
+    if (await isDone()) return 0;
+    await trial.until(isDone);
+    return trial.now() - began;
+  }
+
+  /**
+   * Whether the rest of the contract's time can be saved. A child in HOLD knows no decision, so it has deferred nothing, and an hour of
+   * its retries would take long. A child that has ended is not waited for in real time; with a driven clock, the hour costs nothing.
+   */
+  private async owesNothing(waitedMs: number): Promise<boolean> {
+    const { trial } = this.player;
+    const { state } = await trial.driver.status(this.child);
+    if (state === 'HOLD') return waitedMs >= WATCHED_HOLD_IN_TTLS * this.child.ttlMs;
+    const hasEnded = state === 'CANNOT_POST' || (ENDED.includes(state) && !this.player.isReserved(this.child));
+    return hasEnded && !trial.isDriven;
+  }
+}

@@ -1,0 +1,87 @@
+/** The search finds thousands of scripts for one change, and most of them repeat another. This chooses the few that say something new. */
+
+import type { VectorStep } from '../../../properties/results/result.ts';
+import type { Pair } from '../compared-scenes.ts';
+import type { ChildMachine } from './child-machine.ts';
+import { ExactChild } from './exact-child.ts';
+import { Possibilities, TooManySituations } from './possibilities.ts';
+import { type EndedScript, endingsKey } from './search.ts';
+import { isAmong } from './situation.ts';
+import { isPlain } from './steps.ts';
+
+/** No outcome is allowed by both drafts, so every sink shows which of them it follows. */
+const isDecisive = ({ endings: [a, b] }: EndedScript): boolean => !a.outcomes.some((each) => isAmong(each, b.outcomes));
+
+const hasOnlyPlainSteps = ({ steps }: EndedScript): boolean => steps.every(isPlain);
+
+/** Whether the longer script has all steps of the shorter one, in any order. Waits count as equal whatever their length. */
+function extendsScript(longer: EndedScript, shorter: EndedScript): boolean {
+  const kindOf = (step: VectorStep): string => (step.do === 'advance' ? step.do : JSON.stringify(step));
+  const countIn = ({ steps }: EndedScript, kind: string): number =>
+    steps.filter((step) => kindOf(step) === kind).length;
+  return shorter.steps.map(kindOf).every((kind) => countIn(longer, kind) >= countIn(shorter, kind));
+}
+
+/** Whether the script ends in the same way without one of its steps. */
+function hasIdleStep(script: EndedScript, [a, b]: Pair<Possibilities>): boolean {
+  return script.steps.some((_, index) => {
+    const shorter = script.steps.toSpliced(index, 1);
+    try {
+      const endings = [a.endingOf(a.afterScript(shorter)), b.endingOf(b.afterScript(shorter))] as const;
+      return endingsKey({ endings }) === endingsKey(script);
+    } catch (error) {
+      if (error instanceof TooManySituations) return false;
+      throw error;
+    }
+  });
+}
+
+/**
+ * The changed transitions that a child of either draft may take in the script. Every transition of a state that B adds is changed. Those
+ * of a state that B removes are not, because no sink that follows B can be tested on them.
+ */
+function changedTransitionsIn(steps: readonly VectorStep[], [a, b]: Pair<ChildMachine>): readonly string[] {
+  const changed = new Set<string>();
+  for (const [machine, other] of [
+    [a, b],
+    [b, a],
+  ] as const) {
+    const child = new ExactChild(machine, (state, event) => {
+      const isChanged = machine.reactsUnlike(other, state, event) ?? machine === b;
+      if (isChanged) changed.add(machine.transitionName(state, event));
+    });
+    /** New possibilities remember nothing yet, so the child is shown every event of the script. */
+    const possibilities = new Possibilities(child);
+    possibilities.endingOf(possibilities.afterScript(steps));
+  }
+  return [...changed];
+}
+
+/**
+ * Decisive scripts are considered first, among those the plain ones, and among those the short ones. A script becomes a vector if it is
+ * the first to take some changed transition. Since one change may hide another, a decisive and plain script also becomes a vector if it
+ * has new outcomes and extends no vector. A script that is neither decisive nor plain must not extend a vector in any case.
+ */
+export function selectVectors(
+  differences: readonly EndedScript[],
+  machines: Pair<ChildMachine>,
+  possibilities: Pair<Possibilities>,
+): readonly EndedScript[] {
+  const rankOf = (script: EndedScript): number => (isDecisive(script) ? 0 : 2) + (hasOnlyPlainSteps(script) ? 0 : 1);
+  const candidates = differences.toSorted((one, other) => rankOf(one) - rankOf(other));
+  const vectors: EndedScript[] = [];
+  const taken = new Set<string>();
+  for (const script of candidates) {
+    const isFarFetched = !isDecisive(script) && !hasOnlyPlainSteps(script);
+    if (isFarFetched && vectors.some((vector) => extendsScript(script, vector))) continue;
+    if (hasIdleStep(script, possibilities)) continue;
+    const transitions = changedTransitionsIn(script.steps, machines);
+    const takesNewTransition = transitions.some((name) => !taken.has(name));
+    const repeats = (vector: EndedScript) => endingsKey(vector) === endingsKey(script) || extendsScript(script, vector);
+    const showsNewOutcomes = rankOf(script) === 0 && !vectors.some(repeats);
+    if (vectors.length > 0 && !takesNewTransition && !showsNewOutcomes) continue;
+    vectors.push(script);
+    for (const name of transitions) taken.add(name);
+  }
+  return vectors.toSorted((one, other) => one.steps.length - other.steps.length);
+}
