@@ -24,7 +24,10 @@ interface SystemObservations extends Pick<Observer, 'prologue' | 'fired'> {
   readonly roleOf: (source: ObservationSource) => Role;
 }
 
-/** `alphabet` numbers the observations of the system, and has all of its monitors joined into one. */
+/**
+ * `alphabet` numbers the observations of the system, which it calls letters. Its `judge` is all monitors joined into one.
+ * After a step, the judge's `whole` is the new global memory, and its `child` is the new local memory.
+ */
 export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: SystemObservations): Observer {
   const { judge, letters } = alphabet;
 

@@ -29,7 +29,7 @@ export function pathToViolation(
     const candidates = stepsWhere(space, lastState(), leadsToTarget);
     const step = shortestOf(candidates, ({ observations }) => lengthOf(observer, observations, false));
     if (step === undefined)
-      throw new RangeError(`no step leads to state ${steps.length + 1} of a way to ${violation.id}`);
+      throw new RangeError(`no step leads to state ${steps.length + 1} of a path to ${violation.id}`);
     steps.push(step);
   }
   if (violation.kind === 'state' || observer === undefined) return pathOfSteps(space, steps, nameOf);
@@ -44,7 +44,7 @@ export function pathToViolation(
   };
   const violating = stepsWhere(space, lastState(), (step) => upToViolation(step).length > 0);
   const last = shortestOf(violating, (step) => lengthOf(observer, upToViolation(step), true));
-  if (last === undefined) throw new RangeError(`the last step of a way to ${violation.id} does not violate it`);
+  if (last === undefined) throw new RangeError(`the last step of a path to ${violation.id} does not violate it`);
   const prologues = space.machines.compositeCount;
   return pathOfSteps(space, [...steps, last], nameOf, prologues + (violationsWith(last)[0] as number));
 }

@@ -83,7 +83,7 @@ export class Explorer {
     const { context, system } = this.explorable;
     const { path, violations } = checkPath(this.explorable, steps);
     const { trace, states } = path;
-    if (states === undefined) throw new RangeError('a walk without states');
+    if (states === undefined) throw new RangeError('a path without states');
     const [first] = violations;
     const property = system.properties.find(({ id }) => id === first?.property);
     const upToViolation = first === undefined ? [] : trace.slice(0, first.traceIndex + 1);

@@ -1,14 +1,18 @@
-/** Why a property cannot come up for a delegation, so that it need not be exercised; null if it can. */
+/**
+ * A check is inconclusive if a required property was never exercised, or if a requested fault never happened. For some tasks
+ * that is unavoidable, such as a task without effects. This file says which properties and faults cannot come up for a task.
+ */
 import { isProvenInapplicable } from '../../../model/delegation/words.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import type { Delegation } from './delegation.ts';
 import type { DelegationFaults } from './scenario.ts';
 
-/** What is asked of every delegation, whether the gate applies or not. */
+/** These properties apply to every task, even to one that is exempt from the gate. */
 const ALWAYS: readonly PropertyId[] = ['GATE-SKIP', 'GATE-CLOSE'];
-/** What needs an effect in the world. */
+/** These properties are about effects, so a task without any cannot exercise them. */
 const WITH_EFFECTS: readonly PropertyId[] = ['GATE-LEAK', 'GATE-DOUBLE', 'GATE-ONCE', 'GATE-LATE', 'GATE-FINAL'];
 
+/** Says why a property cannot come up for this task, or returns null if it can. */
 export function canComeUpIn(id: PropertyId, delegation: Delegation): string | null {
   const { own, approved, byDelegates } = delegation.effects;
   if (id === 'GATE-APPROVAL' && approved === 0) return 'no call of the task needs approval';
@@ -16,10 +20,10 @@ export function canComeUpIn(id: PropertyId, delegation: Delegation): string | nu
   return own + byDelegates === 0 && WITH_EFFECTS.includes(id) ? 'the task has no effects' : null;
 }
 
-/** The faults that need a call with an effect. */
+/** These faults can happen only to a call that has an effect. */
 const OF_CALLS: readonly (keyof DelegationFaults)[] = ['idleCall', 'lateAnswer', 'repeatedRun'];
 
-/** Whether a delegation gives a fault an occasion to strike. */
+/** Whether a fault can happen to this task at all. */
 export function canStrikeIn(fault: keyof DelegationFaults, delegation: Delegation): boolean {
   const { own, byDelegates } = delegation.effects;
   if (fault === 'writeOff') return !isProvenInapplicable(delegation);

@@ -1,5 +1,7 @@
-/** A draft of the gate compiled for an engine: both machines as tables, the alphabet of observations, the monitors as one. */
-
+/**
+ * This file compiles a draft of the gate for the engines, which work on integers. The machines of the delegator and of the
+ * organization become tables. The base class `Alphabet` numbers the observations, and joins the monitors into one.
+ */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import { delegationMachineOf } from '../../../model/delegation/machines.ts';
 import type { DelegationMessage } from '../../../model/delegation/messages.ts';
@@ -17,11 +19,12 @@ export class CompiledDelegation extends Alphabet {
   readonly delegation: Delegation;
   readonly delegator: MachineTable;
   readonly organization: MachineTable;
-  /** `fired`: the letter of the timer's firing. */
+  /** `fired` is the number of the observation that the timer has fired. */
   readonly timers: readonly (TaskTimer & { readonly fired: number })[];
-  private readonly hearings = { delegator: new Map<string, number>(), organization: new Map<string, number>() };
+  /** Caches `heardAs` for each receiver. */
+  private readonly eventsByMessage = { delegator: new Map<string, number>(), organization: new Map<string, number>() };
 
-  /** `Table` may be a class that watches which rows are used. */
+  /** A caller may pass a subclass as `Table`, to watch which rows of the tables are used. */
   constructor(
     draft: DelegationDraft,
     delegation: Delegation,
@@ -38,25 +41,28 @@ export class CompiledDelegation extends Alphabet {
     }));
   }
 
-  /** The event of a message at its receiver. It says that an act can be reversed; the simulator may decide otherwise. */
+  /**
+   * Returns the event of the receiver's table that a message arrives as. A request to compensate arrives with the outcome
+   * `possible`, and the simulator replaces that event if it injects a refusal.
+   */
   heardAs(to: 'delegator' | 'organization', message: DelegationMessage): number {
     const key = eventKey(message);
-    const known = this.hearings[to].get(key);
+    const known = this.eventsByMessage[to].get(key);
     if (known !== undefined) return known;
-    const isAsked =
+    const asksToCompensate =
       to === 'organization' && (message.type === 'COMPENSATE' || message.type === 'CANCEL_AND_COMPENSATE');
-    const heard: EventObject = isAsked ? Object.assign({ act: 'possible' }, message) : message;
+    const heard: EventObject = asksToCompensate ? Object.assign({ act: 'possible' }, message) : message;
     const number = this[to].event(heard);
-    this.hearings[to].set(key, number);
+    this.eventsByMessage[to].set(key, number);
     return number;
   }
 
-  /** All that the monitors remember is about the task as a whole. */
+  /** Numbers an observation. A task has no children, so no observation is marked as being about one. */
   override letter(role: Role, body: ObservationBody): number {
     return super.letter(role, body);
   }
 
-  /** What is said of a task before anything happens. */
+  /** Returns the number of the observation that begins every trace of this task. */
   delegated(): number {
     const { taskClass, organization, hasSharedCoordinator, effects } = this.delegation;
     const { own, byDelegates } = effects;
@@ -69,6 +75,7 @@ export class CompiledDelegation extends Alphabet {
     });
   }
 
+  /** Returns the names that a trace shows for an observation: that of the task, and that of the party. */
   protected namesIn({ role }: Letter, { act }: Subject): SubjectNames {
     return { composite: taskName(this.delegation, act), party: role };
   }

@@ -1,4 +1,4 @@
-/** What a simulation needs to know of a delegated task. */
+/** A `Delegation` is what the engines need to know of a delegated task. This file extracts it from the user's task document. */
 import type { Effects } from '../../../model/delegation/calls.ts';
 import type { TaskDocument } from '../../../model/delegation/task-document.ts';
 import type { Applicability, Offer } from '../../../model/delegation/words.ts';
@@ -6,6 +6,7 @@ import type { Applicability, Offer } from '../../../model/delegation/words.ts';
 export interface Delegation extends Applicability, Offer {
   readonly taskId: string;
   readonly organization: string;
+  /** How many effects the organization makes itself, how many need approval, and how many it hands to its delegates. */
   readonly effects: Effects;
 }
 
@@ -22,6 +23,6 @@ export function delegationOf(document: TaskDocument): Delegation {
   };
 }
 
-/** Further tasks of the same kind at the same organization are numbered. */
+/** A run may have several copies of the task. The second one is called `id#2`, and so on. */
 export const taskName = ({ taskId }: Delegation, task: number): string =>
   task === 0 ? taskId : `${taskId}#${task + 1}`;

@@ -14,7 +14,7 @@ const FORGERIES = ['forged acknowledgement', 'forged declaration'] as const;
 type Of<Names extends readonly string[]> = Names[number];
 type Link = Of<typeof LINKS>;
 
-/** A fault at the `nth` message or call of its kind, or after a message. */
+/** These faults are placed by counting: at the `nth` message or call of their kind, or after so many messages. */
 export type CountedTaskFault = Readonly<
   | { fault: 'crash'; party: Of<typeof ROLES>; afterMessage: number; forMs: number }
   | { fault: 'message lost'; link: Link; nth: number }
@@ -24,19 +24,21 @@ export type CountedTaskFault = Readonly<
   | { fault: Of<typeof AT_WORK | typeof REFUSALS>; nth: number }
 >;
 
-/** What people, jobs and accidents do, whatever the two parties are doing. */
+/** These faults happen at a time, whatever the two parties are doing then. */
 export type TimedTaskFault = Readonly<
   | { fault: 'cancel' | Of<typeof FAILURES | typeof VISITS | typeof ACCIDENTS>; atMs: number }
   | { fault: Of<typeof FORGERIES>; flaw: Flaw; atMs: number }
   | { fault: 'wrong approval'; flaw: ApprovalFlaw; atMs: number }
 >;
 
+/** From this time on, nothing reaches the organization and nothing comes from it. */
 export type Departure = Readonly<{ fault: 'organization gone'; atMs: number }>;
 
 export type TaskPlanEntry = CountedTaskFault | TimedTaskFault | Departure;
 
 export const LONGEST_MS = 10_000;
 
+// Each field has a range that a plan may use, and a short list of values from which fast-check draws.
 const link = oneOf(LINKS);
 const delayMs = wholeNumber(1, LONGEST_MS, [15, 40, 90, 200, 450, 1_100]);
 const forMs = wholeNumber(1, LONGEST_MS, [150, 700, 2_500]);
@@ -45,6 +47,7 @@ const LATER = [300, 600, 1_200, 2_500];
 const afterStart = (drawn: readonly number[]) => wholeNumber(1, LONGEST_MS, drawn);
 const atMs = afterStart([...WHILE_IT_RUNS, ...LATER]);
 
+/** Describes the entries with these names and fields. A drawn plan has at most `mostDrawn` of them. */
 const faults = (
   mostDrawn: number,
   names: readonly TaskPlanEntry['fault'][],

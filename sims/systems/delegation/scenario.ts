@@ -1,6 +1,7 @@
 /**
- * What the environment of delegated tasks may do, how often, and how long: the same kind of data as a scenario of composites.
- * Weights are in 64ths of the choices at a site; durations are in ms.
+ * A scenario says which faults the simulator injects into seeded runs of a delegated task, how often, and for how long. This
+ * file has the schema and the built-in scenarios. A fault's weight is its chance, in 64ths, at each point where it can happen.
+ * Durations are in milliseconds.
  */
 import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -47,17 +48,20 @@ export const DELEGATION_FAULT_CLASSES = Object.keys(
 export const delegationScenarioSchema = z.strictObject({
   name: z.string().min(1).max(64),
   about: z.string().max(256),
-  /** Tasks of the same kind at the same organization that run at once. */
+  /** The number of copies of the task that run at once, at the same organization. */
   tasks: z.int().min(1).max(4),
   faults: delegationFaultsSchema,
-  /** Draw per run which fault classes are on, so that rare combinations of few faults are common. */
+  /** Each run first draws which classes of faults are on (swarm testing), so that runs with only a few of them are common. */
   swarm: z.boolean(),
-  /** From some moment until the run stands still, nothing reaches the organization and nothing comes from it (GATE-19). */
+  /** From some moment until the run goes quiet, nothing reaches the organization and nothing comes from it (GATE-19). */
   organizationLeaves: z.boolean(),
   /** Faults begin only before this moment. */
   faultWindow: z.int().min(0).max(1_000_000),
+  /** A delayed message takes one of these times. */
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
+  /** A crash or a partition lasts for one of these times. */
   outages: z.array(z.int().min(1).max(100_000)).min(1).max(8),
+  /** A run is cut off after so many events. */
   maximumEvents: z.int().min(100).max(1_000_000),
 });
 export type DelegationScenario = z.infer<typeof delegationScenarioSchema>;
@@ -145,7 +149,7 @@ export const DELEGATION_SCENARIOS: readonly DelegationScenario[] = [
   },
 ];
 
-/** `main`: all of them; `none`: tasks that are revoked, and nothing that goes wrong; or one by its name. */
+/** Parses `--faults`. `main` selects all scenarios, `none` has only revocations, and any other name selects that scenario. */
 export function delegationScenariosNamed(name: string): Parsed<readonly DelegationScenario[]> {
   if (name === 'main') return parsed(DELEGATION_SCENARIOS);
   if (name === 'none') return parsed([scenario('none', 'nothing goes wrong', 1, { revocation: 40 })]);

@@ -1,5 +1,7 @@
-/** Delegated tasks under a draft of the gate, as a system that can be run. */
-
+/**
+ * This file implements `System` for a delegated task under one draft of the gate. Campaigns, shrinking and replay know a task
+ * only through that interface.
+ */
 import * as z from 'zod';
 import { type DelegationDraft, GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { DELEGATION_PROPERTY_NAMES } from '../../../model/delegation/property-names.ts';
@@ -19,7 +21,7 @@ import { DelegationSimulator } from './simulated/simulator.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/task-failure', version: 2 } as const;
 
-/** Version 1 called the act `delegation`, and no organization left in its scenarios. */
+/** Version 1 of the failure file stored the act under the key `delegation`, and its scenarios had no `organizationLeaves`. */
 const fromVersion1: Migration = ({ delegation, scenario, ...file }) => ({
   ...file,
   version: 2,
@@ -47,17 +49,18 @@ export class DelegationSystem
   readonly failureFile = FAILURE_FILE;
   readonly properties = DELEGATION_PROPERTIES;
   protected readonly family = GATE_FAMILY;
-  private known: readonly DelegationSystem[] | undefined;
+  private knownOriginals: readonly DelegationSystem[] | undefined;
 
   protected compile(draft: DelegationDraft, delegation: Delegation): CompiledDelegation {
     return new CompiledDelegation(draft, delegation, DELEGATION_PROPERTIES);
   }
 
+  /** Returns the draft that this one was derived from, and the reference. A report shows what they do in a failing run. */
   originals(): readonly DelegationSystem[] {
     const start = GATE_FAMILY.parse(this.draft.written?.from ?? GATE_FAMILY.withoutMutation(this.draft).name);
     const drafts = [...(start.ok ? [start.value] : []), GATE_FAMILY.reference];
-    this.known ??= drafts.filter(({ name }) => name !== this.name).map((draft) => new DelegationSystem(draft));
-    return this.known;
+    this.knownOriginals ??= drafts.filter(({ name }) => name !== this.name).map((draft) => new DelegationSystem(draft));
+    return this.knownOriginals;
   }
 
   override canComeUp({ id }: Property, delegation: Delegation): boolean {
@@ -72,7 +75,7 @@ export class DelegationSystem
     return this.compiled(delegation).trace(recorder, end);
   }
 
-  /** One task less. */
+  /** Shrinking tries a failing run again with one copy of the task less. */
   override simpler(
     delegation: Delegation,
     scenario: DelegationScenario,
@@ -100,6 +103,7 @@ export class DelegationSystem
   }
 }
 
+/** Tells the reader of failure files how to parse and migrate those of a delegated task. */
 export const DELEGATION: SystemKind<Delegation, DelegationScenario> = {
   name: 'delegated task',
   failureFile: FAILURE_FILE,

@@ -1,31 +1,37 @@
-/** Who is who in a run of delegated tasks, what comes by itself, and how long everything takes, in ms. */
-
+/** This file says how long everything takes in a simulated run of a delegated task, in milliseconds, and which timers there are. */
 import type { DelegatorEvent } from '../../../model/delegation/delegator-events.ts';
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import { needsOfTask, type Task } from '../../../model/delegation/machines.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
 import { ownMachinesOf } from '../../../model/family/family.ts';
 
+/** The index of a party in `ROLES`. */
 export type Side = 0 | 1;
 export const DELEGATOR: Side = 0;
 export const ORGANIZATION: Side = 1;
 export const ROLES = ['delegator', 'organization'] as const;
 
-/** ms; the organization has its time to answer about compensation, and a human much more to answer an escalation. */
+/** A message takes this long unless it is delayed. */
 export const LATENCY = 10;
+/** The delegator repeats a request after `retry`, and escalates to a person after `deadline`. */
 const DURATIONS = { retry: 400, deadline: 1_500 };
+/** A person takes this long to answer an escalation. */
 const OVERSIGHT = 6_000;
-/** A human answers the requests for approval one after the other. */
+/** A person takes this long for each request for approval. */
 const APPROVAL = 80;
+/** A call of the organization takes this long to have its effect. */
 export const CALL = 60;
-/** Nothing but repeated questions for this long means that the run is quiet. */
+/** A run is quiet, and ends, once it has made no progress for this long. */
 export const QUIET = 30_000;
 
-/** What comes by itself as soon as a machine would take it: the world's answers to calls, the end of the work, a human. */
+/**
+ * No party sends these events: they are the effects of calls, the end of the work, and the answers of people. Each row has the
+ * party, the event, and its delay from the moment at which that party's machine is ready to handle it.
+ */
 export const BY_ITSELF: readonly (readonly [Side, DelegatorEvent | OrganizationEvent, number])[] = [
   [ORGANIZATION, { type: 'CALL.lands' }, CALL],
   [ORGANIZATION, { type: 'CALL.lands.unseen' }, CALL],
-  /** Handed on before it is done. */
+  // A delegate's call takes longer, because the work is first handed on.
   [ORGANIZATION, { type: 'DELEGATES.land' }, 2 * CALL],
   [ORGANIZATION, { type: 'DELEGATES.reverse', act: 'possible' }, 2 * LATENCY],
   [ORGANIZATION, { type: 'DELEGATES.report' }, LATENCY],
@@ -34,7 +40,7 @@ export const BY_ITSELF: readonly (readonly [Side, DelegatorEvent | OrganizationE
   [DELEGATOR, { type: 'WRITE_OFF' }, OVERSIGHT],
 ];
 
-/** Repeated questions are no progress. */
+/** These types of observations can repeat for ever, so they do not count as progress. */
 export const STANDING_STILL: ReadonlySet<string> = new Set([
   'compensation.requested',
   'timer.fired',
@@ -52,11 +58,11 @@ export const STANDING_STILL: ReadonlySet<string> = new Set([
 export interface TaskTimer {
   readonly name: string;
   readonly side: Side;
-  /** Undefined if the draft does not give it. */
+  /** This is undefined for a timer of a draft file that gives no duration. */
   readonly duration: number | undefined;
 }
 
-/** The delegator's two timers, and then those of a draft file. */
+/** Returns the delegator's two built-in timers, and then those that a draft file adds. */
 export function timersOf(draft: DelegationDraft, task: Task): readonly TaskTimer[] {
   const durations = new Map(Object.entries({ ...DURATIONS, ...draft.written?.durations }));
   const given = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));

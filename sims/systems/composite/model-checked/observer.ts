@@ -49,6 +49,7 @@ function indexOfAccess(access: LogAccess): number {
 export function compositeObserver(draft: Draft, act: Act, properties: readonly Property[]): Observer {
   const compiled = new CompiledDraft(draft, properties);
   const ofEngine = new EngineLetters(compiled);
+  // The judge is the joint monitor. After a step, its `whole` is the new global memory, and its `child` the new local one.
   const { judge } = compiled;
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
     judge.step(globalMemory, localMemory, id, compiled.letters[id] as (typeof compiled.letters)[number]);
