@@ -8,7 +8,7 @@ import { changeVectorLines } from '../../reports/text/change-vectors.ts';
 import { changeVectors } from '../../runs/authors/change-vectors/change-vectors.ts';
 import type { Pair } from '../../runs/authors/compared-scenes.ts';
 import type { DraftChange } from '../../runs/authors/comparison.ts';
-import type { SinkOptions } from '../../runs/library/sink-on-vectors.ts';
+import { headerWithSink, type SinkOptions, sinkOnVectors } from '../../runs/library/sink-on-vectors.ts';
 import { attended } from '../output/attended.ts';
 import { paint } from '../output/terminal.ts';
 
@@ -38,7 +38,6 @@ export async function compareVectors(
     const vectors = changeVectors(drafts, change);
     return { header, result: { vectors }, lines: changeVectorLines(vectors, undefined, paint()), interrupted: false };
   }
-  const { headerWithSink, sinkOnVectors } = await import('../../runs/library/sink-on-vectors.ts');
   const given = Object.entries({ yesSandbox, startCmd, killCmd, probe, callTimeout, sources });
   const options: SinkOptions = Object.fromEntries(given.filter(([, value]) => value !== undefined));
   const withSink = headerWithSink(header, target, options);
