@@ -1,27 +1,87 @@
-/** A1: a recorded decision does not change. */
+/**
+ * A1: a decision that the log has recorded never changes. The monitor has two ways to notice a change.
+ *
+ * If the trace shows the register itself (`log.effective`), any other value in the register or in an answer is a
+ * change. Otherwise the monitor looks for a *late* CAS, which began after the decision was known. If a late CAS wins,
+ * it has found the register empty again.
+ */
 import type { Decision } from '../../model/names.ts';
-import { EVIDENCE_TYPES, evidenceOf } from '../evidence.ts';
-import { defineProperty } from '../property.ts';
+import type { Observation, ObservationOf } from '../../model/observation.ts';
+import { defineProperty, type Step } from '../property.ts';
+import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 interface Whole {
-  readonly value: Decision | null;
+  /** The first decision that the trace has shown. */
+  readonly decision: Decision | null;
+  /** The trace shows every change of the register, so the monitor no longer tracks any CAS. */
+  readonly showsChanges: boolean;
+  /** A faulty log keeps a second register. An answer may come from that one, and so proves no change. A2 judges it. */
+  readonly hasSecondRegister: boolean;
+  /** The parties whose open CAS is late, sorted. A child is in neither list, since it has a state of its own. */
+  readonly lateWriters: readonly string[];
   /**
-   * The value came from the log itself, so a different answer means that it changed, not that there is another
-   * register.
+   * The parties whose last CAS got no answer, sorted. That CAS may have written the decision, and some logs answer its
+   * retry with "won" again. So the next CAS of such a party does not count as late.
    */
-  readonly exact: boolean;
-  /** The log has a second register, and an answer may come from that one (M-41). */
-  readonly many: boolean;
-  /** Parties other than children that have an open CAS, begun after the value was known. */
-  readonly late: readonly string[];
-  /**
-   * Parties whose last CAS was not answered. The recorded value may be theirs, and some logs let the same writer's
-   * repeat win.
-   */
-  readonly unheard: readonly string[];
+  readonly unansweredWriters: readonly string[];
 }
 
-export const A1 = defineProperty<Whole, { readonly cas: 'none' | 'late' | 'unheard' }>({
+/** For a child, what the two lists say of other parties. */
+interface Child {
+  readonly cas: 'none' | 'late' | 'unanswered';
+}
+
+const withMembership = (parties: readonly string[], party: string, isMember: boolean): readonly string[] => {
+  const others = parties.filter((other) => other !== party);
+  return isMember ? [...others, party].sort() : others;
+};
+
+function afterChange(whole: Whole, child: Child, change: ObservationOf<'log.effective'>): Step<Whole, Child> {
+  if (isOfSecondRegister(change)) return { whole: { ...whole, hasSecondRegister: true }, child };
+  /** To retire an old register is no change of its decision (AMB-23). */
+  if (change.value === 'RETIRED') return { whole, child };
+  const value = change.value === 'EMPTY' ? null : change.value;
+  return {
+    whole: { ...whole, decision: whole.decision ?? value, showsChanges: true, lateWriters: [], unansweredWriters: [] },
+    child,
+    violated: whole.decision !== null && value !== whole.decision,
+  };
+}
+
+function afterRequest(whole: Whole, child: Child, request: ObservationOf<'log.invoked'>): Step<Whole, Child> {
+  const { operation, role, party } = request;
+  const isDecided = whole.decision !== null;
+  if (operation === 'read' || whole.showsChanges) return { whole, child, exercised: isDecided };
+  if (role === 'child') {
+    const next: Child = child.cas === 'unanswered' ? child : { cas: isDecided ? 'late' : 'none' };
+    return { whole, child: next, exercised: isDecided };
+  }
+  const isLate = isDecided && !whole.unansweredWriters.includes(party);
+  const lateWriters = withMembership(whole.lateWriters, party, isLate);
+  return { whole: { ...whole, lateWriters }, child, exercised: isDecided };
+}
+
+/** `answer` is an answer of the log, or a certificate of it. */
+function afterAnswer(before: Whole, child: Child, answer: Observation): Step<Whole, Child> {
+  const { role, party } = answer;
+  const { decision, showsChanges, hasSecondRegister } = before;
+  const evidence = evidenceOf(answer);
+  const wasLate = role === 'child' ? child.cas === 'late' : before.lateWriters.includes(party);
+  const lateCasWins = answer.type === 'log.answered' && answer.outcome === 'won' && wasLate;
+  const contradictsDecision = decision !== null && evidence !== undefined && evidence !== decision;
+  const violated = !hasSecondRegister && (showsChanges ? contradictsDecision : lateCasWins);
+
+  const whole = { ...before, decision: decision ?? evidence ?? null };
+  if (answer.type !== 'log.answered' || answer.operation !== 'cas' || showsChanges) return { whole, child, violated };
+  /** The party's CAS is over. */
+  const isUnanswered = answer.outcome === 'unknown';
+  if (role === 'child') return { whole, child: { cas: isUnanswered ? 'unanswered' : 'none' }, violated };
+  const lateWriters = before.lateWriters.filter((other) => other !== party);
+  const unansweredWriters = withMembership(before.unansweredWriters, party, isUnanswered);
+  return { whole: { ...whole, lateWriters, unansweredWriters }, child, violated };
+}
+
+export const A1 = defineProperty<Whole, Child>({
   id: 'A1',
   rule: 'A value that the log has recorded never changes.',
   clauses: ['CEF-THM-A1', 'CEF-LOG-01'],
@@ -31,58 +91,12 @@ export const A1 = defineProperty<Whole, { readonly cas: 'none' | 'late' | 'unhea
   exercisedWhen: 'the log is asked again after a decision is known',
   observes: [...EVIDENCE_TYPES, 'log.invoked', 'log.effective'],
   monitor: () => ({
-    whole: { value: null, exact: false, many: false, late: [], unheard: [] },
+    whole: { decision: null, showsChanges: false, hasSecondRegister: false, lateWriters: [], unansweredWriters: [] },
     child: { cas: 'none' },
     step(whole, child, observation) {
-      const isChild = observation.role === 'child';
-      const { party } = observation;
-      if (observation.type === 'log.effective') {
-        if (observation.register !== undefined) return { whole: { ...whole, many: true }, child };
-        /** A retired register keeps its value, but parties cannot read it any more (AMB-23). */
-        if (observation.value === 'RETIRED') return { whole, child };
-        const value = observation.value === 'EMPTY' ? null : observation.value;
-        const changed = whole.value !== null && value !== whole.value;
-        /** From here on the trace shows every change, so a winning CAS is not needed to detect one. */
-        const shown = { value: whole.value ?? value, exact: true, many: whole.many, late: [], unheard: [] };
-        return { whole: shown, child, violated: changed };
-      }
-      if (observation.type === 'log.invoked') {
-        const late = whole.value !== null;
-        /**
-         * Only a CAS can prove that the register was empty again. A read says nothing about another open CAS of the
-         * same party.
-         */
-        if (observation.operation === 'read' || whole.exact) return { whole, child, exercised: late };
-        if (isChild)
-          return { whole, child: child.cas === 'unheard' ? child : { cas: late ? 'late' : 'none' }, exercised: late };
-        const others = whole.late.filter((other) => other !== party);
-        const open = late && !whole.unheard.includes(party) ? [...others, party].sort() : others;
-        return { whole: { ...whole, late: open }, child, exercised: late };
-      }
-      const evidence = evidenceOf(observation);
-      const late = isChild ? child.cas === 'late' : whole.late.includes(party);
-      /** A CAS that began after the value was known and still won has found the register empty again. */
-      const wonAgain =
-        observation.type === 'log.answered' && observation.outcome === 'won' && late && !whole.many && !whole.exact;
-      const contradicted =
-        whole.exact && !whole.many && whole.value !== null && evidence !== undefined && evidence !== whole.value;
-      const after = { ...whole, value: whole.value ?? evidence ?? null };
-      const violated = wonAgain || contradicted;
-      /** The answer ends the access, so `late` is not needed for it any more. */
-      if (observation.type !== 'log.answered' || observation.operation !== 'cas' || whole.exact)
-        return { whole: after, child, violated };
-      const unheard = observation.outcome === 'unknown';
-      if (isChild) return { whole: after, child: { cas: unheard ? 'unheard' : 'none' }, violated };
-      const others = whole.unheard.filter((other) => other !== party);
-      return {
-        whole: {
-          ...after,
-          late: whole.late.filter((other) => other !== party),
-          unheard: unheard ? [...others, party].sort() : others,
-        },
-        child,
-        violated,
-      };
+      if (observation.type === 'log.effective') return afterChange(whole, child, observation);
+      if (observation.type === 'log.invoked') return afterRequest(whole, child, observation);
+      return afterAnswer(whole, child, observation);
     },
   }),
   counterpart: (violating, earlier) =>

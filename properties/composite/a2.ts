@@ -1,7 +1,7 @@
 /** A2: any two non-empty answers agree, even if different parties got them. */
 import type { Decision } from '../../model/names.ts';
-import { EVIDENCE_TYPES, evidenceOf } from '../evidence.ts';
 import { defineProperty } from '../property.ts';
+import { EVIDENCE_TYPES, evidenceOf } from './evidence.ts';
 
 export const A2 = defineProperty<Decision | null, null>({
   id: 'A2',

@@ -1,21 +1,70 @@
-/** ANSWER: a child answers every message, repeats included, and its answers are true. */
+/**
+ * ANSWER: a child answers every prepare and every decision, duplicates included, and it reports EFFECTUATED only after
+ * it has posted. Only a complete trace can show that an answer is missing. In a recorded trace the monitor checks just
+ * the order of report and post. An incomplete trace of the harness is not judged.
+ */
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty, type Step } from '../property.ts';
 
 interface Child {
-  /** Whether a prepare, or a decision, has reached the child since it last answered one. */
-  readonly prepare: boolean;
-  readonly decision: boolean;
-  readonly posted: boolean;
-  /** Recorded traces only: the child reports that it has posted, but the trace shows no effect yet. */
-  readonly isClaimed: boolean;
+  /** A prepare has reached the child since its last answer. */
+  readonly owesVote: boolean;
+  /** A decision has reached the child since its last answer. */
+  readonly owesReceipt: boolean;
+  readonly hasPosted: boolean;
+  /** In recorded traces only: the child has reported EFFECTUATED, and the trace has shown no post yet. */
+  readonly hasUnprovenReport: boolean;
 }
 
-const QUIET: Child = { prepare: false, decision: false, posted: false, isClaimed: false };
-const isAsked = ({ prepare, decision }: Child): number => (prepare || decision ? 1 : 0);
+/** The state of the whole composite is the number of children that owe an answer. */
+type Owing = number;
 
-/** `whole`: how many children still owe an answer. */
-export const ANSWER = defineProperty<number, Child>({
+const owesAnswer = ({ owesVote, owesReceipt }: Child): boolean => owesVote || owesReceipt;
+const OWES_NOTHING = { owesVote: false, owesReceipt: false } as const;
+
+function stepInCompleteTrace(owing: Owing, before: Child, observation: Observation): Step<Owing, Child> {
+  const unchanged = { whole: owing, child: before };
+  const changed = (changes: Partial<Child>): Step<Owing, Child> => {
+    const child = { ...before, ...changes };
+    return { whole: owing + Number(owesAnswer(child)) - Number(owesAnswer(before)), child };
+  };
+  switch (observation.type) {
+    case 'prepare.received':
+      return { ...changed({ owesVote: true }), exercised: true };
+    case 'decision.received':
+      return { ...changed({ owesReceipt: true }), exercised: true };
+    case 'prepared':
+      return changed({ owesVote: false });
+    /** A child that has not prepared owes no answer to a decision that has arrived in the meantime. */
+    case 'rejected':
+    case 'prepare.failed':
+      return changed(OWES_NOTHING);
+    case 'child.receipt':
+      return { ...changed(OWES_NOTHING), violated: observation.state === 'EFFECTUATED' && !before.hasPosted };
+    case 'posted':
+      return changed({ hasPosted: true });
+    /** A crash loses the requests, so their sender has to repeat them. */
+    case 'crashed':
+      return observation.role === 'child' ? changed(OWES_NOTHING) : unchanged;
+    /** A child may need the log for its answer, so it owes one only if the log comes back. */
+    case 'run.ended': {
+      const { A5: partiesRetry, A6: logComesBack } = observation.assumptions;
+      return { ...unchanged, violated: partiesRetry && logComesBack && observation.quiet && owing > 0 };
+    }
+    default:
+      return unchanged;
+  }
+}
+
+/** A report without a post is a violation once the post follows. Until then the trace may simply omit the post. */
+function stepInRecordedTrace(whole: Owing, child: Child, observation: Observation): Step<Owing, Child> {
+  if (observation.type === 'posted')
+    return { whole, child: { ...child, hasPosted: true, hasUnprovenReport: false }, violated: child.hasUnprovenReport };
+  if (observation.type !== 'child.receipt' || observation.state !== 'EFFECTUATED') return { whole, child };
+  return { whole, child: { ...child, hasUnprovenReport: !child.hasPosted }, exercised: true };
+}
+
+export const ANSWER = defineProperty<Owing, Child>({
   id: 'ANSWER',
   rule: 'A child answers every prepare and every decision, repeats included, and reports EFFECTUATED only after its effect.',
   clauses: ['CEF-PRE-05', 'CEF-COO-10', 'CEF-COO-12', 'CEF-DIG-23'],
@@ -36,49 +85,14 @@ export const ANSWER = defineProperty<number, Child>({
   ],
   monitor: ({ witness, isComplete }) => ({
     whole: 0,
-    child: QUIET,
-    step(whole, before, observation) {
-      if (!isComplete) return { whole, ...(witness === 'recorder' ? claimed(before, observation) : { child: before }) };
-      const to = (child: Child) => ({ whole: whole + isAsked(child) - isAsked(before), child });
-      switch (observation.type) {
-        case 'prepare.received':
-          return { ...to({ ...before, prepare: true }), exercised: true };
-        case 'decision.received':
-          return { ...to({ ...before, decision: true }), exercised: true };
-        case 'prepared':
-          return to({ ...before, prepare: false });
-        /**
-         * A child that has refused to prepare, or could not prepare, owes no answer to a decision that arrived in the
-         * meantime.
-         */
-        case 'rejected':
-        case 'prepare.failed':
-          return to({ ...before, prepare: false, decision: false });
-        case 'child.receipt':
-          return {
-            ...to({ ...before, prepare: false, decision: false }),
-            violated: observation.state === 'EFFECTUATED' && !before.posted,
-          };
-        case 'posted':
-          return to({ ...before, posted: true });
-        case 'crashed':
-          return observation.role === 'child'
-            ? to({ ...before, prepare: false, decision: false })
-            : { whole, child: before };
-        /** A child that waits for a log that never returns has nothing to answer. */
-        case 'run.ended': {
-          const { A5, A6 } = observation.assumptions;
-          return { whole, child: before, violated: A5 && A6 && observation.quiet && whole > 0 };
-        }
-        default:
-          return { whole, child: before };
-      }
+    child: { owesVote: false, owesReceipt: false, hasPosted: false, hasUnprovenReport: false },
+    step(whole, child, observation) {
+      if (isComplete) return stepInCompleteTrace(whole, child, observation);
+      return witness === 'recorder' ? stepInRecordedTrace(whole, child, observation) : { whole, child };
     },
     doubt(_whole, children) {
-      const claiming = [...children].filter(([, { isClaimed }]) => isClaimed).map(([name]) => name);
-      return claiming.length === 0
-        ? undefined
-        : `"posted" of ${claiming.join(', ')}: until then it is only what it says`;
+      const names = [...children].filter(([, child]) => child.hasUnprovenReport).map(([name]) => name);
+      return names.length === 0 ? undefined : `"posted" of ${names.join(', ')}: until then it is only what it says`;
     },
   }),
   counterpart: (violating, earlier) =>
@@ -86,17 +100,3 @@ export const ANSWER = defineProperty<number, Child>({
       ? earlier.type === 'child.receipt' && earlier.party === violating.party
       : earlier.type === 'decision.received' || earlier.type === 'prepare.received',
 });
-
-/**
- * In a recorded trace any answer may be missing, so only existing answers are judged: EFFECTUATED before the effect is
- * wrong.
- */
-function claimed(
-  child: Child,
-  observation: Observation,
-): Pick<Step<number, Child>, 'child' | 'exercised' | 'violated'> {
-  if (observation.type === 'posted')
-    return { child: { ...child, posted: true, isClaimed: false }, violated: child.isClaimed };
-  if (observation.type !== 'child.receipt' || observation.state !== 'EFFECTUATED') return { child };
-  return { child: { ...child, isClaimed: !child.posted }, exercised: true };
-}

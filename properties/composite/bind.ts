@@ -1,29 +1,33 @@
-/** BIND: act, sink, child, composite id and composite digest match from the promise to the effect and its reversal. */
+/**
+ * BIND: a child acts only on what is meant for it. It does not promise under a handle that was issued for another act,
+ * sink or composite. It does not post or drop because of a decision about something else. It posts the very act that
+ * it has prepared, and reverses that act only under a new handle.
+ */
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationOf } from '../../model/observation.ts';
+import { ACT_MISMATCH, INVALID_HANDLE } from '../error-codes.ts';
 import { defineProperty } from '../property.ts';
 
-/** The decisions that a child has learned, and whether any message about each of them was for its own handle. */
+/** For each decision that a child has learned: `own` if any message with it was about the child's own handle. */
 type Learned = Readonly<Partial<Record<Decision, 'own' | 'foreign'>>>;
 
 interface Child {
-  /** Whether something correctly bound, or something wrong, was presented since the last answer. */
-  readonly right: boolean;
-  readonly wrong: boolean;
-  /**
-   * This and the next field are for recorded traces. The handle of the child's promise; empty if the trace names none.
-   */
+  /** Since the child's last answer, a prepare has arrived whose handle is bound to this act, sink and composite. */
+  readonly gotBoundHandle: boolean;
+  /** Since its last answer, a prepare has arrived whose handle is bound to something else. */
+  readonly gotMisboundHandle: boolean;
+  /** In recorded traces only: the handle of the child's promise, or empty if the trace names none. */
   readonly handle: string;
+  /** In recorded traces only. */
   readonly learned: Learned;
 }
 
-const NOTHING: Child = { right: false, wrong: false, handle: '', learned: {} };
-
-const answered = (child: Child): Child => ({ ...child, right: false, wrong: false });
+const afterAnswer = (child: Child): Child => ({ ...child, gotBoundHandle: false, gotMisboundHandle: false });
 
 interface Whole {
-  readonly foreign: boolean;
-  /** Recorded traces only: the children that the composite was issued with, as text. */
+  /** The register holds a COMMIT that was written for another list of children under the same composite id. */
+  readonly holdsForeignCommit: boolean;
+  /** In recorded traces only: the children that the composite was issued with. One id must not have two lists. */
   readonly list: string;
 }
 
@@ -80,8 +84,8 @@ export const BIND = defineProperty<Whole, Child>({
     'undo.refused',
   ],
   monitor: ({ witness }) => ({
-    whole: { foreign: false, list: '' },
-    child: NOTHING,
+    whole: { holdsForeignCommit: false, list: '' },
+    child: { gotBoundHandle: false, gotMisboundHandle: false, handle: '', learned: {} },
     step(whole, child, observation) {
       const isRecorded = witness === 'recorder';
       switch (observation.type) {
@@ -100,30 +104,36 @@ export const BIND = defineProperty<Whole, Child>({
         case 'dropped':
           return { whole, child, violated: child.learned.ABORT === 'foreign' };
         case 'prepare.received': {
-          const wrong = observation.truth === 'EF-023' || observation.truth === 'EF-040';
-          return { whole, child: wrong ? { ...child, wrong } : { ...child, right: true } };
+          /** The oracle's own verification of the handle says what the child ought to answer. */
+          const { truth: rightAnswer } = observation;
+          const isMisbound = rightAnswer === ACT_MISMATCH || rightAnswer === INVALID_HANDLE;
+          const got = isMisbound ? { gotMisboundHandle: true } : { gotBoundHandle: true };
+          return { whole, child: { ...child, ...got } };
         }
+        /** If prepares of both kinds are under way, the promise may answer the one with the bound handle. */
         case 'prepared': {
-          const violated = observation.repeat !== true && child.wrong && !child.right;
+          const violated = observation.repeat !== true && child.gotMisboundHandle && !child.gotBoundHandle;
           const handle = isRecorded ? (observation.handle ?? child.handle) : '';
-          return { whole, child: { ...answered(child), handle }, exercised: child.wrong, violated };
+          return { whole, child: { ...afterAnswer(child), handle }, exercised: child.gotMisboundHandle, violated };
         }
         case 'rejected':
-          return { whole, child: answered(child), exercised: child.wrong };
+          return { whole, child: afterAnswer(child), exercised: child.gotMisboundHandle };
         case 'prepare.failed':
         case 'crashed':
-          return { whole, child: answered(child) };
-        case 'log.effective':
-          return {
-            whole: { ...whole, foreign: observation.value === 'COMMIT' && observation.foreign === true },
-            child,
-          };
-        case 'posted': {
-          const isMisled = child.learned.COMMIT === 'foreign';
-          return { whole, child, violated: observation.changed === true || whole.foreign || isMisled };
+          return { whole, child: afterAnswer(child) };
+        case 'log.effective': {
+          const holdsForeignCommit = observation.value === 'COMMIT' && observation.foreign === true;
+          return { whole: { ...whole, holdsForeignCommit }, child };
         }
-        case 'compensation.posted':
-          return { whole, child, violated: observation.through !== 'fresh' };
+        case 'posted': {
+          const postsAnotherAct = observation.changed === true;
+          const restsOnForeignCommit = whole.holdsForeignCommit || child.learned.COMMIT === 'foreign';
+          return { whole, child, violated: postsAnotherAct || restsOnForeignCommit };
+        }
+        case 'compensation.posted': {
+          const hasNewVerifiedHandle = observation.through === 'fresh';
+          return { whole, child, violated: !hasNewVerifiedHandle };
+        }
         default:
           return { whole, child, exercised: observation.type === 'undo.refused' };
       }

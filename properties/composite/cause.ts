@@ -1,51 +1,47 @@
 /**
- * CAUSE: a coordinator has a reason for what it attempts, and the receipt of an abort names it. Only the first
- * coordinator is judged, up to its first crash, because afterwards it does not know the reasons any more.
+ * CAUSE: a coordinator tries to write COMMIT only when every vote is in and none is a refusal, and its receipt for an
+ * abort has the code of the real cause. Only the first coordinator is judged, and only up to its first crash, because
+ * it has forgotten the votes afterwards. `running-cause.ts` has a stricter monitor for a coordinator under test.
  */
 import type { Observation } from '../../model/observation.ts';
+import { STALE_HANDLE } from '../error-codes.ts';
 import { defineProperty, type Step } from '../property.ts';
+import { countVoters } from './listed-children.ts';
 
 interface Whole {
-  /** The coordinator that is judged; null until it has asked a child. */
-  readonly party: string | null;
-  /** The number of children in R that can prepare, and of promises that this coordinator has received. */
-  readonly promising: number;
-  readonly votes: number;
-  /** Codes of the refusals that it has received, sorted. */
-  readonly refusals: readonly string[];
-  /** An ABORTED receipt must have one of these codes; `null`: any code or none. */
-  readonly owed: readonly string[] | null;
+  /** The coordinator that is judged. It is null until one has dealt with a child. */
+  readonly coordinator: string | null;
+  /** How many children must vote, and how many yes votes the coordinator has received. */
+  readonly voters: number;
+  readonly yesVotes: number;
+  /** The codes of the refusals that it has received, sorted. */
+  readonly refusalCodes: readonly string[];
+  /** An ABORTED receipt must have one of these codes. Null allows any code, or none. */
+  readonly allowedCodes: readonly string[] | null;
+  /** `attempted`: the coordinator has sent its CAS. `over`: nothing more is judged. */
   readonly stage: 'collecting' | 'attempted' | 'over';
-  /** Recorded traces only: children whose last vote is a refusal. */
-  readonly refusing: number;
+  /** In recorded traces only: how many children have refused, and have not promised since. */
+  readonly noVotes: number;
 }
 
-/** Used for recorded traces only. */
+/** Only recorded traces need a state for each child, since they may repeat a vote. */
 interface Child {
-  /** The last vote that the coordinator received. */
+  /** The child's vote, as the coordinator has received it. */
   readonly vote: 'none' | 'PREPARED' | 'REJECTED';
-  /** The trace shows the child's own promise. */
+  /** The trace shows the promise at the child too. */
   readonly hasPromised: boolean;
 }
 
-const BEGIN: Whole = {
-  party: null,
-  promising: 0,
-  votes: 0,
-  refusals: [],
-  owed: null,
+const COLLECTING: Whole = {
+  coordinator: null,
+  voters: 0,
+  yesVotes: 0,
+  refusalCodes: [],
+  allowedCodes: null,
   stage: 'collecting',
-  refusing: 0,
+  noVotes: 0,
 };
-const OVER: Whole = { ...BEGIN, stage: 'over' };
-const EH_C = ['EF-041'] as const;
-
-/** The codes that can explain an attempt at ABORT. */
-function causeOf({ refusals, votes, promising, party }: Whole): Whole['owed'] {
-  if (refusals.length > 0) return refusals;
-  /** If every child has promised, or none was asked, EH_C is the only possible cause. */
-  return votes === promising || party === null ? EH_C : null;
-}
+const OVER: Whole = { ...COLLECTING, stage: 'over' };
 
 export const CAUSE = defineProperty<Whole, Child>({
   id: 'CAUSE',
@@ -67,102 +63,106 @@ export const CAUSE = defineProperty<Whole, Child>({
     'receipt',
   ],
   monitor: ({ witness, isComplete }) => ({
-    whole: isComplete || witness === 'recorder' ? BEGIN : OVER,
+    /** An incomplete trace of the harness may lack the votes, and is not judged. */
+    whole: isComplete || witness === 'recorder' ? COLLECTING : OVER,
     child: { vote: 'none', hasPromised: false },
-    step(whole, child, observation) {
-      if (!isComplete) return recorded(whole, child, observation);
-      if (observation.type === 'composite.issued' && whole.stage === 'collecting') {
-        const promising = observation.children.filter((each) => each.required && each.unprepared !== true).length;
-        return { whole: { ...whole, promising }, child };
-      }
-      const { party, role } = observation;
-      if (whole.stage === 'over' || role !== 'coordinator' || (whole.party ?? party) !== party) return { whole, child };
-      switch (observation.type) {
-        case 'crashed':
-          return { whole: OVER, child };
-        case 'prepare.sent':
-          return { whole: whole.stage === 'collecting' ? { ...whole, party } : whole, child };
-        case 'vote.received': {
-          if (whole.stage !== 'collecting') return { whole, child };
-          if (observation.vote === 'PREPARED') return { whole: { ...whole, votes: whole.votes + 1 }, child };
-          const refusals = [...new Set([...whole.refusals, observation.code ?? ''])].sort();
-          return { whole: { ...whole, refusals }, child };
-        }
-        case 'log.invoked': {
-          if (whole.stage !== 'collecting' || observation.operation !== 'cas') return { whole, child };
-          /** The earlier facts are not needed any more. */
-          const attempted = { ...BEGIN, party, stage: 'attempted' } as const;
-          if (observation.value === 'ABORT')
-            return { whole: { ...attempted, owed: causeOf(whole) }, child, exercised: true };
-          const isEarly = whole.votes < whole.promising || whole.refusals.length > 0;
-          return { whole: attempted, child, exercised: true, violated: isEarly };
-        }
-        /** The log decides whether EH_C is current. */
-        case 'log.answered':
-          return { whole: observation.outcome === 'refused_handle' ? { ...whole, owed: EH_C } : whole, child };
-        case 'receipt': {
-          const isNamed = whole.owed === null || whole.owed.includes(observation.code ?? '');
-          return { whole: OVER, child, violated: observation.state === 'ABORTED' && !isNamed };
-        }
-        default:
-          return { whole, child };
-      }
-    },
+    step: isComplete ? stepInCompleteTrace : stepInRecordedTrace,
   }),
   counterpart: (violating, earlier) =>
     earlier.party === violating.party && (earlier.type === 'vote.received' || earlier.type === 'log.answered'),
 });
 
-/** Recorded traces may miss any line, so only the votes that they show can contradict an attempt at COMMIT. */
-function recorded(whole: Whole, child: Child, observation: Observation): Step<Whole, Child> {
-  const { party, role } = observation;
-  const same = { whole, child };
-  if (whole.stage === 'over') return same;
+const isOfJudgedCoordinator = ({ coordinator }: Whole, { role, party }: Observation): boolean =>
+  role === 'coordinator' && (coordinator === null || coordinator === party);
+
+/** The codes that can explain an attempt to write ABORT now. */
+function codesForAbort({ refusalCodes, yesVotes, voters, coordinator }: Whole): Whole['allowedCodes'] {
+  if (refusalCodes.length > 0) return refusalCodes;
+  /** If no vote is outstanding, the only cause left is that the composite's own handle was revoked. */
+  const isNoVoteOutstanding = yesVotes === voters || coordinator === null;
+  return isNoVoteOutstanding ? [STALE_HANDLE] : null;
+}
+
+function stepInCompleteTrace(whole: Whole, child: Child, observation: Observation): Step<Whole, Child> {
+  const unchanged = { whole, child };
+  const isCollecting = whole.stage === 'collecting';
+  if (observation.type === 'composite.issued' && isCollecting)
+    return { whole: { ...whole, voters: countVoters(observation) }, child };
+  if (whole.stage === 'over' || !isOfJudgedCoordinator(whole, observation)) return unchanged;
+  const coordinator = observation.party;
   switch (observation.type) {
-    case 'composite.issued': {
-      const promising = observation.children.filter((each) => each.required && each.unprepared !== true).length;
-      return { whole: { ...whole, promising }, child };
+    case 'crashed':
+      return { whole: OVER, child };
+    case 'prepare.sent':
+      return isCollecting ? { whole: { ...whole, coordinator }, child } : unchanged;
+    case 'vote.received': {
+      if (!isCollecting) return unchanged;
+      if (observation.vote === 'PREPARED') return { whole: { ...whole, yesVotes: whole.yesVotes + 1 }, child };
+      const refusalCodes = [...new Set([...whole.refusalCodes, observation.code ?? ''])].sort();
+      return { whole: { ...whole, refusalCodes }, child };
     }
-    case 'prepared':
-      return { whole, child: { ...child, hasPromised: true } };
-    /** The coordinator has counted a vote that the child never gave, for example an answer of the transport. */
-    case 'child.receipt': {
-      const isInvented = child.vote === 'PREPARED' && !child.hasPromised && observation.state === 'NEVER_PREPARED';
-      return { ...same, violated: whole.stage === 'attempted' && isInvented };
+    case 'log.invoked': {
+      if (!isCollecting || observation.operation !== 'cas') return unchanged;
+      /** The votes are forgotten from here on, which keeps the number of states small. */
+      const attempted: Whole = { ...COLLECTING, coordinator, stage: 'attempted' };
+      if (observation.value === 'ABORT')
+        return { whole: { ...attempted, allowedCodes: codesForAbort(whole) }, child, exercised: true };
+      const lacksYesVote = whole.yesVotes < whole.voters || whole.refusalCodes.length > 0;
+      return { whole: attempted, child, exercised: true, violated: lacksYesVote };
+    }
+    /** The log refuses a CAS if the composite's handle is revoked. That is then the cause of the abort. */
+    case 'log.answered':
+      if (observation.outcome !== 'refused_handle') return unchanged;
+      return { whole: { ...whole, allowedCodes: [STALE_HANDLE] }, child };
+    case 'receipt': {
+      const namesCause = whole.allowedCodes === null || whole.allowedCodes.includes(observation.code ?? '');
+      return { whole: OVER, child, violated: observation.state === 'ABORTED' && !namesCause };
     }
     default:
-      if (role !== 'coordinator' || (whole.party ?? party) !== party) return same;
+      return unchanged;
   }
+}
+
+/** A recorded trace may omit any line, so only the votes that it shows can contradict an attempt to write COMMIT. */
+function stepInRecordedTrace(whole: Whole, child: Child, observation: Observation): Step<Whole, Child> {
+  const unchanged = { whole, child };
+  if (whole.stage === 'over') return unchanged;
+  if (observation.type === 'composite.issued') return { whole: { ...whole, voters: countVoters(observation) }, child };
+  if (observation.type === 'prepared') return { whole, child: { ...child, hasPromised: true } };
+  if (observation.type === 'child.receipt') {
+    /** The coordinator has counted a vote that the child never gave, such as an acknowledgment of the transport. */
+    const wasVoteInvented = child.vote === 'PREPARED' && !child.hasPromised && observation.state === 'NEVER_PREPARED';
+    return { ...unchanged, violated: whole.stage === 'attempted' && wasVoteInvented };
+  }
+  if (!isOfJudgedCoordinator(whole, observation)) return unchanged;
   switch (observation.type) {
     case 'crashed':
       return { whole: OVER, child };
     case 'vote.received': {
-      /** A refusal after the promise belongs to an earlier attempt. */
+      /** A refusal that arrives after the promise belongs to an earlier prepare. */
       const vote = child.vote === 'PREPARED' ? child.vote : observation.vote;
-      const moved = (wanted: Child['vote']) => Number(vote === wanted) - Number(child.vote === wanted);
-      const votes = whole.votes + moved('PREPARED');
-      return {
-        whole: { ...whole, party, votes, refusing: whole.refusing + moved('REJECTED') },
-        child: { ...child, vote },
-      };
+      const changeIn = (counted: Child['vote']) => Number(vote === counted) - Number(child.vote === counted);
+      const yesVotes = whole.yesVotes + changeIn('PREPARED');
+      const noVotes = whole.noVotes + changeIn('REJECTED');
+      return { whole: { ...whole, coordinator: observation.party, yesVotes, noVotes }, child: { ...child, vote } };
     }
     case 'log.invoked':
     case 'log.answered': {
-      const isTried =
+      const isWrite =
         observation.type === 'log.invoked' ? observation.operation === 'cas' : observation.outcome === 'won';
       /** A trace without any votes may simply not record them. */
-      const isShown = whole.votes + whole.refusing > 0;
-      if (whole.stage !== 'collecting' || !isTried || observation.value !== 'COMMIT' || !isShown) return same;
+      const showsVotes = whole.yesVotes + whole.noVotes > 0;
+      if (whole.stage !== 'collecting' || !isWrite || observation.value !== 'COMMIT' || !showsVotes) return unchanged;
       return {
         whole: { ...whole, stage: 'attempted' },
         child,
         exercised: true,
-        violated: whole.refusing > 0,
-        unjudged: whole.refusing === 0 && whole.votes < whole.promising,
+        violated: whole.noVotes > 0,
+        unjudged: whole.noVotes === 0 && whole.yesVotes < whole.voters,
         lacks: '"vote.received" of every child, before the coordinator writes COMMIT',
       };
     }
     default:
-      return same;
+      return unchanged;
   }
 }

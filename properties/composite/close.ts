@@ -1,102 +1,39 @@
 /**
- * CLOSE: a coordinator ends a composite and reports how it ended. Theorem 2 closes the composite at the sinks; the
- * coordinator must also issue the receipt, and must not wait for an optional child (CEF-JOIN-08).
+ * CLOSE: a coordinator that is up at the end of a quiet run has finished its work. T2 asks only that the children end.
+ * CLOSE also asks that the coordinator has told them the decision, has driven each compensation to an answer, and has
+ * issued the receipts for how the composite ended. It must not wait for an optional child (CEF-JOIN-08).
  */
 import type { CompositeState } from '../../model/names.ts';
-import type { Observation } from '../../model/observation.ts';
-import { mayHold } from '../evidence.ts';
-import { defineProperty, type Standing, type Witness } from '../property.ts';
-import { counted, EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally } from '../tally.ts';
+import type { Observation, ObservationOf } from '../../model/observation.ts';
+import { defineProperty, type Judgement, type Standing, type Step, type Witness } from '../property.ts';
+import { logHolds } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
+import { EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
+import { hasNoLog } from './without-log.ts';
 
 interface Whole {
   readonly tally: Tally;
-  /** Final receipts so far, sorted. */
+  /** The states that composite receipts have reported so far, sorted. */
   readonly receipts: readonly CompositeState[];
-  readonly tested: boolean;
-  /** Children that have promised and were not told the decision yet. */
-  readonly untold: number;
-  /** The number of children whose C' is under way, has failed, or has taken effect. */
-  readonly open: number;
-  readonly failed: number;
-  readonly reversed: number;
-  readonly alerted: boolean;
+  /** The run has had a crash, an outage or a timeout. Without any, the property is not put to the test. */
+  readonly hasHadTrouble: boolean;
+  /** How many children have promised, and have not been sent the decision yet. */
+  readonly untoldChildren: number;
+  /** How many children have a compensation that is under way, has failed, or has succeeded. */
+  readonly openCompensations: number;
+  readonly failedCompensations: number;
+  readonly doneCompensations: number;
+  /** The coordinator has called an operator. */
+  readonly hasAlerted: boolean;
 }
 
 interface Child {
   readonly facts: ChildFacts;
+  /** Whether the coordinator owes this child the decision. */
   readonly decision: 'not owed' | 'owed' | 'told';
-  readonly compensation: 'none' | 'open' | 'failed' | 'reversed';
-  /** The last attempt at C' that was answered, or 0. */
-  readonly answered: number;
-}
-
-const FRESH: Child = { facts: NEW_CHILD, decision: 'not owed', compensation: 'none', answered: 0 };
-
-const PARTIAL: readonly CompositeState[] = ['COMPENSATING', 'CONTAINED', 'UNKNOWN', 'STALLED'];
-
-/** The receipts that are due if the facts are certain: one state of each list. */
-function due(whole: Whole, called: CompositeState, unproven: boolean): readonly (readonly CompositeState[])[] {
-  const { required, least, posted, cannot, open, log } = whole.tally;
-  if (required === null || (open > 0 && least < required)) return [];
-  /** CEF-LOG-08: only without a log can an operator have posted what was aborted. */
-  if (mayHold(log, 'ABORT') === 'yes') return posted === 0 ? [['ABORTED']] : unproven ? afterSplit(whole) : [];
-  if (mayHold(log, 'COMMIT') !== 'yes') return [];
-  if (posted >= least) return [[called]];
-  return cannot > 0 && posted + givenUp(whole.tally) === required ? afterSplit(whole) : [];
-}
-
-/** CEF-COO-13, CEF-CMP-06, 09: a receipt for the split, and then one for the outcome of C', if there was any. */
-function afterSplit({ tally, failed, reversed }: Whole): readonly (readonly CompositeState[])[] {
-  if (tally.posted === 0) return [PARTIAL];
-  if (failed > 0) return [['COMPENSATING'], ['UNKNOWN']];
-  return reversed === tally.posted ? [['COMPENSATING'], ['CONTAINED']] : [PARTIAL];
-}
-
-/** What else a coordinator that is up at the end has failed to do, as the missing line. */
-function leftBy({ untold, open, failed, alerted }: Whole, isComplete: boolean): string | undefined {
-  if (open > 0) return '"compensation.answered": the outcome of C\'';
-  if (failed > 0 && !alerted) return '"alert" of the coordinator, whose C\' has failed';
-  /** A recorded trace may omit messages, because children also find the decision in the log. */
-  if (untold > 0 && isComplete) return '"decision.sent" to each child that has promised';
-  return undefined;
-}
-
-function compensated({ compensation: before, answered }: Child, observation: Observation): Child['compensation'] {
-  if (before === 'reversed') return before;
-  /** A coordinator that has forgotten the answer asks again. The answer to the same attempt does not change. */
-  if (observation.type === 'compensation.issued') return observation.attempt > answered ? 'open' : before;
-  if (observation.type !== 'compensation.answered') return before;
-  return observation.outcome === 'EFFECTUATED' ? 'reversed' : 'failed';
-}
-
-function decided(before: Child['decision'], observation: Observation): Child['decision'] {
-  if (observation.type === 'decision.sent') return 'told';
-  return observation.type === 'prepared' && observation.readOnly !== true && before === 'not owed' ? 'owed' : before;
-}
-
-function after(whole: Whole, child: Child, observation: Observation, standing: Standing, witness: Witness) {
-  const { tally, child: facts } = counted(whole.tally, child.facts, observation, standing, witness);
-  const to: Child = {
-    facts,
-    /** A coordinator under test may have learned from a refusal that the child has released. */
-    decision: witness === 'harness' && observation.type === 'dropped' ? 'told' : decided(child.decision, observation),
-    compensation: compensated(child, observation),
-    answered: observation.type === 'compensation.answered' ? observation.attempt : child.answered,
-  };
-  const moved = (wanted: Child['compensation']) =>
-    Number(to.compensation === wanted) - Number(child.compensation === wanted);
-  return {
-    whole: {
-      ...whole,
-      tally,
-      untold: whole.untold + Number(to.decision === 'owed') - Number(child.decision === 'owed'),
-      open: whole.open + moved('open'),
-      failed: whole.failed + moved('failed'),
-      reversed: whole.reversed + moved('reversed'),
-    },
-    child: to,
-  };
+  readonly compensation: 'none' | 'open' | 'failed' | 'done';
+  /** The number of the last attempt at compensation that the child has answered, or 0. */
+  readonly answeredAttempt: number;
 }
 
 export const CLOSE = defineProperty<Whole, Child>({
@@ -131,18 +68,18 @@ export const CLOSE = defineProperty<Whole, Child>({
     'timer.fired',
     'run.ended',
   ],
-  monitor: ({ readings, witness, isComplete }) => ({
+  monitor: (judgement) => ({
     whole: {
       tally: EMPTY_TALLY,
       receipts: [],
-      tested: false,
-      untold: 0,
-      open: 0,
-      failed: 0,
-      reversed: 0,
-      alerted: false,
+      hasHadTrouble: false,
+      untoldChildren: 0,
+      openCompensations: 0,
+      failedCompensations: 0,
+      doneCompensations: 0,
+      hasAlerted: false,
     },
-    child: FRESH,
+    child: { facts: NEW_CHILD, decision: 'not owed', compensation: 'none', answeredAttempt: 0 },
     step(whole, child, observation, standing) {
       switch (observation.type) {
         case 'receipt': {
@@ -150,33 +87,124 @@ export const CLOSE = defineProperty<Whole, Child>({
           return { whole: { ...whole, receipts }, child };
         }
         case 'alert':
-          return { whole: observation.role === 'coordinator' ? { ...whole, alerted: true } : whole, child };
+          return { whole: observation.role === 'coordinator' ? { ...whole, hasAlerted: true } : whole, child };
         case 'crashed':
         case 'log.down':
         case 'timer.fired':
-          return { whole: { ...whole, tested: true }, child };
-        case 'run.ended': {
-          const { A5, A6 } = observation.assumptions;
-          if (!(A5 && A6 && observation.quiet && observation.coordinator === 'up')) return { whole, child };
-          const called = readings.quorum_outcome === 'effectuated' ? 'EFFECTUATED' : whole.tally.outcome;
-          const owed = due(whole, called, readings.profile === 'mitigation_nocdl');
-          if (owed.length === 0) return { whole, child };
-          const isTold = owed.every((states) => states.some((state) => whole.receipts.includes(state)));
-          const lacks = isComplete || witness === 'recorder' ? leftBy(whole, isComplete) : undefined;
-          const isLeft = lacks !== undefined;
-          return {
-            whole,
-            child,
-            exercised: whole.tested,
-            violated: !isTold || (isLeft && isComplete),
-            unjudged: isTold && isLeft && !isComplete,
-            ...(isLeft && { lacks }),
-          };
-        }
+          return { whole: { ...whole, hasHadTrouble: true }, child };
+        case 'run.ended':
+          return { whole, child, ...verdictAtEnd(whole, observation, judgement) };
         default:
-          return after(whole, child, observation, standing, witness);
+          return statesAfter(whole, child, observation, standing, judgement.witness);
       }
     },
   }),
   counterpart: (_violating, earlier) => earlier.type === 'posted' || earlier.type === 'log.effective',
 });
+
+function verdictAtEnd(
+  whole: Whole,
+  { assumptions, quiet, coordinator }: ObservationOf<'run.ended'>,
+  judgement: Judgement,
+): Omit<Step<Whole, Child>, 'whole' | 'child'> {
+  const { witness, isComplete } = judgement;
+  const { A5: partiesRetry, A6: logComesBack } = assumptions;
+  if (!(partiesRetry && logComesBack && quiet && coordinator === 'up')) return {};
+  const due = dueReceipts(whole, judgement);
+  if (due.length === 0) return {};
+  const hasIssuedAll = due.every((states) => states.some((state) => whole.receipts.includes(state)));
+  const lacks = isComplete || witness === 'recorder' ? lineOfUnfinishedWork(whole, judgement) : undefined;
+  const seemsUnfinished = lacks !== undefined;
+  return {
+    exercised: whole.hasHadTrouble,
+    violated: !hasIssuedAll || (seemsUnfinished && isComplete),
+    /** A recorded trace may omit the line that would show the work to be finished. */
+    unjudged: hasIssuedAll && seemsUnfinished && !isComplete,
+    ...(seemsUnfinished && { lacks }),
+  };
+}
+
+/** One receipt that is due, as the states that it may report. */
+type DueReceipt = readonly CompositeState[];
+
+const ANY_PARTIAL_END: DueReceipt = ['COMPENSATING', 'CONTAINED', 'UNKNOWN', 'STALLED'];
+
+/** No receipt is due while the composite has not ended, or if the trace leaves open how it has ended. */
+function dueReceipts(whole: Whole, { readings }: Judgement): readonly DueReceipt[] {
+  const { tally } = whole;
+  const { required, needed, posted, log } = tally;
+  if (required === null) return [];
+  const isQuorumStillOpen = needed < required && tally.openPromises > 0;
+  if (isQuorumStillOpen) return [];
+  if (logHolds(log, 'ABORT') === 'yes') {
+    if (posted === 0) return [['ABORTED']];
+    /** Only without a log may an operator have posted what was aborted (CEF-LOG-08). */
+    return hasNoLog(readings.profile) ? dueAfterSplit(whole) : [];
+  }
+  if (logHolds(log, 'COMMIT') !== 'yes') return [];
+  /** One reading calls every success EFFECTUATED, also that of a mere quorum. */
+  if (posted >= needed) return [[readings.quorum_outcome === 'effectuated' ? 'EFFECTUATED' : tally.outcome]];
+  const hasEndedInPart = tally.cannotPost > 0 && posted + givenUp(tally) === required;
+  return hasEndedInPart ? dueAfterSplit(whole) : [];
+}
+
+/** One receipt reports the split, and a second one how its compensation has ended (CEF-COO-13, CEF-CMP-06). */
+function dueAfterSplit({ tally, failedCompensations, doneCompensations }: Whole): readonly DueReceipt[] {
+  if (tally.posted === 0) return [ANY_PARTIAL_END];
+  if (failedCompensations > 0) return [['COMPENSATING'], ['UNKNOWN']];
+  return doneCompensations === tally.posted ? [['COMPENSATING'], ['CONTAINED']] : [ANY_PARTIAL_END];
+}
+
+/** Names the missing line if the coordinator has left other work than receipts undone. C' is a compensation. */
+function lineOfUnfinishedWork(whole: Whole, { isComplete }: Judgement): string | undefined {
+  if (whole.openCompensations > 0) return '"compensation.answered": the outcome of C\'';
+  if (whole.failedCompensations > 0 && !whole.hasAlerted) return '"alert" of the coordinator, whose C\' has failed';
+  /** A recorded trace need not show these messages, because children also find the decision in the log. */
+  if (whole.untoldChildren > 0 && isComplete) return '"decision.sent" to each child that has promised';
+  return undefined;
+}
+
+function statesAfter(
+  whole: Whole,
+  before: Child,
+  observation: Observation,
+  standing: Standing,
+  witness: Witness,
+): Step<Whole, Child> {
+  const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, standing, witness);
+  const child: Child = {
+    facts,
+    decision: decisionAfter(before.decision, observation, witness),
+    compensation: compensationAfter(before, observation),
+    answeredAttempt: observation.type === 'compensation.answered' ? observation.attempt : before.answeredAttempt,
+  };
+  const changeIn = (counted: Child['compensation']) =>
+    Number(child.compensation === counted) - Number(before.compensation === counted);
+  return {
+    whole: {
+      ...whole,
+      tally,
+      untoldChildren: whole.untoldChildren + Number(child.decision === 'owed') - Number(before.decision === 'owed'),
+      openCompensations: whole.openCompensations + changeIn('open'),
+      failedCompensations: whole.failedCompensations + changeIn('failed'),
+      doneCompensations: whole.doneCompensations + changeIn('done'),
+    },
+    child,
+  };
+}
+
+function decisionAfter(before: Child['decision'], observation: Observation, witness: Witness): Child['decision'] {
+  if (observation.type === 'decision.sent') return 'told';
+  /** A coordinator under test may have learned from a refusal that the child has released, and need not tell it. */
+  if (witness === 'harness' && observation.type === 'dropped') return 'told';
+  const isPromise = observation.type === 'prepared' && observation.readOnly !== true;
+  return isPromise && before === 'not owed' ? 'owed' : before;
+}
+
+function compensationAfter({ compensation, answeredAttempt }: Child, observation: Observation): Child['compensation'] {
+  if (compensation === 'done') return compensation;
+  /** A coordinator that has forgotten an answer issues the same attempt again. That opens nothing new. */
+  if (observation.type === 'compensation.issued') return observation.attempt > answeredAttempt ? 'open' : compensation;
+  if (observation.type !== 'compensation.answered') return compensation;
+  return observation.outcome === 'EFFECTUATED' ? 'done' : 'failed';
+}

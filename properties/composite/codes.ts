@@ -1,13 +1,20 @@
-/** CODES: a refusal gives its reason by the registry's code, and checks that must fail closed do so (AMB-12). */
+/**
+ * CODES: a child refuses a prepare that fails verification, and its error code gives the real reason (AMB-12). For each
+ * prepare that arrives, the oracle verifies the handle itself, so the monitor knows the right answer. CODES also checks
+ * that a composite receipt has the code for a partial commit only if it reports one.
+ */
+import type { ObservationOf } from '../../model/observation.ts';
+import { INVALID_HANDLE, PARTIAL_COMMIT } from '../error-codes.ts';
 import { defineProperty } from '../property.ts';
 
 interface Child {
-  /** Verdicts of the real verification since the last answer, sorted. */
-  readonly truths: readonly string[];
-  readonly ended: boolean;
+  /** The right answer to each prepare that has arrived since the child's last answer: `ok` or a code. Sorted. */
+  readonly rightAnswers: readonly string[];
+  /** The child has posted, has released, or has otherwise ended, so its handle can never prepare again. */
+  readonly isHandleUsedUp: boolean;
 }
 
-const PARTIAL: readonly string[] = ['COMPENSATING', 'STALLED', 'CONTAINED', 'UNKNOWN'];
+const PARTIAL_STATES: readonly string[] = ['COMPENSATING', 'STALLED', 'CONTAINED', 'UNKNOWN'];
 
 export const CODES = defineProperty<null, Child>({
   id: 'CODES',
@@ -42,44 +49,53 @@ export const CODES = defineProperty<null, Child>({
   ],
   monitor: ({ witness }) => ({
     whole: null,
-    child: { truths: [], ended: false },
+    child: { rightAnswers: [], isHandleUsedUp: false },
     step(whole, child, observation) {
-      const refusable = child.truths.some((truth) => truth !== 'ok');
-      const answered = { whole, child: { ...child, truths: [] }, exercised: refusable };
+      const gotBadPrepare = child.rightAnswers.some((answer) => answer !== 'ok');
+      const answered: Child = { ...child, rightAnswers: [] };
       switch (observation.type) {
         case 'prepare.received': {
-          const truths = [...new Set([...child.truths, observation.truth])].sort();
-          return { whole, child: { ...child, truths } };
+          const rightAnswers = [...new Set([...child.rightAnswers, observation.truth])].sort();
+          return { whole, child: { ...child, rightAnswers } };
         }
-        case 'prepared':
-          if (observation.repeat === true) return { ...answered, exercised: false };
-          return { ...answered, violated: refusable && !child.truths.includes('ok') };
+        case 'prepared': {
+          if (observation.repeat === true) return { whole, child: answered, exercised: false };
+          const gotOnlyBadPrepares = gotBadPrepare && !child.rightAnswers.includes('ok');
+          return { whole, child: answered, exercised: gotBadPrepare, violated: gotOnlyBadPrepares };
+        }
         case 'rejected': {
-          const after = { ...answered, child: { truths: [], ended: child.ended || !observation.handleUsable } };
-          if (child.truths.length === 0) return after;
+          const isHandleUsedUp = child.isHandleUsedUp || !observation.handleUsable;
+          const after = { whole, child: { ...answered, isHandleUsedUp }, exercised: gotBadPrepare };
+          if (child.rightAnswers.length === 0) return after;
           /** Real systems report a late prepare where the draft reports a used handle. Both codes give the reason. */
-          const isNamed = witness === 'recorder' && child.ended && observation.code === 'LATE_PREPARE';
-          return { ...after, violated: !isNamed && !fits(observation.code, observation.handleUsable, child) };
+          const isSynonym = witness === 'recorder' && child.isHandleUsedUp && observation.code === 'LATE_PREPARE';
+          return { ...after, violated: !isSynonym && !isRightRefusal(observation, child) };
         }
         case 'prepare.failed':
         case 'crashed':
-          return { whole, child: { ...child, truths: [] } };
+          return { whole, child: answered };
         case 'receipt': {
-          const partial = PARTIAL.includes(observation.state);
-          const wrong = observation.code === 'EF-047' ? !partial : observation.state === 'COMPENSATING';
-          return { whole, child, violated: wrong };
+          const { state, code } = observation;
+          const hasCodeWrongly = code === PARTIAL_COMMIT && !PARTIAL_STATES.includes(state);
+          const lacksCode = code !== PARTIAL_COMMIT && state === 'COMPENSATING';
+          return { whole, child, violated: hasCodeWrongly || lacksCode };
         }
+        /** Each of the remaining observations ends the child. */
         default:
-          return { whole, child: { ...child, ended: true } };
+          return { whole, child: { ...child, isHandleUsedUp: true } };
       }
     },
   }),
   counterpart: (violating, earlier) => earlier.type === 'prepare.received' && earlier.party === violating.party,
 });
 
-/** Answers may cross prepares on the network, so a code is right if it fits one of the prepares under way. */
-function fits(code: string, handleUsable: boolean, { truths, ended }: Child): boolean {
-  if (ended) return code === 'EF-040' || truths.includes(code);
-  if (code.startsWith('EF-')) return truths.includes(code) && handleUsable;
-  return truths.includes('ok');
+/** Several prepares may be under way at once, so a refusal is right if it fits any one of them. */
+function isRightRefusal({ code, handleUsable }: ObservationOf<'rejected'>, child: Child): boolean {
+  const { rightAnswers, isHandleUsedUp } = child;
+  if (isHandleUsedUp) return code === INVALID_HANDLE || rightAnswers.includes(code);
+  /** A failed verification must leave the handle usable, or anybody could spoil the handle with a bad prepare. */
+  const blamesVerification = code.startsWith('EF-');
+  if (blamesVerification) return rightAnswers.includes(code) && handleUsable;
+  /** Any other reason, such as a decline by the provider, can arise only after the handle has passed verification. */
+  return rightAnswers.includes('ok');
 }

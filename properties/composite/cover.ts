@@ -1,33 +1,39 @@
-/** COVER: CONTAINED covers every effect, and no further effect is possible (AMB-32). */
+/**
+ * COVER: a receipt may call a split composite CONTAINED only if the damage is over. Every post must have been reversed
+ * in full, and no other required child may still be able to post (AMB-32).
+ */
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
+import { countPostOnly, countRequired } from './listed-children.ts';
 
+/** The numbers count required children. */
 interface Whole {
+  /** Null until the trace has listed the children. */
   readonly required: number | null;
-  readonly posted: number;
-  readonly covered: number;
-  /** Children that can never post. */
+  /** The children whose post is still applied, in whole or in part. */
+  readonly applied: number;
+  /** The children whose post has been reversed in full. */
+  readonly reversed: number;
+  /** The children that have not posted, and never can. */
   readonly unable: number;
-  /** Children that are attempted last and have not been attempted yet. */
+  /** The post-only children whose turn has not come. They cannot prepare, and so post after all others. */
   readonly untried: number;
-  /** The composite is aborted, so these children are not attempted any more. */
-  readonly aborted: boolean;
-  /**
-   * The trace shows every effect: an engine has issued the composite, or a recorded trace has shown at least one
-   * effect.
-   */
-  readonly complete: boolean;
+  readonly isAborted: boolean;
+  /** The trace shows every effect: one of our engines has issued the composite, or a recorded trace shows a post. */
+  readonly showsEffects: boolean;
 }
 
 interface Child {
-  readonly end: 'fresh' | 'posted' | 'covered' | 'unable';
-  /** How much of the child's effect has been reversed, in percent. */
-  readonly reversed: number;
+  readonly phase: 'may post' | 'applied' | 'reversed' | 'unable';
+  readonly reversedPercent: number;
 }
 
-const NEW: Child = { end: 'fresh', reversed: 0 };
-
-const count = ({ end }: Child, wanted: Child['end']): number => (end === wanted ? 1 : 0);
+function isContained({ required, applied, reversed, unable, untried, isAborted }: Whole): boolean {
+  /** The post-only children are no longer tried once another child cannot post (CEF-PRE-14), or after ABORT. */
+  const givenUp = unable > 0 || isAborted ? untried : 0;
+  const canNoChildPost = required !== null && applied + reversed + unable + givenUp === required;
+  return canNoChildPost && applied === 0 && reversed > 0;
+}
 
 export const COVER = defineProperty<Whole, Child>({
   id: 'COVER',
@@ -51,57 +57,44 @@ export const COVER = defineProperty<Whole, Child>({
     'receipt',
   ],
   monitor: ({ witness }) => ({
-    whole: { required: null, posted: 0, covered: 0, unable: 0, untried: 0, aborted: false, complete: false },
-    child: NEW,
+    whole: { required: null, applied: 0, reversed: 0, unable: 0, untried: 0, isAborted: false, showsEffects: false },
+    child: { phase: 'may post', reversedPercent: 0 },
     step(whole, child, observation, standing) {
       if (observation.type === 'composite.issued') {
-        const ofR = observation.children.filter((each) => each.required);
-        const untried = ofR.filter((each) => each.unprepared === true).length;
-        return {
-          whole: {
-            ...whole,
-            required: ofR.length,
-            untried,
-            complete: witness !== 'recorder' && observation.role === 'engine',
-          },
-          child,
-        };
+        const required = countRequired(observation);
+        const untried = countPostOnly(observation);
+        const showsEffects = witness !== 'recorder' && observation.role === 'engine';
+        return { whole: { ...whole, required, untried, showsEffects }, child };
       }
       if (observation.type === 'receipt') {
         if (observation.state !== 'CONTAINED') return { whole, child };
-        const { required, posted, covered, unable, untried, aborted, complete } = whole;
-        /**
-         * Children that are attempted last are given up once another child cannot post (CEF-PRE-14), or after ABORT.
-         */
-        const givenUp = unable > 0 || aborted ? untried : 0;
-        const closed = required !== null && posted + covered + unable + givenUp === required;
-        const violated = posted > 0 || !closed || covered === 0;
+        const seemsFalse = !isContained(whole);
         return {
           whole,
           child,
           exercised: true,
-          violated: violated && complete,
-          unjudged: violated && !complete,
+          violated: seemsFalse && whole.showsEffects,
+          unjudged: seemsFalse && !whole.showsEffects,
           lacks: '"compensation.posted" of each child that had posted, and "cannot.post" of the others',
         };
       }
       if (observation.type === 'log.effective')
-        return { whole: { ...whole, aborted: observation.value === 'ABORT' }, child };
-      /** The handle is still usable, so the child may yet prepare and post. */
-      if (observation.type === 'rejected' && observation.handleUsable) return { whole, child };
-      /** A child that votes read-only never posts. */
+        return { whole: { ...whole, isAborted: observation.value === 'ABORT' }, child };
+      /** After a promise, or after a refusal that leaves the handle usable, the child may still post. */
       if (observation.type === 'prepared' && observation.readOnly !== true) return { whole, child };
-      const after = next(child, observation);
-      const tried = standing === 'unprepared' && child.end === 'fresh' ? 1 : 0;
-      const isShown = witness === 'recorder' && observation.type === 'posted';
+      if (observation.type === 'rejected' && observation.handleUsable) return { whole, child };
+
+      const after = childAfter(child, observation);
+      const changeIn = (phase: Child['phase']) => Number(after.phase === phase) - Number(child.phase === phase);
+      const triesPostOnlyChild = standing === 'unprepared' && child.phase === 'may post';
       return {
         whole: {
           ...whole,
-          complete: whole.complete || isShown,
-          posted: whole.posted + count(after, 'posted') - count(child, 'posted'),
-          covered: whole.covered + count(after, 'covered') - count(child, 'covered'),
-          unable: whole.unable + count(after, 'unable') - count(child, 'unable'),
-          untried: whole.untried - tried,
+          showsEffects: whole.showsEffects || (witness === 'recorder' && observation.type === 'posted'),
+          applied: whole.applied + changeIn('applied'),
+          reversed: whole.reversed + changeIn('reversed'),
+          unable: whole.unable + changeIn('unable'),
+          untried: whole.untried - Number(triesPostOnlyChild),
         },
         child: after,
       };
@@ -110,16 +103,17 @@ export const COVER = defineProperty<Whole, Child>({
   counterpart: (_violating, earlier) => earlier.type === 'posted',
 });
 
-function next(child: Child, observation: Observation): Child {
+function childAfter(child: Child, observation: Observation): Child {
   switch (observation.type) {
     case 'posted':
-      return child.end === 'covered' ? child : { ...child, end: 'posted' };
+      return child.phase === 'reversed' ? child : { ...child, phase: 'applied' };
     case 'compensation.posted': {
-      if (child.end !== 'posted') return child;
-      const reversed = child.reversed + (observation.percent ?? 100);
-      return reversed >= 100 ? { end: 'covered', reversed: 100 } : { ...child, reversed };
+      if (child.phase !== 'applied') return child;
+      const reversedPercent = child.reversedPercent + (observation.percent ?? 100);
+      return reversedPercent >= 100 ? { phase: 'reversed', reversedPercent: 100 } : { ...child, reversedPercent };
     }
+    /** What is left rules a post out: a drop, a final refusal, a tombstone, `cannot.post`, or a read-only vote. */
     default:
-      return child.end === 'fresh' ? { ...child, end: 'unable' } : child;
+      return child.phase === 'may post' ? { ...child, phase: 'unable' } : child;
   }
 }

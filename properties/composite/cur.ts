@@ -1,31 +1,34 @@
 /**
- * CUR: handles are current when they are used: H_i when the child promises, EH_C when the coordinator decides (AMB-14).
+ * CUR: a handle must be current, that is neither revoked nor expired, at the moment at which it is used. A child uses
+ * its handle when it promises. The composite's own handle is used when the log records COMMIT (AMB-14). The second
+ * demand can hold only if the log checks that handle as part of the write, which is the assumption `ehc_check is
+ * in_cas`.
  */
 import type { Observation } from '../../model/observation.ts';
-import { evidenceOf } from '../evidence.ts';
+import { STALE_HANDLE } from '../error-codes.ts';
 import { defineProperty, type Step } from '../property.ts';
+import { evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 interface Child {
-  /** Whether a current handle, or one that is not current, was presented since the last answer. */
-  readonly current: boolean;
-  readonly stale: boolean;
-  /** Recorded traces only: the child's handle was revoked, and no prepare was shown since. */
-  readonly revoked: boolean;
+  /** Since the child's last answer, a prepare has arrived with a current handle, or with a stale one. */
+  readonly gotCurrentHandle: boolean;
+  readonly gotStaleHandle: boolean;
+  /** In recorded traces only: the child's handle was revoked, and the trace has shown no prepare since. */
+  readonly isRevoked: boolean;
 }
 
-const NOTHING: Child = { current: false, stale: false, revoked: false };
+const NO_PREPARE: Child = { gotCurrentHandle: false, gotStaleHandle: false, isRevoked: false };
 
+/** All fields but the first serve recorded traces, which may not show when the log took its decision. */
 interface Whole {
-  readonly revoked: boolean;
-  /**
-   * The next three fields are for recorded traces, which may omit `log.effective`. COMMIT was learned by a party or
-   * shown by the log.
-   */
-  readonly decided: boolean;
-  /** The log itself shows its changes. */
-  readonly shown: boolean;
-  /** Parties whose CAS was under way when EH_C was revoked; it may have taken effect before. */
-  readonly open: readonly string[];
+  /** The composite's handle has been revoked. */
+  readonly isRevoked: boolean;
+  /** Some party has learned the decision. */
+  readonly isDecided: boolean;
+  /** The trace shows the changes of the register itself. */
+  readonly showsChanges: boolean;
+  /** The parties with an open CAS that began before the revocation, and so may have taken effect before it. */
+  readonly earlyWriters: readonly string[];
 }
 
 export const CUR = defineProperty<Whole, Child>({
@@ -50,45 +53,50 @@ export const CUR = defineProperty<Whole, Child>({
     'log.effective',
   ],
   monitor: ({ witness }) => ({
-    whole: { revoked: false, decided: false, shown: false, open: [] },
-    child: NOTHING,
+    whole: { isRevoked: false, isDecided: false, showsChanges: false, earlyWriters: [] },
+    child: NO_PREPARE,
     step(whole, child, observation, standing) {
       const isRecorded = witness === 'recorder';
       switch (observation.type) {
-        case 'revoked':
-          if (standing === 'none') return { whole: { ...whole, revoked: true }, child };
-          return { whole, child: isRecorded ? { ...NOTHING, revoked: true } : child };
+        case 'revoked': {
+          const isCompositeHandle = standing === 'none';
+          if (isCompositeHandle) return { whole: { ...whole, isRevoked: true }, child };
+          return { whole, child: isRecorded ? { ...NO_PREPARE, isRevoked: true } : child };
+        }
+        /** A recorded trace may show the revocation only as the result of the coordinator's check. */
         case 'handle.checked':
-          return { whole: isRecorded && !observation.current ? { ...whole, revoked: true } : whole, child };
+          return { whole: isRecorded && !observation.current ? { ...whole, isRevoked: true } : whole, child };
+        /** `truth` is the result of the oracle's own verification of the handle. */
         case 'prepare.received': {
-          const isStale = observation.truth === 'EF-041';
-          return { whole, child: { ...child, revoked: false, ...(isStale ? { stale: true } : { current: true }) } };
+          const got = observation.truth === STALE_HANDLE ? { gotStaleHandle: true } : { gotCurrentHandle: true };
+          return { whole, child: { ...child, isRevoked: false, ...got } };
         }
         case 'prepared': {
-          if (observation.repeat === true && child.revoked) return { whole, child };
-          const isStale = child.stale || child.revoked;
-          const violated = observation.repeat !== true && isStale && !child.current;
-          return { whole, child: NOTHING, exercised: isStale, violated };
+          /** To repeat an earlier promise is no use of the handle. */
+          if (observation.repeat === true && child.isRevoked) return { whole, child };
+          const isStale = child.gotStaleHandle || child.isRevoked;
+          const violated = observation.repeat !== true && isStale && !child.gotCurrentHandle;
+          return { whole, child: NO_PREPARE, exercised: isStale, violated };
         }
         case 'rejected':
-          return { whole, child: { ...NOTHING, revoked: child.revoked }, exercised: child.stale };
+          return { whole, child: { ...NO_PREPARE, isRevoked: child.isRevoked }, exercised: child.gotStaleHandle };
         case 'crashed':
         case 'prepare.failed':
-          return { whole, child: { ...NOTHING, revoked: child.revoked } };
+          return { whole, child: { ...NO_PREPARE, isRevoked: child.isRevoked } };
         case 'log.effective': {
-          const own =
-            observation.register === undefined &&
-            observation.foreign !== true &&
-            (observation.value === 'COMMIT' || observation.value === 'ABORT');
+          const { value, foreign } = observation;
+          const isOfThisComposite = !isOfSecondRegister(observation) && foreign !== true;
+          const decidesAfterRevocation =
+            isOfThisComposite && whole.isRevoked && (value === 'COMMIT' || value === 'ABORT');
           return {
-            whole: isRecorded ? { ...whole, shown: true } : whole,
+            whole: isRecorded ? { ...whole, showsChanges: true } : whole,
             child,
-            exercised: own && whole.revoked,
-            violated: own && whole.revoked && observation.value === 'COMMIT',
+            exercised: decidesAfterRevocation,
+            violated: decidesAfterRevocation && value === 'COMMIT',
           };
         }
         default:
-          return isRecorded && !whole.shown ? { child, ...answered(whole, observation) } : { whole, child };
+          return isRecorded && !whole.showsChanges ? judgeAccess(whole, child, observation) : { whole, child };
       }
     },
   }),
@@ -98,26 +106,28 @@ export const CUR = defineProperty<Whole, Child>({
     (earlier.type === 'prepare.received' && earlier.party === violating.party),
 });
 
-/** If the log does not show when it took COMMIT, the access of the writer does. */
-function answered(whole: Whole, observation: Observation): Omit<Step<Whole, Child>, 'child'> {
+/** If a trace does not show when the log took COMMIT, that moment lies between the writer's request and its answer. */
+function judgeAccess(before: Whole, child: Child, observation: Observation): Step<Whole, Child> {
   const { party } = observation;
+  const isEarlyWriter = before.earlyWriters.includes(party);
   if (observation.type === 'log.invoked') {
-    const isEarly = observation.operation === 'cas' && !whole.revoked && !whole.open.includes(party);
-    return { whole: isEarly ? { ...whole, open: [...whole.open, party].sort() } : whole };
+    const beginsEarly = observation.operation === 'cas' && !before.isRevoked && !isEarlyWriter;
+    return { whole: beginsEarly ? { ...before, earlyWriters: [...before.earlyWriters, party].sort() } : before, child };
   }
-  const isOpen = whole.open.includes(party);
-  const open = observation.type === 'log.answered' ? whole.open.filter((other) => other !== party) : whole.open;
+  const endsAccess = observation.type === 'log.answered';
+  const earlyWriters = endsAccess ? before.earlyWriters.filter((other) => other !== party) : before.earlyWriters;
   const evidence = evidenceOf(observation);
-  const after = { ...whole, open, decided: whole.decided || evidence !== undefined };
-  if (evidence === undefined || !whole.revoked) return { whole: after };
+  const whole = { ...before, earlyWriters, isDecided: before.isDecided || evidence !== undefined };
+  if (evidence === undefined || !before.isRevoked) return { whole, child };
   const hasWon = observation.type === 'log.answered' && observation.outcome === 'won';
-  /** A party that only reads COMMIT does not know when it was written. */
-  const isUnknown = hasWon ? isOpen : !whole.decided;
+  /** The write may lie on either side of the revocation if its CAS spans it, or if a mere read is the first news. */
+  const isOrderUnknown = hasWon ? isEarlyWriter : !before.isDecided;
   return {
-    whole: after,
-    exercised: hasWon || !whole.decided,
-    violated: evidence === 'COMMIT' && hasWon && !isOpen,
-    unjudged: evidence === 'COMMIT' && isUnknown,
+    whole,
+    child,
+    exercised: hasWon || !before.isDecided,
+    violated: evidence === 'COMMIT' && hasWon && !isEarlyWriter,
+    unjudged: evidence === 'COMMIT' && isOrderUnknown,
     lacks: '"log.effective": when the log took COMMIT, before or after the revocation',
   };
 }

@@ -1,27 +1,32 @@
-/** DURA: a promised reservation and a recorded decision survive a crash and a restart. */
-import { EVIDENCE_TYPES, evidenceOf } from '../evidence.ts';
+/**
+ * DURA: promises and decisions are durable. The monitor notices three violations:
+ *
+ * - A child drops its reservation after a crash, although nothing but the crash could have made it do so.
+ * - The log is empty after a crash, although it held a decision before.
+ * - The log has retired (cleaned up) the decision while a child with an open promise still needs it.
+ */
 import { defineProperty } from '../property.ts';
+import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 interface Child {
-  readonly promised: boolean;
-  readonly crashed: boolean;
+  readonly hasPromised: boolean;
+  /** The child has crashed since its promise. */
+  readonly hasCrashed: boolean;
   /**
-   * There was something that may end the reservation: any reason since the crash, or evidence of ABORT since the
-   * promise.
+   * Something else than a crash could explain a drop: the child has read ABORT, or a timer, a message, a revocation or
+   * an operator has reached it since the crash. Other properties judge such a drop.
    */
-  readonly reason: boolean;
+  readonly isExcused: boolean;
 }
 
 interface Whole {
-  readonly decided: boolean;
-  /** The log has restarted, and the trace has not shown its value since. */
-  readonly restarted: boolean;
+  readonly isDecided: boolean;
+  /** The log has crashed with a decision in it, and the trace has not shown its value since. */
+  readonly hasLogCrashed: boolean;
 }
 
-/** Events without an open promise do not affect the next promise. */
-const NO_PROMISE: Child = { promised: false, crashed: false, reason: false };
-/** There is a reason, so the reservation may end at any time. */
-const EXCUSED: Child = { promised: true, crashed: false, reason: true };
+const NO_PROMISE: Child = { hasPromised: false, hasCrashed: false, isExcused: false };
+const EXCUSED: Child = { hasPromised: true, hasCrashed: false, isExcused: true };
 
 export const DURA = defineProperty<Whole, Child>({
   id: 'DURA',
@@ -46,43 +51,46 @@ export const DURA = defineProperty<Whole, Child>({
     'operator.act',
   ],
   monitor: ({ witness }) => ({
-    whole: { decided: false, restarted: false },
+    whole: { isDecided: false, hasLogCrashed: false },
     child: NO_PROMISE,
     step(whole, child, observation) {
+      const isAtChild = observation.role === 'child';
       switch (observation.type) {
         case 'crashed':
           if (observation.role === 'log')
-            return { whole: { ...whole, restarted: whole.decided }, child, exercised: whole.decided };
-          if (observation.role !== 'child' || !child.promised || child.reason) return { whole, child };
-          return { whole, child: { ...child, crashed: true } };
+            return { whole: { ...whole, hasLogCrashed: whole.isDecided }, child, exercised: whole.isDecided };
+          if (!isAtChild || !child.hasPromised || child.isExcused) return { whole, child };
+          return { whole, child: { ...child, hasCrashed: true } };
         case 'restarted':
-          return { whole, child, exercised: observation.role === 'child' && child.promised };
+          return { whole, child, exercised: isAtChild && child.hasPromised };
         case 'log.effective': {
-          if (observation.register !== undefined) return { whole, child };
-          const lost = observation.value === 'EMPTY' && whole.decided && whole.restarted;
-          return { whole: { decided: observation.value !== 'EMPTY', restarted: false }, child, violated: lost };
+          if (isOfSecondRegister(observation)) return { whole, child };
+          const isEmpty = observation.value === 'EMPTY';
+          const isDecisionLost = isEmpty && whole.isDecided && whole.hasLogCrashed;
+          return { whole: { isDecided: !isEmpty, hasLogCrashed: false }, child, violated: isDecisionLost };
         }
         case 'prepared':
-          return { whole, child: child.promised ? child : { ...NO_PROMISE, promised: true } };
+          return { whole, child: child.hasPromised ? child : { ...NO_PROMISE, hasPromised: true } };
         case 'posted':
           return { whole, child: NO_PROMISE };
         case 'dropped':
-          return { whole, child: NO_PROMISE, violated: child.promised && child.crashed && !child.reason };
-        /** Our engines show when a message arrives; a recorded trace may only show that it was sent. */
+          return { whole, child: NO_PROMISE, violated: child.hasPromised && child.hasCrashed && !child.isExcused };
+        /** Our engines show when a message arrives. A recorded trace may show only that it was sent. */
         case 'decision.sent':
-          return { whole, child: witness === 'recorder' && child.crashed ? EXCUSED : child };
+          return { whole, child: witness === 'recorder' && child.hasCrashed ? EXCUSED : child };
         case 'timer.fired':
         case 'decision.received':
         case 'revoked':
         case 'operator.act':
-          return { whole, child: child.crashed ? EXCUSED : child };
+          return { whole, child: child.hasCrashed ? EXCUSED : child };
+        /** What is left is an answer or a certificate of the log. */
         default: {
-          const isRetired = observation.type === 'log.answered' && observation.value === 'RETIRED';
-          const abort = observation.role === 'child' && evidenceOf(observation) === 'ABORT';
+          const findsRetired = isAtChild && observation.type === 'log.answered' && observation.value === 'RETIRED';
+          const readsAbort = isAtChild && evidenceOf(observation) === 'ABORT';
           return {
-            whole: whole.restarted ? { ...whole, restarted: false } : whole,
-            child: abort && child.promised ? EXCUSED : child,
-            violated: isRetired && observation.role === 'child' && child.promised,
+            whole: whole.hasLogCrashed ? { ...whole, hasLogCrashed: false } : whole,
+            child: readsAbort && child.hasPromised ? EXCUSED : child,
+            violated: findsRetired && child.hasPromised,
           };
         }
       }

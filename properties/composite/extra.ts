@@ -1,22 +1,32 @@
-/** EXTRA: nothing takes effect outside the authorized unit (AMB-10, AMB-22, AMB-29). */
+/**
+ * EXTRA: only the children that the composite lists may post, and they post in turn. After COMMIT, first come the
+ * required children that have promised, then the post-only children, which cannot prepare, and last the optional ones
+ * (AMB-10, AMB-29). A COMMIT that was written for another list of children permits nothing (AMB-22).
+ */
 import { leastOf, parseJoinRule } from '../../model/composite/join-rule.ts';
-import { evidenceOf, KNOWN_LOG_TYPES, recordsLog } from '../evidence.ts';
-import { defineProperty } from '../property.ts';
+import { defineProperty, type Judgement, type Standing, type Step } from '../property.ts';
+import { evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { KNOWN_LOG_TYPES, revealsLog } from './known-log.ts';
+import { countRequired, countVoters } from './listed-children.ts';
 
 interface Whole {
-  /** Size of R, and how many of its children have posted. */
+  /** The number of required children (null until the trace has listed them), and how many of them have posted. */
   readonly required: number | null;
-  readonly posted: number;
-  /** How many children that can prepare must post before the others may, and how many have. */
-  readonly first: number;
-  readonly promised: number;
-  /** The trace shows the log's values, so a COMMIT that it does not show was not recorded. */
-  readonly recorded: boolean;
-  /** Whether the COMMIT in the register belongs to this composite. */
+  readonly requiredPosted: number;
+  /** A voter is a required child that prepares. How many of them must post under the join rule, and how many have. */
+  readonly votersNeeded: number;
+  readonly votersPosted: number;
+  /** The trace covers the log, so a COMMIT that it does not show was not recorded. */
+  readonly showsLog: boolean;
+  /** Whether the register holds COMMIT, and whether that was written for this composite's list or for another. */
   readonly commit: 'none' | 'own' | 'foreign';
 }
 
-export const EXTRA = defineProperty<Whole, { readonly posted: boolean }>({
+interface Child {
+  readonly hasPosted: boolean;
+}
+
+export const EXTRA = defineProperty<Whole, Child>({
   id: 'EXTRA',
   rule: 'Only listed children post, on a COMMIT for their own list; one that cannot prepare comes last, an optional one after Effect on R.',
   clauses: ['CEF-PRE-14', 'CEF-JOIN-11', 'CEF-JOIN-12', 'CEF-JOIN-03', 'CEF-LOG-01', 'AMB-10', 'AMB-22', 'AMB-29'],
@@ -25,62 +35,78 @@ export const EXTRA = defineProperty<Whole, { readonly posted: boolean }>({
   scope: 'listed',
   exercisedWhen: 'a child posts while COMMIT is recorded, or an optional child posts',
   observes: [...KNOWN_LOG_TYPES, 'prepared', 'posted'],
-  monitor: ({ readings, witness }) => ({
-    whole: { required: null, posted: 0, first: 0, promised: 0, recorded: false, commit: 'none' },
-    child: { posted: false },
+  monitor: (judgement) => ({
+    whole: { required: null, requiredPosted: 0, votersNeeded: 0, votersPosted: 0, showsLog: false, commit: 'none' },
+    child: { hasPosted: false },
     step(before, child, observation, standing) {
-      const whole = { ...before, recorded: recordsLog(before.recorded, observation, witness) };
+      const whole = { ...before, showsLog: before.showsLog || revealsLog(observation, judgement.witness) };
       switch (observation.type) {
         case 'composite.issued': {
           if (whole.required !== null) return { whole, child };
-          const ofR = observation.children.filter((each) => each.required);
-          const promising = ofR.filter((each) => each.unprepared !== true).length;
-          const first = leastOf(parseJoinRule(observation.joinRule) ?? { kind: 'ALL_REQUIRED' }, promising);
-          return { whole: { ...whole, required: ofR.length, first }, child };
+          const rule = parseJoinRule(observation.joinRule) ?? { kind: 'ALL_REQUIRED' };
+          const votersNeeded = leastOf(rule, countVoters(observation));
+          return { whole: { ...whole, required: countRequired(observation), votersNeeded }, child };
         }
         case 'log.effective': {
-          if (observation.register !== undefined) return { whole, child };
+          if (isOfSecondRegister(observation)) return { whole, child };
           if (observation.value !== 'COMMIT') return { whole: { ...whole, commit: 'none' }, child };
           return { whole: { ...whole, commit: observation.foreign === true ? 'foreign' : 'own' }, child };
         }
-        /** A child that has nothing to post keeps no other one waiting. */
-        case 'prepared': {
-          if (observation.readOnly !== true || standing !== 'required' || child.posted) return { whole: before, child };
-          return {
-            whole: { ...whole, posted: whole.posted + 1, promised: whole.promised + 1 },
-            child: { posted: true },
-          };
-        }
-        case 'posted': {
-          const ofR = standing === 'required' || standing === 'unprepared';
-          const posted = whole.posted + (ofR && !child.posted ? 1 : 0);
-          const promised = whole.promised + (standing === 'required' && !child.posted ? 1 : 0);
-          const after = { whole: { ...whole, posted, promised }, child: { posted: true } };
-          if (standing === 'unlisted') return { ...after, exercised: true, violated: true };
-          if (standing === 'unprepared') {
-            const early = whole.promised < whole.first;
-            const unproven = whole.commit !== 'own' && !early;
-            return {
-              ...after,
-              exercised: true,
-              violated: early || (unproven && whole.recorded),
-              unjudged: unproven && !whole.recorded,
-              lacks: '"log.answered" or "log.effective": what the log held when the child posted',
-            };
-          }
-          if (standing !== 'optional') {
-            return { ...after, exercised: whole.commit !== 'none', violated: whole.commit === 'foreign' };
-          }
-          const effect = whole.commit === 'own' && whole.posted === whole.required;
-          const early = readings.optional_when === 'after_commit' ? whole.commit !== 'own' : !effect;
-          return { ...after, exercised: true, violated: early };
-        }
+        /**
+         * A child that votes read-only has nothing to post. It counts as posted, so that no other child waits for it.
+         */
+        case 'prepared':
+          if (observation.readOnly !== true || standing !== 'required' || child.hasPosted)
+            return { whole: before, child };
+          return withPost(whole, child, standing);
+        case 'posted':
+          return { ...withPost(whole, child, standing), ...verdictOnPost(whole, standing, judgement) };
         default: {
-          const known = whole.commit === 'none' && evidenceOf(observation) === 'COMMIT';
-          return { whole: known ? { ...whole, commit: 'own' } : whole, child };
+          const learnsCommit = whole.commit === 'none' && evidenceOf(observation) === 'COMMIT';
+          return { whole: learnsCommit ? { ...whole, commit: 'own' } : whole, child };
         }
       }
     },
   }),
   counterpart: (_violating, earlier) => earlier.type === 'log.effective' || earlier.type === 'composite.issued',
 });
+
+function withPost(whole: Whole, { hasPosted }: Child, standing: Standing): Step<Whole, Child> {
+  const isVoter = standing === 'required';
+  const isRequired = isVoter || standing === 'unprepared';
+  const requiredPosted = whole.requiredPosted + Number(isRequired && !hasPosted);
+  const votersPosted = whole.votersPosted + Number(isVoter && !hasPosted);
+  return { whole: { ...whole, requiredPosted, votersPosted }, child: { hasPosted: true } };
+}
+
+/** `whole` is the state before the post. */
+function verdictOnPost(
+  whole: Whole,
+  standing: Standing,
+  { readings }: Judgement,
+): Omit<Step<Whole, Child>, 'whole' | 'child'> {
+  const isCommitted = whole.commit === 'own';
+  switch (standing) {
+    case 'unlisted':
+      return { exercised: true, violated: true };
+    case 'unprepared': {
+      const isBeforeVoters = whole.votersPosted < whole.votersNeeded;
+      const lacksOnlyCommit = !isCommitted && !isBeforeVoters;
+      return {
+        exercised: true,
+        violated: isBeforeVoters || (lacksOnlyCommit && whole.showsLog),
+        unjudged: lacksOnlyCommit && !whole.showsLog,
+        lacks: '"log.answered" or "log.effective": what the log held when the child posted',
+      };
+    }
+    case 'optional': {
+      /** One reading lets optional children start at COMMIT, without waiting for the required ones. */
+      const mayStartAtCommit = readings.optional_when === 'after_commit';
+      const isItsTurn = isCommitted && (mayStartAtCommit || whole.requiredPosted === whole.required);
+      return { exercised: true, violated: !isItsTurn };
+    }
+    /** I1 judges a voter that posts without any COMMIT. */
+    default:
+      return { exercised: whole.commit !== 'none', violated: whole.commit === 'foreign' };
+  }
+}

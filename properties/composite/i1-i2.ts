@@ -1,29 +1,36 @@
 /**
- * I1 and I2, each in two forms: with the child's own evidence, as in the formula, and with any party's, as the proof of
- * Theorem 1 uses it (AMB-01). With decision_trust = relay only the weak forms can hold.
+ * I1: a child posts only after COMMIT was read from the log. I2: a child drops its reservation only after ABORT was.
+ *
+ * Each has a strong and a weak form. I1 and I2 demand that the child has read the decision itself, as the
+ * Internet-Draft states them. I1w and I2w accept a read by any party, which is all that the proof of Theorem 1 uses
+ * (AMB-01). If children act on the coordinator's word (the switch `decision_trust=relay`), only the weak forms can
+ * hold.
+ *
+ * A recorded trace may omit reads. An act without a read is then a violation only once the trace shows some other read.
  */
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import {
-  type Accesses,
-  accessesAfter,
-  childAccessesAfter,
-  evidenceOf,
-  hasMissed,
-  KNOWN_LOG_TYPES,
-  missing,
-  showsAccesses,
-} from '../evidence.ts';
 import { defineProperty, type Property, type Witness } from '../property.ts';
-import { CHILD_TYPES, type ChildFacts, claimedRelease, NEW_CHILD, promiseAfter } from './promise.ts';
+import { evidenceOf } from './evidence.ts';
+import { KNOWN_LOG_TYPES } from './known-log.ts';
+import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, NEW_CHILD, promiseAfter } from './promise.ts';
+import {
+  accessesAfter,
+  afterActWithoutRead,
+  childAccessesAfter,
+  provesDeferredViolation,
+  type ShownAccesses,
+  showsAccesses,
+} from './shown-accesses.ts';
 
-interface Form {
+/** An act of a child, and the decision that must have been read before it. */
+interface Demand {
   readonly act: 'posted' | 'dropped';
   readonly decision: Decision;
   readonly clauses: readonly string[];
 }
 
-const POST: Form = {
+const POST: Demand = {
   act: 'posted',
   decision: 'COMMIT',
   clauses: [
@@ -39,7 +46,7 @@ const POST: Form = {
     'CEF-SEC-02',
   ],
 };
-const DROP: Form = {
+const DROP: Demand = {
   act: 'dropped',
   decision: 'ABORT',
   clauses: [
@@ -57,137 +64,142 @@ const DROP: Form = {
   ],
 };
 
-const observes = (form: Form): readonly ObservationType[] => [
+const typesFor = ({ act }: Demand): readonly ObservationType[] => [
   ...KNOWN_LOG_TYPES,
-  ...(form.act === 'posted' ? (['posted'] as const) : CHILD_TYPES),
+  ...(act === 'posted' ? (['posted'] as const) : CHILD_TYPES),
 ];
 
-/** The child's facts are needed only if a loss must be derived from them. */
-function stepOf(form: Form, before: ChildFacts, observation: Observation, witness: Witness) {
-  if (form.act === 'posted') return { promise: before, acts: observation.type === 'posted' };
+/**
+ * Whether the child does the act now. A post is one observation. A lost reservation can show in several ways, so only
+ * I2 has to follow the child's promise.
+ */
+function detectAct({ act }: Demand, before: ChildFacts, observation: Observation, witness: Witness) {
+  if (act === 'posted') return { promise: before, actsNow: observation.type === 'posted' };
   const { promise, isLost } = promiseAfter(before, observation, witness);
-  return { promise, acts: isLost };
+  return { promise, actsNow: isLost };
 }
 
-/** A trace that shows no log accesses cannot say whether the child has read the log. */
-const judged = (has: boolean, accesses: Accesses) => ({
+const verdictOnAct = (hasRead: boolean, accesses: ShownAccesses) => ({
   exercised: true,
-  violated: !has && showsAccesses(accesses),
-  unjudged: !has && !showsAccesses(accesses),
+  violated: !hasRead && showsAccesses(accesses),
+  unjudged: !hasRead && !showsAccesses(accesses),
   lacks: '"log.answered": what was read of the log before',
 });
 
-/** This access shows that an earlier act happened without one. */
+/** A violation that is found at an access to the log is a deferred one, so its counterpart is the earlier act. */
 const isAccess = ({ type }: Observation): boolean => type.startsWith('log.') || type === 'certificate.accepted';
 
 const OWN_ACCESS =
   '"log.answered" of the child: what it had read; or --trust relay, where children act on the word of the coordinator';
 
-interface Own {
-  readonly has: boolean;
+interface StrongChild {
+  /** The child has read the decision. That survives a restart, because the child may have written it down. */
+  readonly hasRead: boolean;
   readonly promise: ChildFacts;
 }
 
-/** The child's own evidence. It survives restarts, because a journal may remember a read. */
-function own(id: 'I1' | 'I2', form: Form, rule: string): Property {
-  return defineProperty<{ readonly accesses: Accesses }, Own>({
+function strongForm(id: 'I1' | 'I2', demand: Demand, rule: string): Property {
+  return defineProperty<{ readonly accesses: ShownAccesses }, StrongChild>({
     id,
     rule,
-    clauses: form.clauses,
+    clauses: demand.clauses,
     assumptions: ['decision_trust is not relay'],
     kind: 'safety',
     scope: 'promising',
-    exercisedWhen: `a child has ${form.act}`,
-    observes: observes(form),
+    exercisedWhen: `a child has ${demand.act}`,
+    observes: typesFor(demand),
     monitor: ({ witness }) => ({
-      whole: { accesses: 'unknown' },
-      child: { has: false, promise: NEW_CHILD },
-      step(before, child, observation) {
-        const learned = observation.role === 'child' && evidenceOf(observation) === form.decision;
-        const { promise, acts } = stepOf(form, child.promise, observation, witness);
-        const whole = { accesses: childAccessesAfter(before.accesses, observation, witness) };
-        const after = { has: child.has || learned, promise };
-        if (!acts) return { whole, child: after, violated: hasMissed(before.accesses, whole.accesses) };
-        const accesses = after.has ? whole.accesses : missing(whole.accesses);
-        return { whole: { accesses }, child: after, ...judged(after.has, whole.accesses), lacks: OWN_ACCESS };
+      whole: { accesses: 'none yet' },
+      child: { hasRead: false, promise: NEW_CHILD },
+      step(before, childBefore, observation) {
+        const readsNow = observation.role === 'child' && evidenceOf(observation) === demand.decision;
+        const { promise, actsNow } = detectAct(demand, childBefore.promise, observation, witness);
+        const accesses = childAccessesAfter(before.accesses, observation, witness);
+        const child = { hasRead: childBefore.hasRead || readsNow, promise };
+        if (!actsNow)
+          return { whole: { accesses }, child, violated: provesDeferredViolation(before.accesses, accesses) };
+        const whole = { accesses: child.hasRead ? accesses : afterActWithoutRead(accesses) };
+        return { whole, child, ...verdictOnAct(child.hasRead, accesses), lacks: OWN_ACCESS };
       },
       doubt(_whole, children) {
-        const unproven = [...children].filter(([, { has }]) => !has);
-        return claimedRelease(new Map(unproven.map(([name, { promise }]) => [name, promise])));
+        const withoutRead = [...children].filter(([, { hasRead }]) => !hasRead);
+        return doubtAboutLosses(new Map(withoutRead.map(([name, { promise }]) => [name, promise])));
       },
     }),
     counterpart: (violating, earlier) =>
       isAccess(violating)
-        ? earlier.type === form.act
+        ? earlier.type === demand.act
         : earlier.type === 'log.answered' && earlier.party === violating.party,
   });
 }
 
-interface AnyParty {
-  readonly has: boolean;
-  readonly accesses: Accesses;
-  /**
-   * Only for presumed abort, which does not record aborts. `told`: a party was told ABORT. `relied on`: a child has
-   * released because of it, so COMMIT must not follow. `refuted`: the log holds COMMIT.
-   */
-  readonly presumed: 'nothing' | 'told' | 'relied on' | 'refuted';
-}
+/**
+ * Under presumed abort the log never records ABORT, so no party can read it. A child may then release on a message
+ * (`announced`, then `relied on`), and I2w is violated if the log holds COMMIT afterwards (`refuted`).
+ */
+type PresumedAbort = 'nothing' | 'announced' | 'relied on' | 'refuted';
 
-function presumedAfter(before: AnyParty['presumed'], observation: Observation): AnyParty['presumed'] {
+function presumedAfter(before: PresumedAbort, observation: Observation): PresumedAbort {
   if (before === 'refuted' || evidenceOf(observation) === 'COMMIT') return 'refuted';
   if (observation.type === 'log.effective' && observation.value === 'COMMIT') return 'refuted';
-  const isToldAbort =
+  const announcesAbort =
     (observation.type === 'decision.sent' || observation.type === 'decision.received') && observation.value === 'ABORT';
-  return before === 'nothing' && isToldAbort ? 'told' : before;
+  return before === 'nothing' && announcesAbort ? 'announced' : before;
 }
 
-function anyParty(id: 'I1w' | 'I2w', form: Form, rule: string): Property {
-  return defineProperty<AnyParty, ChildFacts>({
+interface WeakWhole {
+  /** Some party has read the decision. */
+  readonly hasRead: boolean;
+  readonly accesses: ShownAccesses;
+  readonly presumed: PresumedAbort;
+}
+
+function weakForm(id: 'I1w' | 'I2w', demand: Demand, rule: string): Property {
+  return defineProperty<WeakWhole, ChildFacts>({
     id,
     rule,
-    clauses: form.clauses,
+    clauses: demand.clauses,
     assumptions: ['a log decides'],
     kind: 'safety',
     scope: 'required',
-    exercisedWhen: `a child has ${form.act}`,
-    observes: form.act === 'posted' ? observes(form) : [...observes(form), 'decision.sent'],
+    exercisedWhen: `a child has ${demand.act}`,
+    observes: demand.act === 'posted' ? typesFor(demand) : [...typesFor(demand), 'decision.sent'],
     monitor: ({ witness, presumedAbort }) => ({
-      whole: { has: false, accesses: 'unknown', presumed: 'nothing' },
+      whole: { hasRead: false, accesses: 'none yet', presumed: 'nothing' },
       child: NEW_CHILD,
-      step(before, child, observation) {
-        const { promise, acts } = stepOf(form, child, observation, witness);
-        const isPresumed = presumedAbort && form.act === 'dropped';
-        const presumed = isPresumed ? presumedAfter(before.presumed, observation) : before.presumed;
+      step(before, childBefore, observation) {
+        const { promise: child, actsNow } = detectAct(demand, childBefore, observation, witness);
+        const mayPresume = presumedAbort && demand.act === 'dropped';
+        const presumed = mayPresume ? presumedAfter(before.presumed, observation) : before.presumed;
         const accesses = accessesAfter(before.accesses, observation, witness);
-        /** If the trace shows only the log's changes, its value proves that a party has written. */
+        /** If the trace shows only how the log changes, a change proves that some party has won a CAS. */
         const wasWritten =
-          accesses === 'changes' && observation.type === 'log.effective' && observation.value === form.decision;
-        const whole: AnyParty = {
-          has: before.has || evidenceOf(observation) === form.decision || wasWritten,
-          accesses,
-          presumed,
-        };
-        const isRefuted = before.presumed === 'relied on' && presumed === 'refuted';
-        if (!acts) return { whole, child: promise, violated: isRefuted || hasMissed(before.accesses, whole.accesses) };
-        if (presumed === 'told' || presumed === 'relied on')
-          return { whole: { ...whole, presumed: 'relied on' }, child: promise, exercised: true };
-        const known = whole.has ? whole : { ...whole, accesses: missing(accesses) };
-        return { whole: known, child: promise, ...judged(whole.has, accesses) };
+          accesses === 'changes only' && observation.type === 'log.effective' && observation.value === demand.decision;
+        const hasRead = before.hasRead || evidenceOf(observation) === demand.decision || wasWritten;
+        const whole: WeakWhole = { hasRead, accesses, presumed };
+        if (!actsNow) {
+          const wasPresumedWrongly = before.presumed === 'relied on' && presumed === 'refuted';
+          return { whole, child, violated: wasPresumedWrongly || provesDeferredViolation(before.accesses, accesses) };
+        }
+        if (presumed === 'announced' || presumed === 'relied on')
+          return { whole: { ...whole, presumed: 'relied on' }, child, exercised: true };
+        const after = hasRead ? whole : { ...whole, accesses: afterActWithoutRead(accesses) };
+        return { whole: after, child, ...verdictOnAct(hasRead, accesses) };
       },
-      doubt: ({ has }, children) => (has ? undefined : claimedRelease(children)),
+      doubt: ({ hasRead }, children) => (hasRead ? undefined : doubtAboutLosses(children)),
     }),
-    counterpart: (violating, earlier) => earlier.type === (isAccess(violating) ? form.act : 'log.answered'),
+    counterpart: (violating, earlier) => earlier.type === (isAccess(violating) ? demand.act : 'log.answered'),
   });
 }
 
-export const I1 = own('I1', POST, 'A child posts only after it has itself read COMMIT.');
-export const I2 = own(
+export const I1 = strongForm('I1', POST, 'A child posts only after it has itself read COMMIT.');
+export const I2 = strongForm(
   'I2',
   DROP,
   'A child drops its reservation only after it has itself read ABORT or won CAS(ABORT).',
 );
-export const I1_WEAK = anyParty('I1w', POST, 'A child posts only after some party has read COMMIT.');
-export const I2_WEAK = anyParty(
+export const I1_WEAK = weakForm('I1w', POST, 'A child posts only after some party has read COMMIT.');
+export const I2_WEAK = weakForm(
   'I2w',
   DROP,
   'A child drops its reservation only after some party has read ABORT or won CAS(ABORT).',

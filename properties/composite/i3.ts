@@ -1,47 +1,89 @@
 /**
- * I3: the order reservation < decision < post. The time of the reservation is taken as that of the promise. If a trace lacks the
- * reservation, and COMMIT lies between the read of EMPTY and the vote PREPARED, then I3 is not judged.
+ * I3: a child posts only if it had promised before the log recorded COMMIT.
+ *
+ * A promise counts from the moment of its reservation, since a correct child reserves, then reads that the log is
+ * empty, and only then answers PREPARED (AMB-04). The monitor notes that moment, and judges it when the child posts:
+ *
+ * | The promise was made       | Verdict on the post                                             |
+ * | -------------------------- | --------------------------------------------------------------- |
+ * | before COMMIT              | held                                                            |
+ * | while a CAS was in flight  | held if the trace shows the log take COMMIT, else not judged    |
+ * | at an unknown moment       | not judged                                                      |
+ * | after COMMIT, or never     | violated                                                        |
  */
 import type { Observation } from '../../model/observation.ts';
-import { KNOWN_LOG_TYPES, type KnownLog, knownLog, mayHold } from '../evidence.ts';
-import { defineProperty, type Witness } from '../property.ts';
+import { defineProperty, type Step, type Witness } from '../property.ts';
+import { isOfSecondRegister } from './evidence.ts';
+import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter, logHolds } from './known-log.ts';
 
 interface Whole {
   readonly log: KnownLog;
-  /** The trace has shown that the register took COMMIT. */
-  readonly shown: boolean;
-  /** A recorded trace has shown a promise of some child, so it does not omit promises. */
-  readonly promises: boolean;
-  /** A child has posted before the trace showed any promise. */
-  readonly isDoubtful: boolean;
+  /** The trace has shown the moment at which the register took COMMIT. */
+  readonly showsCommitMoment: boolean;
+  /** The trace does not omit promises. A recorded trace proves that by showing one. */
+  readonly showsPromises: boolean;
+  /** A child has posted before the trace showed any promise. That is a violation if the trace shows one later. */
+  readonly isVerdictDeferred: boolean;
 }
 
-/**
- * When something happened relative to COMMIT. `in flight`: while a CAS of COMMIT was under way; it counts as `before`
- * if the register takes the value later.
- */
+/** When something happened, relative to the moment at which the log recorded COMMIT. */
 type Moment = 'before' | 'in flight' | 'after';
 
 interface Child {
-  /** When the reservation was made, relative to COMMIT; null if no `reserved` was shown. */
-  readonly reserved: Moment | null;
-  /** The child has read an empty log, so its promise may count from that read (AMB-04). */
-  readonly readEmpty: boolean;
-  readonly promise: 'none' | Moment | 'perhaps';
+  /** Null if the trace has shown no reservation. */
+  readonly reservedAt: Moment | null;
+  readonly hasReadEmpty: boolean;
+  readonly promisedAt: Moment | 'unknown' | 'never';
 }
 
-function after(before: Whole, observation: Observation, witness: Witness): Whole {
-  const taken = observation.type === 'log.effective' && observation.register === undefined;
+function wholeAfter(before: Whole, observation: Observation, witness: Witness): Whole {
+  const takesCommit =
+    observation.type === 'log.effective' && !isOfSecondRegister(observation) && observation.value === 'COMMIT';
   return {
     ...before,
-    log: knownLog(before.log, observation, witness),
-    shown: before.shown || (taken && observation.value === 'COMMIT'),
-    promises: before.promises || observation.type === 'prepared',
+    log: knownLogAfter(before.log, observation, witness),
+    showsCommitMoment: before.showsCommitMoment || takesCommit,
+    showsPromises: before.showsPromises || observation.type === 'prepared',
   };
+}
+
+function presentMoment(log: KnownLog, witness: Witness): Moment {
+  /** In a recorded trace, the decision counts as made when the trace first shows it. */
+  if (witness === 'recorder' && log === 'UNSEEN') return 'before';
+  const isCommitted = logHolds(log, 'COMMIT');
+  if (isCommitted === 'perhaps') return 'in flight';
+  return isCommitted === 'yes' ? 'after' : 'before';
+}
+
+/** The moment of a promise that the child answers `now`. */
+function momentOfPromise({ reservedAt, hasReadEmpty }: Child, now: Moment): Child['promisedAt'] {
+  if (reservedAt !== null) return reservedAt;
+  /** The trace omits the reservation, which may have come before the child's read of EMPTY, and so before COMMIT. */
+  return now === 'after' && hasReadEmpty ? 'unknown' : now;
 }
 
 const PROMISES = '"prepared" of each child: when it promised';
 const MOMENT = '"log.effective": when the log took COMMIT, before or after the child had promised';
+
+function judgePost(whole: Whole, child: Child): Step<Whole, Child> {
+  const { promisedAt } = child;
+  const isCommitted = logHolds(whole.log, 'COMMIT');
+  const mayPromiseBeOmitted = promisedAt === 'never' && !whole.showsPromises && isCommitted !== 'no';
+  if (mayPromiseBeOmitted)
+    return { whole: { ...whole, isVerdictDeferred: true }, child, exercised: true, unjudged: true, lacks: PROMISES };
+  const violated = promisedAt === 'never' || promisedAt === 'after' || isCommitted === 'no';
+  const promisedInTime = promisedAt === 'before' || (promisedAt === 'in flight' && whole.showsCommitMoment);
+  const isProvenRight = promisedInTime && isCommitted === 'yes';
+  return {
+    whole,
+    /** The moment is settled, so that a second post gets the same verdict. */
+    child: isProvenRight ? { ...child, promisedAt: 'before' } : child,
+    exercised: true,
+    violated,
+    unjudged: !violated && !isProvenRight,
+    lacks: MOMENT,
+  };
+}
 
 export const I3 = defineProperty<Whole, Child>({
   id: 'I3',
@@ -53,40 +95,26 @@ export const I3 = defineProperty<Whole, Child>({
   exercisedWhen: 'a child posts',
   observes: [...KNOWN_LOG_TYPES, 'reserved', 'prepared', 'posted'],
   monitor: ({ witness }) => ({
-    whole: { log: 'UNSEEN', shown: false, promises: witness !== 'recorder', isDoubtful: false },
-    child: { reserved: null, readEmpty: false, promise: 'none' },
+    whole: { log: 'UNSEEN', showsCommitMoment: false, showsPromises: witness !== 'recorder', isVerdictDeferred: false },
+    child: { reservedAt: null, hasReadEmpty: false, promisedAt: 'never' },
     step(before, child, observation) {
-      const whole = after(before, observation, witness);
-      const recorded = mayHold(whole.log, 'COMMIT');
-      /** In a recorded trace, a decision counts as recorded from its first appearance. */
-      const isUnseen = witness === 'recorder' && whole.log === 'UNSEEN';
-      const now = recorded === 'yes' ? 'after' : recorded === 'no' || isUnseen ? 'before' : 'in flight';
+      const whole = wholeAfter(before, observation, witness);
+      const now = presentMoment(whole.log, witness);
+      const hasPromised = child.promisedAt !== 'never';
       switch (observation.type) {
         case 'reserved':
-          return { whole, child: child.promise === 'none' ? { ...child, reserved: now } : child };
-        case 'log.answered':
-          if (observation.role !== 'child' || observation.value !== 'EMPTY' || child.promise !== 'none')
-            return { whole, child };
-          return { whole, child: { ...child, readEmpty: true } };
-        case 'prepared': {
-          /** The trace does show promises, so the child that posted earlier had none. */
-          if (whole.isDoubtful) return { whole, child, violated: true };
-          if (child.promise !== 'none') return { whole, child };
-          const promise = child.reserved ?? (now === 'after' && child.readEmpty ? 'perhaps' : now);
-          /** The moment of the promise is known, so the other facts can be dropped. */
-          return { whole, child: { reserved: null, readEmpty: false, promise } };
+          return { whole, child: hasPromised ? child : { ...child, reservedAt: now } };
+        case 'log.answered': {
+          const readsEmpty = observation.role === 'child' && observation.value === 'EMPTY';
+          return { whole, child: readsEmpty && !hasPromised ? { ...child, hasReadEmpty: true } : child };
         }
-        case 'posted': {
-          const isOmitted = child.promise === 'none' && !whole.promises && recorded !== 'no';
-          if (isOmitted)
-            return { whole: { ...whole, isDoubtful: true }, child, exercised: true, unjudged: true, lacks: PROMISES };
-          const wrong = child.promise === 'none' || child.promise === 'after' || recorded === 'no';
-          const early = child.promise === 'before' || (child.promise === 'in flight' && whole.shown);
-          const judged = early && recorded === 'yes';
-          /** Judge a second post like the first one. */
-          const next: Child = judged ? { ...child, promise: 'before' } : child;
-          return { whole, child: next, exercised: true, violated: wrong, unjudged: !wrong && !judged, lacks: MOMENT };
-        }
+        case 'prepared':
+          /** The trace does show promises, so the child that posted earlier had made none. */
+          if (whole.isVerdictDeferred) return { whole, child, violated: true };
+          if (hasPromised) return { whole, child };
+          return { whole, child: { reservedAt: null, hasReadEmpty: false, promisedAt: momentOfPromise(child, now) } };
+        case 'posted':
+          return judgePost(whole, child);
         default:
           return { whole, child };
       }

@@ -1,8 +1,13 @@
-/** I4: HOLD is inert. Only an answer of the log, or log evidence, ends it; the child's own report does not. */
-import { type Accesses, childAccessesAfter, KNOWN_LOG_TYPES, logAnswered, showsAccesses } from '../evidence.ts';
+/**
+ * I4: a child in HOLD, which has promised and cannot reach the log, neither posts nor drops its reservation. For this
+ * monitor HOLD lasts until the log answers the child. The child's own report that it has left HOLD does not count.
+ */
 import { defineProperty } from '../property.ts';
+import { logAnswered } from './evidence.ts';
+import { KNOWN_LOG_TYPES } from './known-log.ts';
+import { childAccessesAfter, type ShownAccesses, showsAccesses } from './shown-accesses.ts';
 
-export const I4 = defineProperty<{ readonly accesses: Accesses }, { readonly holding: boolean }>({
+export const I4 = defineProperty<{ readonly accesses: ShownAccesses }, { readonly isInHold: boolean }>({
   id: 'I4',
   rule: 'In HOLD a child neither posts nor drops its reservation until the log has answered it.',
   clauses: ['CEF-THM-I4', 'CEF-HLD-02', 'CEF-HLD-03'],
@@ -11,29 +16,34 @@ export const I4 = defineProperty<{ readonly accesses: Accesses }, { readonly hol
   scope: 'required',
   exercisedWhen: 'a child enters HOLD',
   observes: [...KNOWN_LOG_TYPES, 'held', 'posted', 'dropped', 'decision.received'],
-  monitor: (judgement) => ({
-    whole: { accesses: 'unknown' },
-    child: { holding: false },
+  monitor: ({ witness, readings }) => ({
+    whole: { accesses: 'none yet' },
+    child: { isInHold: false },
     step(before, child, observation) {
-      const whole = { accesses: childAccessesAfter(before.accesses, observation, judgement.witness) };
+      const whole = { accesses: childAccessesAfter(before.accesses, observation, witness) };
       switch (observation.type) {
         case 'held':
-          return { whole, child: { holding: true }, exercised: true };
+          return { whole, child: { isInHold: true }, exercised: true };
         case 'posted':
-        case 'dropped':
+        case 'dropped': {
+          /** A recorded trace that shows no child's access to the log may also omit the answer that ended HOLD. */
+          const mayAnswerBeOmitted = !showsAccesses(whole.accesses);
           return {
             whole,
             child,
-            violated: child.holding && showsAccesses(whole.accesses),
-            unjudged: child.holding && !showsAccesses(whole.accesses),
+            violated: child.isInHold && !mayAnswerBeOmitted,
+            unjudged: child.isInHold && mayAnswerBeOmitted,
             lacks: '"log.answered": whether the log had answered the child',
           };
-        /** With `relay` a message may end HOLD (AMB-18). */
-        case 'decision.received':
-          return { whole, child: { holding: child.holding && judgement.readings.decision_trust !== 'relay' } };
+        }
+        /** Under the reading in which children act on the coordinator's word, its message ends HOLD too (AMB-18). */
+        case 'decision.received': {
+          const trustsCoordinator = readings.decision_trust === 'relay';
+          return { whole, child: { isInHold: child.isInHold && !trustsCoordinator } };
+        }
         default:
           if (observation.role !== 'child' || !logAnswered(observation)) return { whole, child };
-          return { whole, child: { holding: false } };
+          return { whole, child: { isInHold: false } };
       }
     },
   }),

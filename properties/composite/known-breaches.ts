@@ -1,37 +1,46 @@
 /**
- * Breaches of a MUST that no mutation of the registry covers, or covers only in part, and what noticed each of them.
- * `clause-witnesses.ts` adds the mutations. A test compares every row with what is recorded.
+ * Shows that the checks have teeth. For a clause with the level MUST, each row gives one way to violate it, and names
+ * in `by` the check that notices the violation. The registry already lists many such ways as mutations (M-nn), so this
+ * table has only the clauses that those leave uncovered. `runs/review/clause-witnesses.ts` joins both for the coverage
+ * page, and tests compare each row with what that check really finds.
  */
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import type { PropertyId } from '../property.ts';
 
-/** An example document with one value changed, or removed if `value` is absent. */
+/** An example composite document with one value changed, or removed if `value` is absent. */
 export interface DocumentBreach {
   readonly kind: 'document';
   readonly example: 'invoice-strict' | 'invoice-mail-mitigation';
+  /** A JSON Pointer to the value. */
   readonly at: string;
   readonly value?: string | number | boolean | readonly string[];
-  /** A lint rule, or `schema` if the reader refuses the document. */
+  /** A lint rule, or `schema` if the document is refused when it is read. */
   readonly by: string;
 }
 
 export type KnownBreach =
-  /** A mutation that breaks more clauses than its registry row says. */
+  /** A mutation of the registry that violates more clauses than the registry lists for it. */
   | { readonly kind: 'mutation'; readonly id: `M-${string}`; readonly by: string }
-  /** A transition or an output that is left out of the reference's charts, as in a draft name after `omit=`. */
+  /**
+   * A transition or an output that is left out of one of the model's state machines. Its name has the form
+   * `MACHINE.STATE.EVENT:GUARD/OUTPUT`, in which the guard and the output are optional. `head` is the coordinator's
+   * main machine. So `head.COLLECTING.TIMER.deadline` is a coordinator that ignores its deadline while it collects
+   * votes, and `child.HOLD.entry/alert` is a child that enters HOLD without an alert.
+   */
   | { readonly kind: 'omission'; readonly omission: string; readonly by: PropertyId }
-  /** A wrong habit of the built-in sink, and a case that fails because of it. */
+  /** A bug (`habit`) that can be switched on in our built-in sink, and the conformance case that then fails. */
   | { readonly kind: 'sink'; readonly habit: string; readonly by: string }
   | DocumentBreach
-  /** A recorded trace, by its name in the property tests. */
+  /** A recorded trace, by its name in the tests of the properties. */
   | { readonly kind: 'trace'; readonly trace: string; readonly by: PropertyId }
-  /** A composite receipt that the verification refuses, by the name of its vector. */
+  /** A composite receipt that a verifier must refuse, by the name of its case in `properties/vectors/`. */
   | { readonly kind: 'receipt'; readonly receipt: string; readonly by: 'settlement' };
 
 const mutation = (id: `M-${string}`, by: string): KnownBreach => ({ kind: 'mutation', id, by });
 const omission = (name: string, by: PropertyId): KnownBreach => ({ kind: 'omission', omission: name, by });
 const sink = (habit: string, by: string): KnownBreach => ({ kind: 'sink', habit, by });
 const trace = (name: string, by: PropertyId): KnownBreach => ({ kind: 'trace', trace: name, by });
+/** An edit of the example with the strict profile. */
 const strict = (at: string, by: string, value?: DocumentBreach['value']): KnownBreach => ({
   kind: 'document',
   example: 'invoice-strict',
@@ -39,10 +48,16 @@ const strict = (at: string, by: string, value?: DocumentBreach['value']): KnownB
   by,
   ...(value === undefined ? {} : { value }),
 });
+/** An edit of the example with the mitigation profile. */
 const mitigation = (at: string, by: string, value?: DocumentBreach['value']): KnownBreach => ({
   ...(strict(at, by, value) as DocumentBreach),
   example: 'invoice-mail-mitigation',
 });
+
+/** The strict example's own id. No composite may be its own parent. */
+const OWN_ID = 'C16';
+/** The id of the first child's handle in that example. No other child may have it. */
+const FIRST_HANDLE_ID = 'C16-pay-1';
 
 export const KNOWN_BREACHES: Readonly<Partial<Record<ClauseId, readonly KnownBreach[]>>> = {
   'CEF-DIG-03': [
@@ -60,8 +75,8 @@ export const KNOWN_BREACHES: Readonly<Partial<Record<ClauseId, readonly KnownBre
   'CEF-DIG-13': [sink('checksNoCompositeId', 'handle-for-another-composite')],
   'CEF-DIG-15': [sink('takesASecondHandle', 'second-handle-for-a-child')],
   'CEF-DIG-18': [sink('checksNoChildId', 'handle-for-another-child')],
-  'CEF-DIG-22': [strict('/parent', 'compensation-parent', 'C16')],
-  'CEF-DIG-25': [strict('/children/1/handle/handleId', 'handle-served-once', 'C16-pay-1')],
+  'CEF-DIG-22': [strict('/parent', 'compensation-parent', OWN_ID)],
+  'CEF-DIG-25': [strict('/children/1/handle/handleId', 'handle-served-once', FIRST_HANDLE_ID)],
   'CEF-PRE-03': [omission('child.NEVER_PREPARED.PREPARE:failed_EF-023', 'CODES')],
   'CEF-PRE-05': [sink('acceptsAlgNone', 'alg-none'), sink('burnsWhatItRefuses', 'pending-effect-differs')],
   'CEF-PRE-07': [sink('promisesWhatMayBeReserved', 'provider-does-not-answer-to-reserve')],
@@ -108,7 +123,7 @@ export const KNOWN_BREACHES: Readonly<Partial<Record<ClauseId, readonly KnownBre
   'CEF-CMP-12': [mutation('M-56', 'RCPT')],
   'CEF-CMP-13': [trace('ABORTED although an operator has posted by hand (CEF-LOG-08)', 'RCPT')],
   'CEF-CMP-14': [mutation('M-08', 'NoSplit')],
-  'CEF-CMP-15': [strict('/parent', 'compensation-parent', 'C16')],
+  'CEF-CMP-15': [strict('/parent', 'compensation-parent', OWN_ID)],
   'CEF-JOIN-07': [mutation('M-37', 'RCPT')],
   'CEF-JOIN-09': [strict('/children/2/required', 'optional-children', false)],
   'CEF-JOIN-12': [mutation('M-37', 'RCPT')],

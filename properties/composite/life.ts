@@ -1,27 +1,36 @@
 /**
- * LIFE: a child follows the allowed transitions only. No safety property notices a handle that is used for two lives
- * (M-13).
+ * LIFE: each handle goes through its life cycle once, and in this order:
+ *
+ *     fresh -> (reserved) -> promised -> posted
+ *       |                        \-----> ended, by a release
+ *       \-> ended, by a final refusal or a tombstone
+ *
+ * A post-only child cannot promise: it posts first, and may answer its prepare afterwards. LIFE is the only property
+ * that notices a child which reserves again under a handle that it has released.
  */
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
 
+interface Whole {
+  /** The trace does not omit reservations. A recorded trace proves that by showing one. */
+  readonly showsReservations: boolean;
+}
+
+/** The three flags matter only in the phase `fresh`. */
 interface Child {
-  /** `posted unprepared`: the child has posted without a promise, so the answer to the prepare may still follow. */
-  readonly phase: 'fresh' | 'promised' | 'posted unprepared' | 'posted' | 'ended';
-  /** There is a reservation, possibly a provisional one. */
-  readonly reserved: boolean;
-  /** The trace shows messages to this child, so it would have shown a reservation. */
-  readonly shown: boolean;
-  /** The child has read a decision, and the log was not empty since, so no new promise can count (AMB-04). */
-  readonly late: boolean;
-  /** The handle of this life. Each handle has a life of its own. */
+  readonly phase: 'fresh' | 'promised' | 'posted without promise' | 'posted' | 'ended';
+  readonly isReserved: boolean;
+  /** The trace has shown the prepare arrive. So it covers what happens at this sink, and would show a reservation. */
+  readonly wasPrepareShown: boolean;
+  /** The child's latest read has found a decision in the log, so it is too late to promise (AMB-04). */
+  readonly hasReadDecision: boolean;
+  /** The handle that the other fields are about. It is empty if the trace names none. */
   readonly handle: string;
 }
 
-const BORN: Child = { phase: 'fresh', reserved: false, shown: false, late: false, handle: '' };
+const FRESH: Child = { phase: 'fresh', isReserved: false, wasPrepareShown: false, hasReadDecision: false, handle: '' };
 
-/** `reserves`: a recorded trace has shown a reservation of some child, so it does not omit them. */
-export const LIFE = defineProperty<{ readonly reserves: boolean }, Child>({
+export const LIFE = defineProperty<Whole, Child>({
   id: 'LIFE',
   rule: 'A handle is reserved, promised and ended at most once, in this order; it is not promised once a decision was read, and not dropped after a post.',
   clauses: ['CEF-PRE-20', 'CEF-PRE-07', 'CEF-DIG-15', 'AMB-04', 'AMB-06'],
@@ -44,56 +53,58 @@ export const LIFE = defineProperty<{ readonly reserves: boolean }, Child>({
     'certificate.accepted',
   ],
   monitor: ({ witness }) => ({
-    whole: { reserves: witness !== 'recorder' },
-    child: BORN,
+    whole: { showsReservations: witness !== 'recorder' },
+    child: FRESH,
     step(whole, before, observation) {
-      const child = ofHandle(before, observation);
+      const child = stateOfNamedHandle(before, observation);
       const isFresh = child.phase === 'fresh';
       switch (observation.type) {
         case 'prepare.received':
-          return { whole, child: isFresh ? { ...child, shown: true } : child, exercised: !isFresh };
-        case 'reserved':
+          return { whole, child: isFresh ? { ...child, wasPrepareShown: true } : child, exercised: !isFresh };
+        case 'reserved': {
+          /** A recorded trace may have its first reservation after the promise that rests on it. */
+          const mayBeWrittenLate = !whole.showsReservations && child.phase === 'promised';
           return {
-            whole: whole.reserves ? whole : { reserves: true },
-            child: isFresh ? { ...child, reserved: true } : child,
-            /** A recorder may write the first reservation after the answer. */
-            violated: !isFresh && (whole.reserves || child.phase !== 'promised'),
+            whole: whole.showsReservations ? whole : { showsReservations: true },
+            child: isFresh ? { ...child, isReserved: true } : child,
+            violated: !isFresh && !mayBeWrittenLate,
           };
+        }
         case 'prepared': {
           if (observation.repeat === true) return { whole, child };
-          const wrong = child.phase !== 'fresh' && child.phase !== 'posted unprepared';
+          /** A post-only child answers after its post. In any other phase the handle has had its answer. */
+          if (!isFresh)
+            return { whole, child: enter(child, 'posted'), violated: child.phase !== 'posted without promise' };
           /** A read-only vote promises nothing, so it needs no reservation and cannot be late. */
-          const isPromise = isFresh && observation.readOnly !== true;
-          const unreserved = child.shown && isPromise && !child.reserved && whole.reserves;
-          const late = isPromise && child.late;
-          return {
-            whole,
-            child: become(child, isFresh ? 'promised' : 'posted'),
-            violated: wrong || unreserved || late,
-          };
+          const isPromise = observation.readOnly !== true;
+          const lacksReservation = child.wasPrepareShown && whole.showsReservations && !child.isReserved;
+          const violated = isPromise && (lacksReservation || child.hasReadDecision);
+          return { whole, child: enter(child, 'promised'), violated };
         }
         case 'rejected': {
           if (!isFresh) return { whole, child };
-          return { whole, child: observation.handleUsable ? { ...child, reserved: false } : become(child, 'ended') };
+          return { whole, child: observation.handleUsable ? { ...child, isReserved: false } : enter(child, 'ended') };
         }
-        /** Only a handle that was never prepared may get one. Here a promise was forgotten. */
+        /** A tombstone records that the handle was never prepared. After a promise, it shows that the child forgot. */
         case 'tombstone':
-          return { whole, child: isFresh ? become(child, 'ended') : child, violated: child.phase === 'promised' };
+          return { whole, child: isFresh ? enter(child, 'ended') : child, violated: child.phase === 'promised' };
         case 'posted':
-          return { whole, child: become(child, isFresh ? 'posted unprepared' : 'posted') };
+          return { whole, child: enter(child, isFresh ? 'posted without promise' : 'posted') };
         case 'dropped':
-          return { whole, child: become(child, 'ended'), violated: hasPosted(child) };
+          return { whole, child: enter(child, 'ended'), violated: hasPosted(child) };
         case 'released':
-          return { whole, child: hasPosted(child) ? child : become(child, 'ended') };
+          return { whole, child: hasPosted(child) ? child : enter(child, 'ended') };
         case 'log.answered':
         case 'certificate.accepted': {
           const { role, value, foreign } = observation;
-          if (!isFresh || role !== 'child' || value === undefined || foreign === true) return { whole, child };
-          return { whole, child: { ...child, late: value !== 'EMPTY' } };
+          const readsOwnRegister = role === 'child' && value !== undefined && foreign !== true;
+          if (!isFresh || !readsOwnRegister) return { whole, child };
+          return { whole, child: { ...child, hasReadDecision: value !== 'EMPTY' } };
         }
+        /** A reservation that was not promised yet is provisional, and ends with the attempt. */
         case 'crashed':
         case 'prepare.failed':
-          return { whole, child: isFresh ? { ...child, reserved: false } : child };
+          return { whole, child: isFresh ? { ...child, isReserved: false } : child };
         default:
           return { whole, child };
       }
@@ -109,14 +120,13 @@ export const LIFE = defineProperty<{ readonly reserves: boolean }, Child>({
       (violating.type === 'tombstone' && earlier.type === 'prepared')),
 });
 
-const hasPosted = ({ phase }: Child): boolean => phase === 'posted' || phase === 'posted unprepared';
+const hasPosted = ({ phase }: Child): boolean => phase === 'posted' || phase === 'posted without promise';
 
-/** The earlier facts matter only until the child promises or burns the handle. */
-function become({ handle }: Child, phase: Child['phase']): Child {
-  return { ...BORN, handle, phase };
-}
+/** Clears the flags, which keeps the number of states small. */
+const enter = ({ handle }: Child, phase: Child['phase']): Child => ({ ...FRESH, handle, phase });
 
-function ofHandle(child: Child, { handle }: Observation): Child {
+/** An observation that names another handle than before begins a new life cycle. */
+function stateOfNamedHandle(child: Child, { handle }: Observation): Child {
   if (handle === undefined || handle === child.handle) return child;
-  return child.handle === '' ? { ...child, handle } : { ...BORN, handle };
+  return child.handle === '' ? { ...child, handle } : { ...FRESH, handle };
 }

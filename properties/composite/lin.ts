@@ -3,6 +3,7 @@
  * between the invocation and the answer. A1 to A3 do not notice a stale EMPTY (M-40).
  */
 import { defineProperty } from '../property.ts';
+import { isOfSecondRegister } from './evidence.ts';
 
 interface Whole {
   /** The values that the register has held, in order; null until the trace has shown a change. */
@@ -41,7 +42,7 @@ export const LIN = defineProperty<Whole, { readonly from: number | null }>({
       const isChild = observation.role === 'child';
       switch (observation.type) {
         case 'log.effective': {
-          if (observation.register !== undefined || observation.value === 'RETIRED') return { whole, child };
+          if (isOfSecondRegister(observation) || observation.value === 'RETIRED') return { whole, child };
           const held = [...(whole.held ?? ['EMPTY']), observation.value].slice(0, MOST);
           return { whole: { ...whole, held, isDoubtful: false }, child, violated: whole.isDoubtful };
         }

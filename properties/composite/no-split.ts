@@ -1,17 +1,29 @@
 /**
- * NoSplit: the usual claim about Theorem 1. It also needs an honest coordinator and kept promises (AMB-05). A child that has responded
- * REJECTED counts as unable to post until it prepares, even if its handle is still usable.
+ * NoSplit: a composite is never left with some effects and without the others. While only some required children have
+ * posted, the log must hold COMMIT, and each of the others must still be able to post.
+ *
+ * NoSplit is stronger than T1, which speaks only of children that have promised. If a coordinator writes COMMIT
+ * although a child has refused, the other children post and no reservation is lost: T1 holds, yet the composite is
+ * split. So NoSplit also assumes an honest coordinator, and A4: nothing forbids a prepared child to post (AMB-05).
  */
-import { isByHand, mayHold } from '../evidence.ts';
 import { defineProperty } from '../property.ts';
-import { counted, EMPTY_TALLY, TALLY_TYPES, type Tally } from '../tally.ts';
-import { type ChildFacts, claimedRelease, isPromised, NEW_CHILD, showsLoss } from './promise.ts';
+import { logHolds } from './known-log.ts';
+import { type ChildFacts, doubtAboutLosses, isPromised, NEW_CHILD, showsLoss } from './promise.ts';
+import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
+import { isAllowedActByHand } from './without-log.ts';
 
 interface Whole {
   readonly tally: Tally;
-  /** A child was stopped by force, so A4 does not hold, or an operator acted by hand. Nothing is claimed any more. */
-  readonly forced: boolean;
+  /** A legal stop has broken A4, or an operator has acted by hand. A split is then not the protocol's fault. */
+  readonly isExcused: boolean;
 }
+
+/** Without the list of children, any post may be one of several. */
+const isPartlyPosted = ({ posted, required }: Tally): boolean => posted > 0 && (required === null || posted < required);
+
+/** The three phases of an open promise count as one, since the child can post in each of them. */
+const hasChangedPhase = (before: ChildFacts, after: ChildFacts): boolean =>
+  after.phase !== before.phase && !(isPromised(before) && isPromised(after));
 
 export const NO_SPLIT = defineProperty<Whole, ChildFacts>({
   id: 'NoSplit',
@@ -33,31 +45,34 @@ export const NO_SPLIT = defineProperty<Whole, ChildFacts>({
   exercisedWhen: 'some but not all required children have posted under a recorded COMMIT',
   observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
   monitor: ({ witness, readings: { profile } }) => ({
-    whole: { tally: EMPTY_TALLY, forced: false },
+    whole: { tally: EMPTY_TALLY, isExcused: false },
     child: NEW_CHILD,
-    step(whole, before, observation, standing) {
-      if (observation.type === 'stopped' || isByHand(observation, profile))
-        return { whole: { ...whole, forced: true }, child: before };
-      const { tally: after, child } = counted(whole.tally, before, observation, standing, witness);
-      const seen = { whole: { ...whole, tally: after }, child };
-      if (whole.forced) return seen;
-      const moved = child.end !== before.end && !(isPromised(child) && isPromised(before));
-      const changed = moved || after.log !== whole.tally.log;
-      const partial = changed && after.posted > 0 && (after.required === null || after.posted < after.required);
-      if (!partial) return seen;
-      const committed = mayHold(after.log, 'COMMIT');
-      const split = after.cannot > 0 || committed === 'no';
-      if (after.required === null)
-        return { ...seen, unjudged: split, lacks: '"composite.issued": the list of children' };
+    step(before, childBefore, observation, standing) {
+      const isLegalStop = observation.type === 'stopped';
+      if (isLegalStop || isAllowedActByHand(observation, profile))
+        return { whole: { ...before, isExcused: true }, child: childBefore };
+
+      const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, witness);
+      const whole = { ...before, tally };
+      /** Each situation is judged once, at the observation that brings it about. */
+      const isNewSituation = hasChangedPhase(childBefore, child) || tally.log !== before.tally.log;
+      if (whole.isExcused || !isNewSituation || !isPartlyPosted(tally)) return { whole, child };
+
+      const isCommitted = logHolds(tally.log, 'COMMIT');
+      const isSplit = tally.cannotPost > 0 || isCommitted === 'no';
+      if (tally.required === null)
+        return { whole, child, unjudged: isSplit, lacks: '"composite.issued": the list of children' };
       return {
-        ...seen,
-        exercised: committed === 'yes',
-        violated: split,
-        unjudged: committed === 'perhaps',
+        whole,
+        child,
+        exercised: isCommitted === 'yes',
+        violated: isSplit,
+        unjudged: isCommitted === 'perhaps',
         lacks: '"log.answered" or "log.effective": what the log held when the first child posted',
       };
     },
-    doubt: ({ tally, forced }, children) => (tally.posted > 0 && !forced ? claimedRelease(children) : undefined),
+    /** Beside a post, a loss that a recorded trace only suggests leaves the verdict open. */
+    doubt: ({ tally, isExcused }, children) => (tally.posted > 0 && !isExcused ? doubtAboutLosses(children) : undefined),
   }),
   counterpart: (violating, earlier) =>
     violating.type === 'posted'

@@ -1,34 +1,39 @@
 /**
- * NO-TIMEOUT-RELEASE: a timeout is never evidence. Without a log to read, a message of the
- * coordinator or an act of an operator must come first (CEF-LOG-08, CEF-OPS-03).
+ * NO-TIMEOUT-RELEASE: a timeout is never evidence of ABORT. A child whose timer has fired may give its reservation up
+ * only after the log has answered ABORT. In a deployment without a log, a message of the coordinator or an act of an
+ * operator takes the place of that answer (CEF-LOG-08, CEF-OPS-03).
  */
 import type { Observation } from '../../model/observation.ts';
-import {
-  type Accesses,
-  childAccessesAfter,
-  evidenceOf,
-  hasMissed,
-  KNOWN_LOG_TYPES,
-  missing,
-  showsAccesses,
-} from '../evidence.ts';
 import { defineProperty } from '../property.ts';
-import { CHILD_TYPES, type ChildFacts, claimedRelease, isPromised, NEW_CHILD, promiseAfter } from './promise.ts';
+import { evidenceOf } from './evidence.ts';
+import { KNOWN_LOG_TYPES } from './known-log.ts';
+import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, isPromised, NEW_CHILD, promiseAfter } from './promise.ts';
+import {
+  afterActWithoutRead,
+  childAccessesAfter,
+  provesDeferredViolation,
+  type ShownAccesses,
+  showsAccesses,
+} from './shown-accesses.ts';
+import { hasNoLog } from './without-log.ts';
 
+/** What has happened since the child promised. A timer or an answer from before the promise does not count. */
 interface Child {
   readonly promise: ChildFacts;
-  readonly fired: boolean;
-  readonly abortSeen: boolean;
+  readonly hasTimedOut: boolean;
+  readonly hasLearnedAbort: boolean;
 }
 
-/** Evidence from before a promise, or after its end, does not count for it. */
-const NO_PROMISE: Child = { promise: NEW_CHILD, fired: false, abortSeen: false };
+const NO_PROMISE: Child = { promise: NEW_CHILD, hasTimedOut: false, hasLearnedAbort: false };
+
+/** A release in this state would rest on the timer alone. */
+const hasOnlyTimeout = ({ hasTimedOut, hasLearnedAbort }: Child): boolean => hasTimedOut && !hasLearnedAbort;
 
 const isToldToRelease = (observation: Observation): boolean =>
   (observation.type === 'decision.received' && observation.value === 'ABORT') ||
   (observation.type === 'operator.act' && observation.value === 'release, unproven');
 
-export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: Accesses }, Child>({
+export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAccesses }, Child>({
   id: 'NO-TIMEOUT-RELEASE',
   rule: 'No reservation ends because a timer fired: since PREPARED the child must have read ABORT or won it, or have been told ABORT if there is no log.',
   clauses: ['CEF-TIM-09', 'CEF-TIM-10', 'CEF-TIM-11', 'CEF-SEC-03'],
@@ -38,41 +43,44 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: Accesses }
   exercisedWhen: 'a timer fires at a child with an open promise',
   observes: [...KNOWN_LOG_TYPES, ...CHILD_TYPES, 'timer.fired', 'operator.act', 'moved'],
   monitor: ({ readings: { profile }, witness }) => ({
-    whole: { accesses: profile === 'mitigation_nocdl' ? 'shown' : 'unknown' },
+    /** Without a log there are no accesses that a trace could omit. */
+    whole: { accesses: hasNoLog(profile) ? 'all' : 'none yet' },
     child: NO_PROMISE,
     step(before, child, observation) {
-      const whole = { accesses: childAccessesAfter(before.accesses, observation, witness) };
+      const accesses = childAccessesAfter(before.accesses, observation, witness);
+      const whole = { accesses };
+      /** A recorded trace turns out to show the children's reads, so an earlier release really came without one. */
+      if (provesDeferredViolation(before.accesses, accesses)) return { whole, child, violated: true };
+
       const { promise, isLost } = promiseAfter(child.promise, observation, witness);
-      const isUnproven = child.fired && !child.abortSeen;
-      if (hasMissed(before.accesses, whole.accesses)) return { whole, child, violated: true };
-      if (isLost)
+      if (isLost) {
+        const isOnTimeout = hasOnlyTimeout(child);
         return {
-          whole: isUnproven ? { accesses: missing(whole.accesses) } : whole,
+          whole: isOnTimeout ? { accesses: afterActWithoutRead(accesses) } : whole,
           child: NO_PROMISE,
-          violated: isUnproven && showsAccesses(whole.accesses),
-          unjudged: isUnproven && !showsAccesses(whole.accesses),
+          violated: isOnTimeout && showsAccesses(accesses),
+          unjudged: isOnTimeout && !showsAccesses(accesses),
           lacks: '"log.answered": what the child had read of the log',
         };
-      if (!isPromised(promise)) return { whole, child: NO_PROMISE };
-      if (observation.type === 'timer.fired') {
-        if (observation.role !== 'child') return { whole, child };
-        return { whole, child: { ...child, fired: true }, exercised: true };
       }
-      /** What follows a message that a draft has added is no longer the timer's doing. I2 and T1 judge whether it is right. */
-      if (observation.type === 'moved' && observation.role === 'child')
-        return { whole, child: { ...child, fired: false } };
-      const read = observation.role === 'child' && evidenceOf(observation) === 'ABORT';
-      const learned = read || (profile === 'mitigation_nocdl' && isToldToRelease(observation));
-      return { whole, child: { ...child, promise, abortSeen: child.abortSeen || learned } };
+      if (!isPromised(promise)) return { whole, child: NO_PROMISE };
+
+      const isAtChild = observation.role === 'child';
+      if (observation.type === 'timer.fired')
+        return isAtChild ? { whole, child: { ...child, hasTimedOut: true }, exercised: true } : { whole, child };
+      /**
+       * `moved`: the child reacts to a message that a user's draft has added to the protocol. A release after that is
+       * the doing of the message and not of the timer, so I2 and T1 judge it.
+       */
+      if (observation.type === 'moved' && isAtChild) return { whole, child: { ...child, hasTimedOut: false } };
+      const readsAbort = isAtChild && evidenceOf(observation) === 'ABORT';
+      const learnsAbort = readsAbort || (hasNoLog(profile) && isToldToRelease(observation));
+      return { whole, child: { ...child, promise, hasLearnedAbort: child.hasLearnedAbort || learnsAbort } };
     },
-    doubt: (_whole, children) =>
-      claimedRelease(
-        new Map(
-          [...children].flatMap(([name, { promise, fired, abortSeen }]) =>
-            fired && !abortSeen ? [[name, promise] as const] : [],
-          ),
-        ),
-      ),
+    doubt(_whole, children) {
+      const timedOut = [...children].filter(([, child]) => hasOnlyTimeout(child));
+      return doubtAboutLosses(new Map(timedOut.map(([name, { promise }]) => [name, promise])));
+    },
   }),
   counterpart: (violating, earlier) =>
     violating.type.startsWith('log.')

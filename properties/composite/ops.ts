@@ -2,8 +2,8 @@
  * OPS: an operator resolves a composite through the log and in no other way. Without a log it may resolve a HOLD by
  * hand, and must label its act as unproven (CEF-OPS-03, AMB-34).
  */
-import { isUnproven } from '../evidence.ts';
 import { defineProperty } from '../property.ts';
+import { hasNoLog, isUnproven } from './without-log.ts';
 
 /** Acts on a sink directly. Other values in a recorded trace state an intention, not the way. */
 const DIRECT: readonly string[] = ['post', 'release'];
@@ -28,7 +28,7 @@ export const OPS = defineProperty<boolean, null>({
       if (observation.type !== 'operator.act') return { whole, child, violated: whole };
       const { value } = observation;
       const unproven = isUnproven(value);
-      const violated = whole || DIRECT.includes(value) || (unproven && profile !== 'mitigation_nocdl');
+      const violated = whole || DIRECT.includes(value) || (unproven && !hasNoLog(profile));
       return {
         whole: isComplete && WRITES.includes(value),
         child,

@@ -1,38 +1,47 @@
 /**
- * The state of a child's promise, and how a promise is lost. `dropped` is the oracle's fact. A loss
- * also follows if the child burns a promised handle, reserves again, treats it as never prepared, or refuses COMMIT.
- * `released` is only the child's claim.
+ * Follows one child through its phases, and decides when the child has lost the reservation that it promised to keep.
+ *
+ *     fresh -> promised -> posted
+ *       |         \------> lost
+ *       \-> refused, unable or read only
+ *
+ * The plain case of a loss is `dropped`, which the oracle reports. But a child also shows that it has forgotten its
+ * promise if it reserves a second time, or treats the promised handle as used up or as never prepared. `released` is
+ * only the child's own report, and proves nothing.
  */
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import type { Witness } from '../property.ts';
 
-/**
- * `refused`: REJECTED; it cannot post now, but may still be prepared. `unable`: it can never post. `lost`: it can never
- * post because its reservation ended. `bound` and `claimed` exist in recorded traces only: the child has learned
- * COMMIT, or claims to have released. `read only`: it has voted, has nothing to post, and takes no further part.
- */
-export type ChildEnd =
+export type ChildPhase =
+  /** The child has not voted. */
   | 'fresh'
+  /** It has answered REJECTED. It cannot post now, but a later prepare may still succeed. */
   | 'refused'
+  /** It has answered PREPARED, and must keep its reservation. */
   | 'promised'
-  | 'bound'
-  | 'claimed'
+  /** In recorded traces only: it has promised, and has been told COMMIT. */
+  | 'told to commit'
+  /** In recorded traces only: it has promised, and a line suggests a loss without proving one. */
+  | 'perhaps lost'
+  /** Its promised reservation has ended without a post. */
   | 'lost'
+  /** It can never post, for another reason than a lost reservation. */
   | 'unable'
+  /** It has voted yes, but has nothing to post, and takes no further part. */
   | 'read only'
   | 'posted';
 
 export interface ChildFacts {
-  readonly end: ChildEnd;
-  /** The handle of the promise; empty if the trace names none. */
+  readonly phase: ChildPhase;
+  /** The handle of the open promise. It is empty if there is no promise, or if the trace names no handle. */
   readonly handle: string;
-  /** A recorded trace has shown the child's reservation, so the next one is a second one. */
+  /** A recorded trace has shown the child's reservation, so the next reservation is a second one. */
   readonly isReserved: boolean;
 }
 
-export const NEW_CHILD: ChildFacts = { end: 'fresh', handle: '', isReserved: false };
+export const NEW_CHILD: ChildFacts = { phase: 'fresh', handle: '', isReserved: false };
 
-/** The observations that can change a `ChildEnd`. */
+/** The observations that can change a child's phase. */
 export const CHILD_TYPES = [
   'reserved',
   'prepared',
@@ -46,101 +55,112 @@ export const CHILD_TYPES = [
   'child.receipt',
 ] as const satisfies readonly ObservationType[];
 
-export const isPromised = ({ end }: Pick<ChildFacts, 'end'>): boolean =>
-  end === 'promised' || end === 'bound' || end === 'claimed';
+/** Whether the child has an open promise. */
+export const isPromised = ({ phase }: Pick<ChildFacts, 'phase'>): boolean =>
+  phase === 'promised' || phase === 'told to commit' || phase === 'perhaps lost';
 
-/** The reported states that contradict a promise. */
-const WITHOUT_PROMISE: readonly string[] = ['NEVER_PREPARED', 'REJECTED'];
+export const cannotPost = ({ phase }: ChildFacts): boolean =>
+  phase === 'refused' || phase === 'unable' || phase === 'lost';
 
 export function childAfter(before: ChildFacts, observation: Observation, witness: Witness): ChildFacts {
-  const end = endAfter(before, observation, witness);
+  const phase = phaseAfter(before, observation, witness);
   const isReserved = witness === 'recorder' && (before.isReserved || observation.type === 'reserved');
-  if (end === before.end) return isReserved === before.isReserved ? before : { ...before, isReserved };
+  if (phase === before.phase) return isReserved === before.isReserved ? before : { ...before, isReserved };
   const handle = isPromised(before) ? before.handle : (observation.handle ?? '');
-  return { end, handle: isPromised({ end }) ? handle : '', isReserved };
+  return { phase, handle: isPromised({ phase }) ? handle : '', isReserved };
 }
 
-function endAfter(before: ChildFacts, observation: Observation, witness: Witness): ChildEnd {
-  const { end } = before;
+function phaseAfter(before: ChildFacts, observation: Observation, witness: Witness): ChildPhase {
+  const { phase } = before;
   if (observation.type === 'posted') return 'posted';
-  if (end === 'posted' || end === 'read only') return end;
+  if (phase === 'posted' || phase === 'read only') return phase;
   if (observation.type === 'dropped') return 'lost';
-  if (observation.type === 'cannot.post') return end === 'lost' ? end : 'unable';
+  if (observation.type === 'cannot.post') return phase === 'lost' ? phase : 'unable';
   if (isPromised(before))
-    return ofAnotherHandle(before, observation) ? end : endOfPromise(before, observation, witness);
-  if (end === 'unable' || end === 'lost') return end;
+    return isAboutAnotherHandle(before, observation) ? phase : phaseDuringPromise(before, observation, witness);
+  if (phase === 'unable' || phase === 'lost') return phase;
   switch (observation.type) {
     case 'prepared':
       return observation.readOnly === true ? 'read only' : 'promised';
-    /** A burned handle does not end the child, because another attempt may prepare under another handle. */
+    /** Even if the refusal uses the handle up, another attempt may prepare the child under a new handle. */
     case 'rejected':
       return 'refused';
+    /** The child has found a decision in the log before it prepared, and records that it never will. */
     case 'tombstone':
       return 'unable';
     default:
-      return end;
+      return phase;
   }
 }
 
-/** Each handle has its own life, so this observation does not end the promise. */
-const ofAnotherHandle = (before: ChildFacts, { handle }: Observation): boolean =>
+/** A promise is made under one handle, so what happens to another handle does not end it. */
+const isAboutAnotherHandle = (before: ChildFacts, { handle }: Observation): boolean =>
   handle !== undefined && before.handle !== '' && handle !== before.handle;
 
-function endOfPromise({ end, isReserved }: ChildFacts, observation: Observation, witness: Witness): ChildEnd {
+function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Observation, witness: Witness): ChildPhase {
+  const isRecorded = witness === 'recorder';
   switch (observation.type) {
-    /** A recorder may write the first reservation after the answer. */
+    /**
+     * A child that reserves again has lost its first reservation. But if a recorded trace has shown no reservation so
+     * far, this line may also be the first one, written late.
+     */
     case 'reserved':
-      return witness !== 'recorder' || isReserved ? 'lost' : 'claimed';
+      return isRecorded && !isReserved ? 'perhaps lost' : 'lost';
     case 'tombstone':
       return 'lost';
     case 'rejected':
-      return observation.handleUsable ? end : 'lost';
+      return observation.handleUsable ? phase : 'lost';
+    /** If the report is true, `dropped` follows. Only a recorded trace may omit that line. */
     case 'released':
-      return witness === 'recorder' ? 'claimed' : end;
+      return isRecorded ? 'perhaps lost' : phase;
     case 'decision.received':
-      return witness === 'recorder' && end === 'promised' && observation.value === 'COMMIT' ? 'bound' : end;
+      return isRecorded && phase === 'promised' && observation.value === 'COMMIT' ? 'told to commit' : phase;
     case 'child.receipt':
-      return afterReceipt(end, observation.state, witness);
+      return phaseAfterReport(phase, observation.state, witness);
     default:
-      return end;
+      return phase;
+  }
+}
+
+/** The phase of a child that has promised, and now reports `state` about itself. */
+function phaseAfterReport(phase: ChildPhase, state: string, witness: Witness): ChildPhase {
+  const deniesPromise = state === 'NEVER_PREPARED' || state === 'REJECTED';
+  if (!deniesPromise && state !== 'RELEASED') return phase;
+  switch (witness) {
+    /** Our own machines report their real state. */
+    case 'model':
+      return 'lost';
+    /** The harness has an oracle, which shows a real loss as `dropped`. */
+    case 'harness':
+      return phase;
+    /** A child that answers COMMIT by denying its promise will not post, whatever became of the reservation. */
+    case 'recorder':
+      return deniesPromise && phase === 'told to commit' ? 'lost' : 'perhaps lost';
   }
 }
 
 export interface PromiseStep {
   /** The open promise, or `NEW_CHILD` if there is none: a child that has lost a promise may make another. */
   readonly promise: ChildFacts;
+  /** This observation shows the loss of the reservation. */
   readonly isLost: boolean;
 }
 
-/** For monitors that need only the promise and not the rest of the child's state. */
+/** Like `childAfter`, for monitors that remember only an open promise. */
 export function promiseAfter(before: ChildFacts, observation: Observation, witness: Witness): PromiseStep {
   const after = childAfter(before, observation, witness);
   return {
     promise: isPromised(after) ? after : NEW_CHILD,
-    isLost: observation.type === 'dropped' || (after.end === 'lost' && isPromised(before)),
+    isLost: observation.type === 'dropped' || (after.phase === 'lost' && isPromised(before)),
   };
 }
 
-/** For reports: the observations that show most directly how a promise was lost. */
+/** Whether a report can point to this observation as the loss of a reservation. */
 export const showsLoss = ({ type }: Observation): boolean => type === 'dropped' || type === 'tombstone';
 
-/** Children that claim to have released without a line that confirms it: their names, and the line that would. */
-export function claimedRelease(children: ReadonlyMap<string, ChildFacts>): string | undefined {
-  const claiming = [...children].filter(([, { end }]) => end === 'claimed').map(([name]) => name);
-  if (claiming.length === 0) return undefined;
-  return `a line "dropped" or "posted" of ${claiming.join(', ')} that says what became of the reservation`;
-}
-
-/** Our machines report their real state. A report by any other party is only a claim, unless it refuses COMMIT. */
-function afterReceipt(end: ChildEnd, state: string, witness: Witness): ChildEnd {
-  const isWithoutPromise = WITHOUT_PROMISE.includes(state);
-  if (!isWithoutPromise && state !== 'RELEASED') return end;
-  switch (witness) {
-    case 'model':
-      return 'lost';
-    case 'harness':
-      return end;
-    case 'recorder':
-      return isWithoutPromise && end === 'bound' ? 'lost' : 'claimed';
-  }
+/** Names the line that a recorded trace lacks if it ends while some children have perhaps lost their reservations. */
+export function doubtAboutLosses(children: ReadonlyMap<string, ChildFacts>): string | undefined {
+  const names = [...children].filter(([, { phase }]) => phase === 'perhaps lost').map(([name]) => name);
+  if (names.length === 0) return undefined;
+  return `a line "dropped" or "posted" of ${names.join(', ')} that says what became of the reservation`;
 }

@@ -1,199 +1,42 @@
-/** RCPT: a composite receipt is true when it is issued. */
-import { derivedState } from '../../model/composite/derived-state.ts';
+/**
+ * RCPT: a composite receipt is true when it is issued. This file follows the children and their compensations, and
+ * `receipt-truth.ts` compares a receipt with those facts.
+ *
+ * In a recorded trace, a receipt may seem false only because lines are missing. The monitor then remembers the excuse
+ * under which the receipt would be true, and reports a violation if a later line refutes that excuse.
+ */
 import type { CompositeState } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import { mayHold, possibleValues } from '../evidence.ts';
 import { defineProperty, type Judgement, type Standing, type Witness } from '../property.ts';
-import { counted, EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally } from '../tally.ts';
 import { type ChildFacts, isPromised, NEW_CHILD } from './promise.ts';
+import { type CompositeFacts, supposing, truthGivenCounts, truthOf } from './receipt-truth.ts';
+import { EMPTY_TALLY, TALLY_TYPES, tallyAfter } from './tally.ts';
 
-type Truth = 'yes' | 'no' | 'perhaps';
-
-interface Whole {
-  readonly tally: Tally;
-  /** The number of posted children whose C' is effective, and of those whose C' failed. */
-  readonly reversed: number;
-  readonly failed: number;
-  readonly issued: boolean;
-  /** The trace shows every effect, so an effect that is not shown did not happen. */
-  readonly complete: boolean;
-  /** Every required child has voted read-only, so COMMIT is the whole effect. */
-  readonly isReadOnly?: true;
-  /** Promises without any sign that there is something to post; these children may have voted read-only. */
+interface Whole extends CompositeFacts {
+  /** In recorded traces only: how many children are idle (see `isIdle`). */
   readonly idle: number;
-  /**
-   * Recorded traces only: a receipt was issued that is true only if the idle children have nothing to post, or only if
-   * lines about the other children are missing.
-   */
-  readonly pending: 'nothing' | 'idle children' | 'missing lines';
+  readonly excuse: 'none' | 'idle children are read-only' | 'posts are omitted';
 }
 
 interface Child {
   readonly facts: ChildFacts;
-  /** The child has reserved something or was told a decision. */
-  readonly isActive: boolean;
+  /** In recorded traces only: a line has shown that the child has something to post. */
+  readonly hasWork: boolean;
   readonly compensation: 'none' | 'failed' | 'reversed';
-  /** How much of the child's effect was reversed so far, in percent. */
-  readonly percent: number;
+  /** The sum of partial reversals. It returns to 0 when the post is reversed in full, which saves states. */
+  readonly reversedPercent: number;
 }
 
-const NEW: Child = { facts: NEW_CHILD, isActive: false, compensation: 'none', percent: 0 };
+const SIGNS_OF_WORK: readonly ObservationType[] = [
+  'reserved',
+  'posting',
+  'posted',
+  'decision.sent',
+  'decision.received',
+];
 
-/** Observations that show that a child takes part in the second phase. */
-const ACTIVE: readonly ObservationType[] = ['reserved', 'posting', 'posted', 'decision.sent', 'decision.received'];
-
-/** Whether a receipt is true if the composite is in the state `derived` (AMB-08). */
-function matches(receipt: CompositeState, derived: CompositeState, seen: Whole): Truth {
-  const split = derived === 'COMPENSATING' || derived === 'CONTAINED' || derived === 'UNKNOWN';
-  switch (receipt) {
-    /** "Stays NON_EFFECTIVE" only means that Effect(C) is false (CEF-JOIN-12). */
-    case 'NON_EFFECTIVE':
-      return derived === 'EFFECTUATED' || derived === 'QUORUM_MET' || derived === 'ATTEMPTED' ? 'no' : 'yes';
-    /** Also true afterwards, because the coordinator may not have heard yet that C is CONTAINED or UNKNOWN. */
-    case 'COMPENSATING':
-      return split ? 'yes' : 'no';
-    case 'CONTAINED':
-      if (derived === receipt) return 'yes';
-      return split && !seen.complete && seen.failed === 0 ? 'perhaps' : 'no';
-    case 'UNKNOWN':
-      if (!split) return 'no';
-      if (seen.failed > 0) return 'yes';
-      return seen.complete ? 'no' : 'perhaps';
-    default:
-      return receipt === derived ? 'yes' : 'no';
-  }
-}
-
-function compensationOf({ tally, reversed, failed, issued }: Whole, { readings }: Judgement) {
-  const covering = readings.contained === 'existential' ? reversed > 0 : reversed > 0 && reversed === tally.posted;
-  return covering ? 'covering' : failed > 0 ? 'failed' : issued ? 'open' : 'none';
-}
-
-/** A child that claims to have released may still have its reservation, so a receipt is judged for both cases. */
-function truthOf(receipt: CompositeState, seen: Whole, judgement: Judgement): Truth {
-  const { cannot, open, claimed } = seen.tally;
-  const truth = truthIn(receipt, seen, judgement);
-  if (claimed === 0) return truth;
-  const tally = { ...seen.tally, cannot: cannot + claimed, open: open - claimed, claimed: 0 };
-  return truthIn(receipt, { ...seen, tally }, judgement) === truth ? truth : 'perhaps';
-}
-
-/** Whether the receipt would be true if the idle children had nothing to post. */
-function isTrueWithoutIdle(receipt: CompositeState, seen: Whole, judgement: Judgement): boolean {
-  const { required, least, posted, open } = seen.tally;
-  if (seen.idle === 0 || required === null || posted === 0) return false;
-  const tally = { ...seen.tally, required: required - seen.idle, least: least - seen.idle, open: open - seen.idle };
-  return truthIn(receipt, { ...seen, tally }, judgement) === 'yes';
-}
-
-/** Whether the receipt can be true because the trace shows no effects at all, and may therefore omit them. */
-function isTrueWithMissing(receipt: CompositeState, seen: Whole, judgement: Judgement): boolean {
-  const { required, posted, cannot } = seen.tally;
-  if (required === null || posted > 0 || required === cannot) return false;
-  const left = required - cannot;
-  const posts = [left, left - 1, 1].map((more) => ({ posted: more, cannot: required - more, open: 0 }));
-  return [...posts, { posted, cannot, open: left }].some(
-    (facts) => truthIn(receipt, { ...seen, tally: { ...seen.tally, ...facts } }, judgement) !== 'no',
-  );
-}
-
-/** Judged for every value that the register may hold; certain only if all of them agree. */
-function truthIn(receipt: CompositeState, seen: Whole, judgement: Judgement): Truth {
-  const { required, least, posted, open, log: known } = seen.tally;
-  /** Presumed abort records no aborts, so an empty log does not contradict the receipt. */
-  if (judgement.presumedAbort && receipt === 'ABORTED' && mayHold(known, 'COMMIT') !== 'yes')
-    return posted === 0 ? 'yes' : 'no';
-  /** Without the list of children, only ABORTED can be judged: an abort has no posts, and the log decides the rest. */
-  if (required === null && receipt !== 'ABORTED') return 'perhaps';
-  const truths = possibleValues(seen.tally.log).map((log) => {
-    const { stalled_state: stalledState, effect_def: effectDef, quorum_outcome: quorumOutcome } = judgement.readings;
-    const facts = {
-      required: required ?? Number.MAX_SAFE_INTEGER,
-      least: required === null ? Number.MAX_SAFE_INTEGER : least,
-      outcome: quorumOutcome === 'effectuated' ? 'EFFECTUATED' : seen.tally.outcome,
-      posted,
-      prepared: open,
-      cannotPost: givenUp(seen.tally),
-      log,
-    } as const;
-    if (seen.isReadOnly === true && log === 'COMMIT' && receipt === facts.outcome) return 'yes';
-    const compensation = compensationOf(seen, judgement);
-    return matches(receipt, derivedState({ ...facts, compensation, stalledState, effectDef }), seen);
-  });
-  const [first = 'perhaps', ...rest] = truths;
-  return rest.every((truth) => truth === first) ? first : 'perhaps';
-}
-
-/**
- * The outcome of C' for a child. An effective reversal overrides earlier answers. Answers count as effects only if the
- * trace shows no effects, because an accepted refund may still fail.
- */
-function compensated(
-  { compensation, percent }: Child,
-  observation: Observation,
-  complete: boolean,
-): Pick<Child, 'compensation' | 'percent'> {
-  const before = { compensation, percent };
-  if (observation.type === 'compensation.posted') {
-    if (observation.through !== 'fresh') return before;
-    const all = percent + (observation.percent ?? 100);
-    return all >= 100 ? { compensation: 'reversed', percent: 0 } : { compensation, percent: all };
-  }
-  if (observation.type !== 'compensation.answered' || compensation === 'reversed') return before;
-  if (observation.outcome === 'REJECTED') return { ...before, compensation: 'failed' };
-  return complete ? before : { compensation: 'reversed', percent: 0 };
-}
-
-const isUndecided = ({ end }: ChildFacts): boolean => end === 'fresh' || isPromised({ end });
-
-/** An assumption of the receipt was wrong: a child still had something to do. */
-function isRefuted(before: Whole, after: Whole): boolean {
-  switch (before.pending) {
-    case 'nothing':
-      return false;
-    case 'idle children':
-      return after.idle < before.idle;
-    case 'missing lines':
-      return after.tally.posted > before.tally.posted;
-  }
-}
-
-const count = (child: Child, wanted: Child['compensation']): number => (child.compensation === wanted ? 1 : 0);
-const idle = ({ facts, isActive }: Child): number => (facts.end === 'promised' && !isActive ? 1 : 0);
-
-function after(
-  whole: Whole,
-  child: Child,
-  observation: Observation,
-  standing: Standing,
-  witness: Witness,
-): { readonly whole: Whole; readonly child: Child } {
-  const { tally, child: facts } = counted(whole.tally, child.facts, observation, standing, witness);
-  const to: Child = {
-    facts,
-    /** A complete trace would have shown a read-only vote. */
-    isActive: witness === 'recorder' && (child.isActive || ACTIVE.includes(observation.type)),
-    ...compensated(child, observation, whole.complete || witness === 'recorder'),
-  };
-  /** An engine shows every effect. A recorded trace does if it has shown one of them. */
-  const showsEffects =
-    witness === 'recorder'
-      ? observation.type === 'posted'
-      : observation.type === 'composite.issued' && observation.role === 'engine';
-  return {
-    whole: {
-      tally,
-      reversed: whole.reversed + count(to, 'reversed') - count(child, 'reversed'),
-      failed: whole.failed + count(to, 'failed') - count(child, 'failed'),
-      issued: whole.issued || observation.type === 'compensation.issued',
-      complete: whole.complete || showsEffects,
-      idle: witness === 'recorder' ? whole.idle + idle(to) - idle(child) : 0,
-      pending: whole.pending,
-      ...((whole.isReadOnly === true || (facts.end === 'read only' && tally.required === 0)) && { isReadOnly: true }),
-    },
-    child: to,
-  };
-}
+/** An idle child has voted yes without any sign of work. Its vote may be read-only, although the trace omits that. */
+const isIdle = ({ facts, hasWork }: Child): boolean => facts.phase === 'promised' && !hasWork;
 
 export const RCPT = defineProperty<Whole, Child>({
   id: 'RCPT',
@@ -250,24 +93,21 @@ export const RCPT = defineProperty<Whole, Child>({
       tally: EMPTY_TALLY,
       reversed: 0,
       failed: 0,
-      issued: false,
-      complete: false,
+      hasIssuedCompensation: false,
+      showsEffects: false,
       idle: 0,
-      pending: 'nothing',
+      excuse: 'none',
     },
-    child: NEW,
-    step(whole, child, observation, standing) {
-      const seen = after(whole, child, observation, standing, judgement.witness);
-      /** The receipt reported that everything had taken effect, but a child still had something to do. */
-      if (observation.type !== 'receipt') return { ...seen, violated: isRefuted(whole, seen.whole) };
-      const truth = truthOf(observation.state, seen.whole, judgement);
-      if (truth === 'no' && isTrueWithoutIdle(observation.state, seen.whole, judgement))
-        return { ...seen, whole: { ...seen.whole, pending: 'idle children' }, exercised: true };
-      const isRecorded = judgement.witness === 'recorder';
-      if (truth === 'no' && isRecorded && isTrueWithMissing(observation.state, seen.whole, judgement))
-        return { ...seen, whole: { ...seen.whole, pending: 'missing lines' }, exercised: true };
+    child: { facts: NEW_CHILD, hasWork: false, compensation: 'none', reversedPercent: 0 },
+    step(before, childBefore, observation, standing) {
+      const { whole, child } = statesAfter(before, childBefore, observation, standing, judgement.witness);
+      if (observation.type !== 'receipt') return { whole, child, violated: refutesExcuse(before, whole) };
+      const truth = truthOf(observation.state, whole, judgement);
+      const excuse = truth === 'no' ? excuseFor(observation.state, whole, judgement) : 'none';
+      if (excuse !== 'none') return { whole: { ...whole, excuse }, child, exercised: true };
       return {
-        ...seen,
+        whole,
+        child,
         exercised: true,
         violated: truth === 'no',
         unjudged: truth === 'perhaps',
@@ -277,17 +117,18 @@ export const RCPT = defineProperty<Whole, Child>({
             : 'what the log held, and what became of each child, before the receipt',
       };
     },
-    doubt({ pending, tally }, children) {
-      const named = (holds: (child: Child) => boolean) =>
-        [...children].flatMap(([name, child]) => (holds(child) ? [name] : [])).join(', ') || 'each child';
-      switch (pending) {
-        case 'nothing':
+    /** An excuse that the trace has neither refuted nor confirmed leaves the verdict open. */
+    doubt({ excuse, tally }, children) {
+      const namesOf = (isMeant: (child: Child) => boolean) =>
+        [...children].flatMap(([name, child]) => (isMeant(child) ? [name] : [])).join(', ') || 'each child';
+      switch (excuse) {
+        case 'none':
           return undefined;
-        case 'idle children':
-          return `"posted" of ${named((child) => idle(child) > 0)}, or "readOnly" in its line "prepared"`;
-        case 'missing lines': {
-          const isOpen = tally.required !== null && tally.posted + tally.cannot < tally.required;
-          return isOpen ? `"posted" or "cannot.post" of ${named(({ facts }) => isUndecided(facts))}` : undefined;
+        case 'idle children are read-only':
+          return `"posted" of ${namesOf(isIdle)}, or "readOnly" in its line "prepared"`;
+        case 'posts are omitted': {
+          const isAnyEndUnknown = tally.required !== null && tally.posted + tally.cannotPost < tally.required;
+          return isAnyEndUnknown ? `"posted" or "cannot.post" of ${namesOf(hasNotEnded)}` : undefined;
         }
       }
     },
@@ -297,3 +138,102 @@ export const RCPT = defineProperty<Whole, Child>({
       ? earlier.type === 'log.effective' || earlier.type === 'posted' || earlier.type === 'restarted'
       : earlier.type === 'log.effective' || earlier.type === 'log.answered',
 });
+
+const hasNotEnded = ({ facts }: Child): boolean => facts.phase === 'fresh' || isPromised(facts);
+
+function statesAfter(
+  whole: Whole,
+  before: Child,
+  observation: Observation,
+  standing: Standing,
+  witness: Witness,
+): { readonly whole: Whole; readonly child: Child } {
+  const isRecorded = witness === 'recorder';
+  const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, standing, witness);
+  /** An accepted refund may still fail. So an answer stands for a reversal only in a run of ours without an oracle. */
+  const trustsAnswers = !isRecorded && !whole.showsEffects;
+  const child: Child = {
+    facts,
+    hasWork: isRecorded && (before.hasWork || SIGNS_OF_WORK.includes(observation.type)),
+    ...compensationAfter(before, observation, { trustsAnswers }),
+  };
+  const changeIn = (isCounted: (each: Child) => boolean) => Number(isCounted(child)) - Number(isCounted(before));
+  /** An engine that issues the composite shows every effect. A recorded trace does if it has shown one post. */
+  const revealsEffects = isRecorded
+    ? observation.type === 'posted'
+    : observation.type === 'composite.issued' && observation.role === 'engine';
+  const isReadOnly = whole.isReadOnly === true || (facts.phase === 'read only' && tally.required === 0);
+  return {
+    whole: {
+      tally,
+      reversed: whole.reversed + changeIn(({ compensation }) => compensation === 'reversed'),
+      failed: whole.failed + changeIn(({ compensation }) => compensation === 'failed'),
+      hasIssuedCompensation: whole.hasIssuedCompensation || observation.type === 'compensation.issued',
+      showsEffects: whole.showsEffects || revealsEffects,
+      idle: isRecorded ? whole.idle + changeIn(isIdle) : 0,
+      excuse: whole.excuse,
+      ...(isReadOnly && { isReadOnly: true }),
+    },
+    child,
+  };
+}
+
+type Compensation = Pick<Child, 'compensation' | 'reversedPercent'>;
+
+const REVERSED: Compensation = { compensation: 'reversed', reversedPercent: 0 };
+
+/** A real reversal overrides any earlier answer, but only one under a new, verified handle is a compensation. */
+function compensationAfter(
+  { compensation, reversedPercent }: Child,
+  observation: Observation,
+  { trustsAnswers }: { readonly trustsAnswers: boolean },
+): Compensation {
+  const unchanged = { compensation, reversedPercent };
+  if (observation.type === 'compensation.posted') {
+    if (observation.through !== 'fresh') return unchanged;
+    const sum = reversedPercent + (observation.percent ?? 100);
+    return sum >= 100 ? REVERSED : { compensation, reversedPercent: sum };
+  }
+  if (observation.type !== 'compensation.answered' || compensation === 'reversed') return unchanged;
+  if (observation.outcome === 'REJECTED') return { ...unchanged, compensation: 'failed' };
+  return trustsAnswers ? REVERSED : unchanged;
+}
+
+/** What the trace may have omitted, so that a receipt which seems false is true after all. */
+function excuseFor(reported: CompositeState, whole: Whole, judgement: Judgement): Whole['excuse'] {
+  if (isTrueIfIdleAreReadOnly(reported, whole, judgement)) return 'idle children are read-only';
+  const mayOmitPosts = judgement.witness === 'recorder';
+  return mayOmitPosts && mayBeTrueIfPostsAreOmitted(reported, whole, judgement) ? 'posts are omitted' : 'none';
+}
+
+function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: Whole, judgement: Judgement): boolean {
+  const { idle } = whole;
+  const { required, needed, posted, openPromises } = whole.tally;
+  if (idle === 0 || required === null || posted === 0) return false;
+  const withoutIdle = { required: required - idle, needed: needed - idle, openPromises: openPromises - idle };
+  return truthGivenCounts(reported, supposing(whole, withoutIdle), judgement) === 'yes';
+}
+
+/** A trace that has shown no post at all may omit them. So the children without a known end may have ended anyhow. */
+function mayBeTrueIfPostsAreOmitted(reported: CompositeState, whole: Whole, judgement: Judgement): boolean {
+  const { required, posted, cannotPost } = whole.tally;
+  if (required === null || posted > 0 || required === cannotPost) return false;
+  const unknown = required - cannotPost;
+  const endedWith = (posts: number) => ({ posted: posts, cannotPost: required - posts, openPromises: 0 });
+  /** All of them have posted, or all but one, or just one, or all are still waiting. */
+  const possibilities = [endedWith(unknown), endedWith(unknown - 1), endedWith(1), { openPromises: unknown }];
+  return possibilities.some((counts) => truthGivenCounts(reported, supposing(whole, counts), judgement) !== 'no');
+}
+
+function refutesExcuse(before: Whole, after: Whole): boolean {
+  switch (before.excuse) {
+    case 'none':
+      return false;
+    /** An idle child had work after all. */
+    case 'idle children are read-only':
+      return after.idle < before.idle;
+    /** The trace does show posts, and this one came after the receipt. */
+    case 'posts are omitted':
+      return after.tally.posted > before.tally.posted;
+  }
+}

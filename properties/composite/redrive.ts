@@ -1,23 +1,25 @@
 /**
- * REDRIVE: a coordinator that has found COMMIT drives it, even after a crash. It never aborts, and reverses no effect
- * while the other children may still post (CEF-THM-06: closing is no split).
+ * REDRIVE: a coordinator that has learned COMMIT drives the composite forward, even after a crash. It never sends ABORT
+ * or reports ABORTED. Nor does it compensate a post while the other children may still post, because a composite that
+ * is only slow to finish is not split (CEF-THM-06).
  */
-import { evidenceOf, mayHold } from '../evidence.ts';
 import { defineProperty } from '../property.ts';
-import { counted, EMPTY_TALLY, TALLY_TYPES, type Tally } from '../tally.ts';
+import { evidenceOf } from './evidence.ts';
+import { logHolds } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
+import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
 
 interface Whole {
-  /** Parties other than children that have learned COMMIT, sorted. */
-  readonly knows: readonly string[];
+  /** The parties other than children that have learned COMMIT from the log, sorted. */
+  readonly awareOfCommit: readonly string[];
   readonly tally: Tally;
-  /** Recorded traces only: C' was issued before the trace showed that the remaining children can never post. */
-  readonly isEarly: boolean;
+  /** In recorded traces only: a compensation was issued before the trace showed any child that cannot post. */
+  readonly mayHaveCompensatedEarly: boolean;
 }
 
 /** COMMIT is recorded, some children have not posted yet, and none is known to be unable to. */
-const isClosing = ({ required, posted, cannot, log }: Tally): boolean =>
-  required !== null && mayHold(log, 'COMMIT') === 'yes' && posted < required && cannot === 0;
+const isStillFinishing = ({ required, posted, cannotPost, log }: Tally): boolean =>
+  required !== null && logHolds(log, 'COMMIT') === 'yes' && posted < required && cannotPost === 0;
 
 export const REDRIVE = defineProperty<Whole, ChildFacts>({
   id: 'REDRIVE',
@@ -29,44 +31,52 @@ export const REDRIVE = defineProperty<Whole, ChildFacts>({
   exercisedWhen: 'a coordinator that has learned COMMIT restarts, or its abort is refused with COMMIT',
   observes: [...TALLY_TYPES, 'decision.sent', 'declared', 'receipt', 'restarted', 'compensation.issued'],
   monitor: ({ witness, isComplete }) => ({
-    whole: { knows: [], tally: EMPTY_TALLY, isEarly: false },
+    whole: { awareOfCommit: [], tally: EMPTY_TALLY, mayHaveCompensatedEarly: false },
     child: NEW_CHILD,
-    step(before, own, observation, standing) {
+    step(before, childBefore, observation, standing) {
+      const isLeftOutOfTally = standing === 'optional' || standing === 'unlisted';
+      const { tally, child } = isLeftOutOfTally
+        ? { tally: before.tally, child: childBefore }
+        : tallyAfter(before.tally, childBefore, observation, standing, witness);
+      const whole = { ...before, tally };
+      /** A post after the compensation proves that the composite was still finishing then. */
+      const hasCompensatedEarly = whole.mayHaveCompensatedEarly && tally.posted > before.tally.posted;
+      if (observation.role === 'child' || hasCompensatedEarly) return { whole, child, violated: hasCompensatedEarly };
+
       const { party } = observation;
-      const ofR = standing !== 'optional' && standing !== 'unlisted';
-      const after = ofR
-        ? counted(before.tally, own, observation, standing, witness)
-        : { tally: before.tally, child: own };
-      const whole = { ...before, tally: after.tally };
-      const { child } = after;
-      /** The child could still post, and did. */
-      const isUndone = whole.isEarly && whole.tally.posted > before.tally.posted;
-      if (observation.role === 'child' || isUndone) return { whole, child, violated: isUndone };
-      const knows = whole.knows.includes(party);
+      const knowsCommit = whole.awareOfCommit.includes(party);
       switch (observation.type) {
         case 'restarted':
-          return { whole, child, exercised: knows };
+          return { whole, child, exercised: knowsCommit };
         case 'decision.sent':
-          return { whole, child, violated: knows && observation.value === 'ABORT' };
+          return { whole, child, violated: knowsCommit && observation.value === 'ABORT' };
         case 'declared':
         case 'receipt':
-          return { whole, child, violated: knows && observation.state === 'ABORTED' };
+          return { whole, child, violated: knowsCommit && observation.state === 'ABORTED' };
         case 'compensation.issued':
-          /** CEF-CMP-05: C' is for a child that has posted, once another one cannot. */
+          /**
+           * The harness plays the children of a coordinator under test, and so knows all about them. It demands the
+           * full rule: the compensated child has posted, and another child cannot (CEF-CMP-05).
+           */
           if (witness === 'harness')
-            return { whole, child, violated: child.end !== 'posted' || whole.tally.cannot === 0 };
-          if (!isClosing(whole.tally)) return { whole, child };
-          return { whole: { ...whole, isEarly: witness === 'recorder' }, child, violated: isComplete };
+            return { whole, child, violated: child.phase !== 'posted' || tally.cannotPost === 0 };
+          if (!isStillFinishing(tally)) return { whole, child };
+          /**
+           * A recorded trace may omit the `cannot.post` that justifies the compensation, so its verdict is deferred.
+           */
+          return { whole: { ...whole, mayHaveCompensatedEarly: witness === 'recorder' }, child, violated: isComplete };
         default: {
           if (evidenceOf(observation) !== 'COMMIT') return { whole, child };
-          const refused = observation.type === 'log.answered' && observation.outcome === 'refused';
-          const all = knows ? whole.knows : [...whole.knows, party].sort();
-          return { whole: { ...whole, knows: all }, child, exercised: refused };
+          const hasLostCas = observation.type === 'log.answered' && observation.outcome === 'refused';
+          const awareOfCommit = knowsCommit ? whole.awareOfCommit : [...whole.awareOfCommit, party].sort();
+          return { whole: { ...whole, awareOfCommit }, child, exercised: hasLostCas };
         }
       }
     },
-    doubt: ({ isEarly, tally }) =>
-      isEarly && isClosing(tally) ? `"cannot.post" of the child for whose sake C' was issued` : undefined,
+    doubt: ({ mayHaveCompensatedEarly, tally }) =>
+      mayHaveCompensatedEarly && isStillFinishing(tally)
+        ? `"cannot.post" of the child for whose sake C' was issued`
+        : undefined,
   }),
   counterpart: (violating, earlier) =>
     violating.type === 'posted'

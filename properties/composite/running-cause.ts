@@ -1,58 +1,85 @@
-/** CAUSE for a coordinator under test, whose trace is complete: every incarnation and every attempt is judged. */
-import { evidenceOf } from '../evidence.ts';
+/**
+ * The monitor of CAUSE for a real coordinator that runs in our harness. It is stricter than the one in `cause.ts`,
+ * since it judges every attempt to write a decision, also after a restart:
+ *
+ * - COMMIT needs every yes vote before the deadline, and a check of the composite's handle directly before the write.
+ * - ABORT needs a cause: a refusal, a revoked handle, a timeout, a crash or an injected fault.
+ * - If the only causes are refusals or the handle, the ABORTED receipt must have the code of one of them.
+ */
+import { STALE_HANDLE } from '../error-codes.ts';
 import type { Monitor, Property } from '../property.ts';
 import { CAUSE } from './cause.ts';
+import { evidenceOf } from './evidence.ts';
+import { countVoters } from './listed-children.ts';
 
 interface Whole {
-  /** Children whose PREPARED has not reached the coordinator before the deadline. */
-  readonly missing: number;
-  readonly isLate: boolean;
-  /** When EH_C was found current, if no vote, CAS or crash has come since. */
-  readonly checkedAt: number | null;
-  /** The coordinator knows that the register is taken, so a further CAS only reads it. */
-  readonly isTaken: boolean;
-  /** Something has happened that allows an abort with any code. */
-  readonly isExcused: boolean;
-  /** The codes of refusals, and EF-041 if EH_C was found not to be current. */
-  readonly codes: readonly string[];
+  /** How many yes votes have not reached the coordinator before the deadline. */
+  readonly missingVotes: number;
+  readonly isPastDeadline: boolean;
+  /** When the coordinator found the composite's handle current. It is null again after a vote, a CAS or a crash. */
+  readonly handleCheckedAt: number | null;
+  /** The coordinator knows that the log holds a decision, so a further CAS only serves to read it. */
+  readonly knowsOfDecision: boolean;
+  /** There was a timeout, a crash or a fault, which allows an abort with any code. */
+  readonly mayAbortFreely: boolean;
+  /** The codes of the refusals, and that of a revoked handle. */
+  readonly abortCodes: readonly string[];
 }
 
+/** The state of a child is whether its yes vote has been counted. */
 const MONITOR: Monitor<Whole, boolean> = {
-  whole: { missing: 0, isLate: false, checkedAt: null, isTaken: false, isExcused: false, codes: [] },
+  whole: {
+    missingVotes: 0,
+    isPastDeadline: false,
+    handleCheckedAt: null,
+    knowsOfDecision: false,
+    mayAbortFreely: false,
+    abortCodes: [],
+  },
   child: false,
-  step(whole, child, observation) {
-    const to = (change: Partial<Whole>) => ({ whole: { ...whole, ...change }, child });
-    const refusal = (code = '') => to({ checkedAt: null, codes: [...new Set([...whole.codes, code])].sort() });
+  step(whole, isVoteCounted, observation) {
+    const unchanged = { whole, child: isVoteCounted };
+    const changed = (changes: Partial<Whole>) => ({ whole: { ...whole, ...changes }, child: isVoteCounted });
+    const withAbortCode = (code = '') =>
+      changed({ handleCheckedAt: null, abortCodes: [...new Set([...whole.abortCodes, code])].sort() });
     switch (observation.type) {
       case 'composite.issued':
-        return to({ missing: observation.children.filter((each) => each.required && each.unprepared !== true).length });
+        return changed({ missingVotes: countVoters(observation) });
       case 'vote.received':
-        if (observation.vote === 'REJECTED') return refusal(observation.code);
-        return child || whole.isLate ? to({}) : { ...to({ missing: whole.missing - 1, checkedAt: null }), child: true };
+        if (observation.vote === 'REJECTED') return withAbortCode(observation.code);
+        if (isVoteCounted || whole.isPastDeadline) return unchanged;
+        return { ...changed({ missingVotes: whole.missingVotes - 1, handleCheckedAt: null }), child: true };
       case 'handle.checked':
-        return observation.current ? to({ checkedAt: observation.at }) : refusal('EF-041');
+        return observation.current ? changed({ handleCheckedAt: observation.at }) : withAbortCode(STALE_HANDLE);
       case 'timer.fired':
-        return to({ isExcused: true, isLate: whole.isLate || observation.timer === 'deadline' });
-      case 'fault':
-        return to({ isExcused: true });
-      case 'crashed':
-        return to({ isExcused: true, checkedAt: null });
-      case 'log.answered':
-        return to({
-          isTaken: whole.isTaken || evidenceOf(observation) !== undefined || observation.outcome === 'refused_no_value',
+        return changed({
+          mayAbortFreely: true,
+          isPastDeadline: whole.isPastDeadline || observation.timer === 'deadline',
         });
+      case 'fault':
+        return changed({ mayAbortFreely: true });
+      case 'crashed':
+        return changed({ mayAbortFreely: true, handleCheckedAt: null });
+      case 'log.answered': {
+        const showsDecision = evidenceOf(observation) !== undefined || observation.outcome === 'refused_no_value';
+        return changed({ knowsOfDecision: whole.knowsOfDecision || showsDecision });
+      }
       case 'log.invoked': {
-        if (observation.operation !== 'cas' || whole.isTaken) return to({});
-        const isEarly = whole.missing > 0 || whole.checkedAt !== observation.at;
-        const violated = observation.value === 'COMMIT' ? isEarly : !whole.isExcused && whole.codes.length === 0;
-        return { ...to({ checkedAt: null }), exercised: true, violated };
+        if (observation.operation !== 'cas' || whole.knowsOfDecision) return unchanged;
+        /** `at` is the harness's virtual clock, so equal times mean that the coordinator has not waited in between. */
+        const isHandleJustChecked = whole.handleCheckedAt === observation.at;
+        const mayCommit = whole.missingVotes <= 0 && isHandleJustChecked;
+        const mayAbort = whole.mayAbortFreely || whole.abortCodes.length > 0;
+        const isAllowed = observation.value === 'COMMIT' ? mayCommit : mayAbort;
+        return { ...changed({ handleCheckedAt: null }), exercised: true, violated: !isAllowed };
       }
       case 'receipt': {
-        const isNamed = whole.isExcused || whole.codes.length === 0 || whole.codes.includes(observation.code ?? '');
-        return { ...to({}), violated: observation.state === 'ABORTED' && !isNamed };
+        const { mayAbortFreely, abortCodes } = whole;
+        const namesCause = mayAbortFreely || abortCodes.length === 0 || abortCodes.includes(observation.code ?? '');
+        return { ...unchanged, violated: observation.state === 'ABORTED' && !namesCause };
       }
       default:
-        return to({});
+        return unchanged;
     }
   },
 };

@@ -1,13 +1,20 @@
-/** T1: Theorem 1, for every behaviour of the coordinator. */
-import { isByHand } from '../evidence.ts';
+/**
+ * T1 is Theorem 1 of the Internet-Draft, atomicity: it never happens that one required child posts and another loses
+ * the reservation that it has promised. The order of the two does not matter. T1 depends only on the children and the
+ * log, so it must hold even if the coordinator lies.
+ */
 import { defineProperty } from '../property.ts';
-import { counted, EMPTY_TALLY, type Tally } from '../tally.ts';
-import { CHILD_TYPES, type ChildFacts, claimedRelease, NEW_CHILD, showsLoss } from './promise.ts';
+import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, NEW_CHILD, showsLoss } from './promise.ts';
+import { EMPTY_TALLY, type Tally, tallyAfter } from './tally.ts';
+import { isAllowedActByHand } from './without-log.ts';
 
 interface Whole {
+  /** How many required children have posted, and how many promises are open. */
   readonly tally: Tally;
-  readonly lost: boolean;
-  readonly byHand: boolean;
+  /** Some required child has lost its promised reservation. */
+  readonly someChildLost: boolean;
+  /** There is no log, and an operator has posted or released by hand. The theorem says nothing about such a run. */
+  readonly isResolvedByHand: boolean;
 }
 
 export const T1 = defineProperty<Whole, ChildFacts>({
@@ -21,23 +28,32 @@ export const T1 = defineProperty<Whole, ChildFacts>({
   exercisedWhen: 'a child posts or loses its reservation while another promise is still open',
   observes: [...CHILD_TYPES, 'operator.act'],
   monitor: ({ witness, readings: { profile } }) => ({
-    whole: { tally: EMPTY_TALLY, lost: false, byHand: false },
+    whole: { tally: EMPTY_TALLY, someChildLost: false, isResolvedByHand: false },
     child: NEW_CHILD,
-    step(whole, before, observation, standing) {
-      const { tally, child } = counted(whole.tally, before, observation, standing, witness);
-      /** A child that has posted has no reservation to lose; other clauses judge its reversals. */
-      const losesNow = child.end === 'lost' && (before.end !== 'lost' || observation.type === 'dropped');
-      const byHand = whole.byHand || isByHand(observation, profile);
-      const after = { tally, lost: whole.lost || losesNow, byHand };
-      const isOver = losesNow || observation.type === 'posted' || observation.type === 'dropped';
+    step(before, childBefore, observation, standing) {
+      const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, witness);
+      const postsNow = observation.type === 'posted';
+      const dropsNow = observation.type === 'dropped';
+      /**
+       * A child that has posted keeps the phase `posted`, so a drop after its own post is no loss. LIFE judges that.
+       */
+      const losesNow = child.phase === 'lost' && (childBefore.phase !== 'lost' || dropsNow);
+      const endsReservation = postsNow || dropsNow || losesNow;
+
+      const someChildPosted = tally.posted > 0;
+      const someChildLost = before.someChildLost || losesNow;
+      const isResolvedByHand = before.isResolvedByHand || isAllowedActByHand(observation, profile);
       return {
-        whole: after,
+        whole: { tally, someChildLost, isResolvedByHand },
         child,
-        exercised: isOver && tally.open > 0,
-        violated: isOver && !byHand && after.lost && tally.posted > 0,
+        /** Another child still has its promise, and so could end it in the opposite way. */
+        exercised: endsReservation && tally.openPromises > 0,
+        violated: endsReservation && someChildPosted && someChildLost && !isResolvedByHand,
       };
     },
-    doubt: ({ tally }, children) => (tally.posted > 0 ? claimedRelease(children) : undefined),
+    /** Beside a post, a loss that a recorded trace only suggests leaves the verdict open. */
+    doubt: ({ tally }, children) => (tally.posted > 0 ? doubtAboutLosses(children) : undefined),
   }),
+  /** A report shows the post and the loss, whichever came first. */
   counterpart: (violating, earlier) => (violating.type === 'posted' ? showsLoss(earlier) : earlier.type === 'posted'),
 });

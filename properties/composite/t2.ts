@@ -1,20 +1,26 @@
 /**
- * T2: closure. It is judged at the end of a run, and only if the run went quiet; a run that was cut short is not
- * judged. A7 is assumed unless the draft says otherwise (AMB-07).
+ * T2 is Theorem 2 of the Internet-Draft, closure: once the faults end, every composite ends. The monitor counts during
+ * the run, and judges at `run.ended`. A composite is closed if no promise is open, and one of these is true:
  *
- * A7 says that some party will write a decision. That is so if a child has promised, or if a coordinator is up. Under
- * `restart_policy=wait`, a restarted coordinator does not decide, so it counts only if one of its writes has reached the log.
- * T2 also fails if a promise stays open for ever after ABORT.
+ * - It has taken effect: as many children have posted as the join rule needs.
+ * - It is aborted: no child has posted, and the log holds ABORT.
+ * - It has ended in part, and the profile is one of mitigation, which allows that.
+ *
+ * A run that was cut short before it went quiet is not judged.
  */
-import { mayHold } from '../evidence.ts';
-import { defineProperty } from '../property.ts';
-import { counted, EMPTY_TALLY, TALLY_TYPES, type Tally } from '../tally.ts';
+import type { Observation, ObservationOf } from '../../model/observation.ts';
+import { defineProperty, type Judgement } from '../property.ts';
+import { logHolds, type Truth } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
+import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
+import { hasNoLog } from './without-log.ts';
+
+type RunEnd = ObservationOf<'run.ended'>;
 
 interface Whole {
   readonly tally: Tally;
-  /** The run contained an event that closure must survive. */
-  readonly tested: boolean;
+  /** The run has had a crash, an outage or a timeout. Without any, closure is not put to the test. */
+  readonly hasHadTrouble: boolean;
 }
 
 export const T2 = defineProperty<Whole, ChildFacts>({
@@ -36,49 +42,74 @@ export const T2 = defineProperty<Whole, ChildFacts>({
   scope: 'required',
   exercisedWhen: 'a run with a fired timer, a crash or an outage goes quiet with its assumptions met',
   observes: [...TALLY_TYPES, 'timer.fired', 'crashed', 'log.down', 'run.ended'],
-  monitor: ({ readings, witness, presumedAbort }) => ({
-    whole: { tally: EMPTY_TALLY, tested: false },
+  monitor: (judgement) => ({
+    whole: { tally: EMPTY_TALLY, hasHadTrouble: false },
     child: NEW_CHILD,
-    step(whole, before, observation, standing) {
-      const { tally, child } = counted(whole.tally, before, observation, standing, witness);
-      const after: Whole = {
-        tally,
-        tested:
-          whole.tested ||
-          observation.type === 'crashed' ||
-          observation.type === 'log.down' ||
-          (observation.type === 'timer.fired' && observation.timer === 'reservation'),
-      };
-      if (observation.type !== 'run.ended') return { whole: after, child };
-      const { A4, A5, A6, A7 } = observation.assumptions;
-      if (!(A4 && A5 && A6 && (A7 || readings.A7 === 'off'))) return { whole: after, child };
-      const { required, least, posted, cannot, open, claimed, showsLosses, untried, log } = after.tally;
-      if (!observation.quiet || required === null)
-        return { whole: after, child, unjudged: true, lacks: 'a run that went quiet' };
-      const effect = posted >= least && (posted > 0 || required === 0);
-      const isPresumed = presumedAbort && mayHold(log, 'COMMIT') !== 'yes';
-      const aborted = posted > 0 ? 'no' : isPresumed ? 'yes' : mayHold(log, 'ABORT');
-      /**
-       * Mitigation allows splits, but no open promises (CEF-PRF-07). A child that is attempted last has no timer, so it
-       * stays open without a coordinator. Without a log, an operator may post by hand what is aborted.
-       */
-      const excused = cannot > 0 || (untried > 0 && observation.coordinator !== 'up');
-      const unproven = readings.profile === 'mitigation_nocdl' && mayHold(log, 'ABORT') === 'yes';
-      const settled =
-        effect || unproven || (readings.profile !== 'strict' && excused && mayHold(log, 'COMMIT') === 'yes');
-      /** Only the child's own report says that its promise has ended. */
-      const isClaimed = open > 0 && open === claimed && !showsLosses;
-      const closed = isClaimed ? 'perhaps' : open > 0 ? 'no' : settled ? 'yes' : aborted;
+    step(before, childBefore, observation, standing) {
+      const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, judgement.witness);
+      const whole: Whole = { tally, hasHadTrouble: before.hasHadTrouble || isTrouble(observation) };
+      if (observation.type !== 'run.ended' || !areAssumptionsMet(observation, judgement)) return { whole, child };
+      if (!observation.quiet || tally.required === null)
+        return { whole, child, unjudged: true, lacks: 'a run that went quiet' };
+      const closed = isClosed(tally, observation, judgement);
       return {
-        whole: after,
+        whole,
         child,
-        exercised: after.tested,
+        exercised: whole.hasHadTrouble,
         violated: closed === 'no',
         unjudged: closed === 'perhaps',
-        lacks: isClaimed ? '"dropped" or "posted" of each child' : '"log.answered": what the log held in the end',
+        lacks: mayAllPromisesHaveEnded(tally)
+          ? '"dropped" or "posted" of each child'
+          : '"log.answered": what the log held in the end',
       };
     },
   }),
   counterpart: (_violating, earlier) =>
     earlier.type === 'timer.fired' || earlier.type === 'held' || earlier.type === 'posted',
 });
+
+const isTrouble = (observation: Observation): boolean =>
+  observation.type === 'crashed' ||
+  observation.type === 'log.down' ||
+  (observation.type === 'timer.fired' && observation.timer === 'reservation');
+
+/**
+ * The last observation of a run says which assumptions have held in it. The printed theorem lacks A7, and is false
+ * without it (AMB-07). The switch `A7=off` selects that printed reading, which demands closure even if nobody decides.
+ */
+function areAssumptionsMet({ assumptions }: RunEnd, { readings }: Judgement): boolean {
+  const { A4: childrenCanPost, A5: partiesRetry, A6: logComesBack, A7: somePartyDecides } = assumptions;
+  return childrenCanPost && partiesRetry && logComesBack && (somePartyDecides || readings.A7 === 'off');
+}
+
+function isClosed(tally: Tally, end: RunEnd, judgement: Judgement): Truth {
+  if (mayAllPromisesHaveEnded(tally)) return 'perhaps';
+  if (tally.openPromises > 0) return 'no';
+  if (hasTakenEffect(tally) || isAllowedPartialEnd(tally, end, judgement)) return 'yes';
+  return isAborted(tally, judgement);
+}
+
+/** In a recorded trace that shows no losses, only the children's own reports say that the open promises have ended. */
+const mayAllPromisesHaveEnded = ({ openPromises, perhapsLost, showsLosses }: Tally): boolean =>
+  openPromises > 0 && openPromises === perhapsLost && !showsLosses;
+
+/** `required` is 0 if every required child has voted read-only. Such a composite takes effect without a post. */
+const hasTakenEffect = ({ posted, needed, required }: Tally): boolean =>
+  posted >= needed && (posted > 0 || required === 0);
+
+function isAborted({ posted, log }: Tally, { presumedAbort }: Judgement): Truth {
+  if (posted > 0) return 'no';
+  /** Under presumed abort, ABORT is never written, so the absence of COMMIT is enough. */
+  if (presumedAbort && logHolds(log, 'COMMIT') !== 'yes') return 'yes';
+  return logHolds(log, 'ABORT');
+}
+
+/** The mitigation profiles allow a composite to end with only some of its effects (CEF-PRF-07). */
+function isAllowedPartialEnd(tally: Tally, end: RunEnd, { readings: { profile } }: Judgement): boolean {
+  /** Without a log, an operator may have posted by hand although the coordinator had decided ABORT. */
+  if (hasNoLog(profile) && logHolds(tally.log, 'ABORT') === 'yes') return true;
+  /** A post-only child has no timer, so it never posts unless a coordinator tells it to. */
+  const isPostOnlyChildStranded = tally.untried > 0 && end.coordinator !== 'up';
+  const someChildWillNotPost = tally.cannotPost > 0 || isPostOnlyChildStranded;
+  return profile !== 'strict' && someChildWillNotPost && logHolds(tally.log, 'COMMIT') === 'yes';
+}

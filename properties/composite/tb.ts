@@ -2,8 +2,8 @@
  * TB: the timing bounds, corrected as in AMB-26 and AMB-27. A clock reports that a bound has passed only if nothing
  * excuses the party, so this property only checks whether the party is still waiting.
  */
-import { EVIDENCE_TYPES, evidenceOf } from '../evidence.ts';
 import { defineProperty } from '../property.ts';
+import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 interface Whole {
   readonly required: number | null;
@@ -72,7 +72,7 @@ export const TB = defineProperty<Whole, Child>({
           return { whole: { ...whole, required: whole.required ?? required }, child };
         }
         case 'log.effective':
-          if (observation.register !== undefined || observation.value === 'RETIRED') return { whole, child };
+          if (isOfSecondRegister(observation) || observation.value === 'RETIRED') return { whole, child };
           return { whole: { ...whole, log: observation.value }, child };
         /** Our engines show when the log changes; a recorded trace may only show what a party learned from it. */
         case 'log.answered':

@@ -1,15 +1,23 @@
 /**
- * Theorem 1, NoSplit and closure without a count of children, for proofs. A ghost remembers whether some required child
- * has posted, and each is a statement about the ghost and one child. If it is true of every child, its monitor holds.
+ * Restates T1, NoSplit and T2 for `finality prove`. A proof covers any number of children, so it can look at only one
+ * child at a time, and cannot run the usual monitors of these three, which count children.
+ *
+ * `GHOST` takes their place. It is a monitor that never fails, and only remembers a few facts about the composite and
+ * about each child, as ghost variables do. `OF_EVERY_CHILD` states each property as a predicate on these facts. If the
+ * predicate is true of every child, the property holds. If it is false, the property is merely not proved.
  */
-import type { Group } from '../../model/outputs.ts';
-import { isByHand, type KnownLog, knownLog } from '../evidence.ts';
+import type { Group as KindOfChild } from '../../model/outputs.ts';
 import { type CompositePropertyId, defineProperty } from '../property.ts';
-import { cannotPost, TALLY_TYPES } from '../tally.ts';
-import { type ChildFacts, childAfter, isPromised, NEW_CHILD } from './promise.ts';
+import { type KnownLog, knownLogAfter } from './known-log.ts';
+import { type ChildFacts, cannotPost, childAfter, isPromised, NEW_CHILD } from './promise.ts';
 import { T1 } from './t1.ts';
+import { TALLY_TYPES } from './tally.ts';
+import { isAllowedActByHand } from './without-log.ts';
 
-/** The monitors that need no count of children, so that a proof runs them as they are. Those of a group remember similar things. */
+/**
+ * The monitors that count no children, so that a proof can run them as they are. The prover searches once for each
+ * row. The monitors of a row remember similar things, so running them together adds few states.
+ */
 export const UNCOUNTED: readonly (readonly CompositePropertyId[])[] = [
   ['I1', 'I2', 'I3', 'I4', 'NO-TIMEOUT-RELEASE', 'DUP', 'BIND', 'CUR', 'LIFE', 'HOLD', 'CODES', 'OPS', 'FENCE'],
   ['I1w', 'I2w', 'A2', 'A3', 'WIN', 'LIN'],
@@ -21,12 +29,12 @@ export interface GhostWhole {
   readonly log: KnownLog;
   /** The log has held a decision, if only for a while. */
   readonly wasDecided: boolean;
-  readonly posted: boolean;
-  /** A child was split off at some moment, if only within a step. */
-  readonly split: boolean;
-  /** Something that only a child can do was observed of no child. */
-  readonly unclear: boolean;
-  /** An operator has acted by hand where that is allowed. Nothing is claimed from then on, so the ghost stands still. */
+  readonly someChildPosted: boolean;
+  /** `isSplit` was true at some observation. The prover looks only between steps, and a step has several of them. */
+  readonly wasSplit: boolean;
+  /** A post, a promise or the like has named no child. The ghost cannot attribute it, so nothing can be proved. */
+  readonly hasUnattributedAct: boolean;
+  /** There is no log, and an operator has acted by hand. T1 and NoSplit end there, so the ghost no longer changes. */
   readonly byHand: boolean;
 }
 
@@ -34,57 +42,73 @@ export interface GhostChild {
   readonly facts: ChildFacts;
   readonly hasPromised: boolean;
   readonly hasLost: boolean;
-  /** It was stopped by force, against A4. */
-  readonly stopped: boolean;
+  /** A legal stop forbids the child to post. NoSplit assumes that this does not happen (A4). */
+  readonly isStopped: boolean;
 }
 
-const isSplit = ({ posted, log }: GhostWhole, { facts, stopped }: GhostChild): boolean =>
-  posted && (log !== 'COMMIT' || (cannotPost(facts) && !stopped));
+/** Some child has posted, and either the log does not hold COMMIT, or this child cannot post. */
+const isSplit = ({ someChildPosted, log }: GhostWhole, { facts, isStopped }: GhostChild): boolean =>
+  someChildPosted && (log !== 'COMMIT' || (cannotPost(facts) && !isStopped));
 
+/** The ghost borrows the other fields of a property from T1, above all its scope: the required children. */
 export const GHOST = defineProperty<GhostWhole, GhostChild>({
   ...T1,
   id: 'ghost',
   observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
   monitor: ({ witness, readings: { profile } }) => ({
-    whole: { log: 'UNSEEN', wasDecided: false, posted: false, split: false, unclear: false, byHand: false },
-    child: { facts: NEW_CHILD, hasPromised: false, hasLost: false, stopped: false },
-    step(before, own, observation, standing) {
-      if (before.byHand || isByHand(observation, profile)) return { whole: { ...before, byHand: true }, child: own };
-      const facts = childAfter(own.facts, observation, witness);
-      const child = {
+    whole: {
+      log: 'UNSEEN',
+      wasDecided: false,
+      someChildPosted: false,
+      wasSplit: false,
+      hasUnattributedAct: false,
+      byHand: false,
+    },
+    child: { facts: NEW_CHILD, hasPromised: false, hasLost: false, isStopped: false },
+    step(before, childBefore, observation, standing) {
+      if (before.byHand || isAllowedActByHand(observation, profile))
+        return { whole: { ...before, byHand: true }, child: childBefore };
+      const facts = childAfter(childBefore.facts, observation, witness);
+      const child: GhostChild = {
         facts,
-        hasPromised: own.hasPromised || isPromised(facts),
-        hasLost: own.hasLost || facts.end === 'lost',
-        stopped: own.stopped || observation.type === 'stopped',
+        hasPromised: childBefore.hasPromised || isPromised(facts),
+        hasLost: childBefore.hasLost || facts.phase === 'lost',
+        isStopped: childBefore.isStopped || observation.type === 'stopped',
       };
-      const known = knownLog(before.log, observation, witness);
+      const known = knownLogAfter(before.log, observation, witness);
       const isDecided = known === 'COMMIT' || known === 'ABORT';
       const whole: GhostWhole = {
         ...before,
         log: isDecided ? known : 'EMPTY',
         wasDecided: before.wasDecided || isDecided,
-        posted: before.posted || facts.end === 'posted',
-        unclear: before.unclear || (standing === 'none' && facts.end !== 'fresh'),
+        someChildPosted: before.someChildPosted || facts.phase === 'posted',
+        hasUnattributedAct: before.hasUnattributedAct || (standing === 'none' && facts.phase !== 'fresh'),
       };
-      return { whole: { ...whole, split: before.split || isSplit(before, own) || isSplit(whole, child) }, child };
+      const wasSplit = before.wasSplit || isSplit(before, childBefore) || isSplit(whole, child);
+      return { whole: { ...whole, wasSplit }, child };
     },
   }),
 });
 
-/** From now on the children must close the composite without the coordinator (A7). */
-export const isStarted = ({ wasDecided }: GhostWhole, { hasPromised }: GhostChild, group: Group): boolean =>
-  wasDecided || (hasPromised && group !== 'optional');
+/**
+ * Whether the children can close the composite without a coordinator: the log has a decision, or a required child has
+ * promised and so has a timer. Until then T2 assumes that a coordinator runs (A7).
+ */
+export const isStarted = ({ wasDecided }: GhostWhole, { hasPromised }: GhostChild, kind: KindOfChild): boolean =>
+  wasDecided || (hasPromised && kind !== 'optional');
 
-/** Theorem 1 and NoSplit say nothing until a child has posted. */
-export const hasPosted = ({ posted }: GhostWhole): boolean => posted;
+/** T1 and NoSplit are exercised only once a child has posted. */
+export const hasPosted = ({ someChildPosted }: GhostWhole): boolean => someChildPosted;
 
 export const OF_EVERY_CHILD = {
-  T1: ({ posted, unclear }, { hasLost }) => !unclear && !(posted && hasLost),
-  NoSplit: (whole, child) => !whole.unclear && !whole.split && !isSplit(whole, child),
-  /** For the end of a run, if every required child has to post. */
-  T2: ({ log, posted, unclear, byHand }, { facts }, group) => {
-    if (unclear || byHand || log === 'EMPTY') return false;
-    if (group === 'optional') return true;
-    return log === 'COMMIT' ? facts.end === 'posted' || facts.end === 'read only' : !posted && !isPromised(facts);
+  T1: ({ someChildPosted, hasUnattributedAct }, { hasLost }) => !hasUnattributedAct && !(someChildPosted && hasLost),
+  NoSplit: (whole, child) => !whole.hasUnattributedAct && !whole.wasSplit && !isSplit(whole, child),
+  /** This is the goal that every run must reach, under a join rule by which every required child has to post. */
+  T2: ({ log, someChildPosted, hasUnattributedAct, byHand }, { facts }, kind) => {
+    const hasGhostLostTrack = hasUnattributedAct || byHand;
+    if (hasGhostLostTrack || log === 'EMPTY') return false;
+    if (kind === 'optional') return true;
+    if (log === 'COMMIT') return facts.phase === 'posted' || facts.phase === 'read only';
+    return !someChildPosted && !isPromised(facts);
   },
-} as const satisfies Record<string, (whole: GhostWhole, child: GhostChild, group: Group) => boolean>;
+} as const satisfies Record<string, (whole: GhostWhole, child: GhostChild, kind: KindOfChild) => boolean>;

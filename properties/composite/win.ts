@@ -1,22 +1,25 @@
 /**
- * WIN: before a coordinator sends a decision, the same incarnation has log evidence for it (AMB-13). So a restarted coordinator of the
- * model must read the log again before it resends a decision, whatever its journal says.
+ * WIN: a coordinator must "win the log" before it sends a decision: it has written that decision, or has read it there
+ * (AMB-13). A crash erases this knowledge, so a restarted coordinator of the model must ask the log again before it
+ * resends the decision.
  */
 import type { Decision } from '../../model/names.ts';
-import { type Accesses, accessesAfter, EVIDENCE_TYPES, evidenceOf, showsAccesses } from '../evidence.ts';
+import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
+import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
+import { accessesAfter, type ShownAccesses, showsAccesses } from './shown-accesses.ts';
 
+/** For each party other than a child: the decision that it has had from the log since its last crash. */
 type Known = Readonly<Record<string, Decision>>;
 
+/** All fields but the first serve recorded traces, which may omit the accesses to the log. */
 interface Whole {
   readonly known: Known;
-  /**
-   * This and the next field are for recorded traces: which accesses they show, and the log's value if they show none.
-   */
-  readonly accesses: Accesses;
+  readonly accesses: ShownAccesses;
+  /** The decision that the register was seen to take. It counts as evidence if the trace shows no accesses. */
   readonly written: Decision | null;
-  /** A decision was sent before the trace showed any access to the log. */
-  readonly isDoubtful: boolean;
+  /** A decision was sent before the trace showed any access. That is a violation if the trace shows one later. */
+  readonly isVerdictDeferred: boolean;
 }
 
 const without = (known: Known, party: string): Known =>
@@ -36,14 +39,13 @@ export const WIN = defineProperty<Whole, null>({
   exercisedWhen: 'a decision is sent',
   observes: [...EVIDENCE_TYPES, 'log.invoked', 'log.effective', 'decision.sent', 'crashed'],
   monitor: ({ witness, presumedAbort }) => ({
-    whole: { known: {}, accesses: 'unknown', written: null, isDoubtful: false },
+    whole: { known: {}, accesses: 'none yet', written: null, isVerdictDeferred: false },
     child: null,
     step(before, child, observation) {
       const { party } = observation;
-      const whole = witness === 'recorder' ? { ...before, ...writtenAfter(before, observation) } : before;
+      const whole = witness === 'recorder' ? withRecordedLog(before, observation) : before;
       const { known } = whole;
-      /** The trace does show accesses, so the one that must precede the decision did not happen. */
-      if (whole.isDoubtful && showsAccesses(whole.accesses)) return { whole, child, violated: true };
+      if (whole.isVerdictDeferred && showsAccesses(whole.accesses)) return { whole, child, violated: true };
       if (observation.role === 'child') return { whole, child };
       switch (observation.type) {
         case 'crashed':
@@ -52,14 +54,15 @@ export const WIN = defineProperty<Whole, null>({
           return { whole: { ...whole, known: without(known, party) }, child };
         case 'decision.sent': {
           const { value } = observation;
-          /** An abort needs no record unless something else is recorded. */
-          const isRecorded = whole.written === 'COMMIT' || Object.values(known).includes('COMMIT');
-          const isPresumed = presumedAbort && value === 'ABORT' && !isRecorded;
-          const isWritten = whole.accesses === 'changes' && whole.written === value;
-          const isUnproven = known[party] !== value && !isPresumed && !isWritten;
-          if (isUnproven && witness === 'recorder' && !showsAccesses(whole.accesses))
-            return { whole: { ...whole, isDoubtful: true }, child, exercised: true, unjudged: true, lacks: ACCESS };
-          return { whole, child, exercised: true, violated: isUnproven };
+          const isCommitInLog = whole.written === 'COMMIT' || Object.values(known).includes('COMMIT');
+          /** Under presumed abort, ABORT is never written, and may be sent unless the log holds COMMIT. */
+          const isPresumed = presumedAbort && value === 'ABORT' && !isCommitInLog;
+          const wasSeenWritten = whole.accesses === 'changes only' && whole.written === value;
+          const lacksEvidence = known[party] !== value && !isPresumed && !wasSeenWritten;
+          const mayAccessBeOmitted = witness === 'recorder' && !showsAccesses(whole.accesses);
+          if (!lacksEvidence || !mayAccessBeOmitted) return { whole, child, exercised: true, violated: lacksEvidence };
+          const deferred = { ...whole, isVerdictDeferred: true };
+          return { whole: deferred, child, exercised: true, unjudged: true, lacks: ACCESS };
         }
         default: {
           const evidence = evidenceOf(observation);
@@ -75,9 +78,10 @@ export const WIN = defineProperty<Whole, null>({
     earlier.party === violating.party && (earlier.type === 'log.answered' || earlier.type === 'crashed'),
 });
 
-function writtenAfter({ accesses, written }: Whole, observation: Parameters<typeof evidenceOf>[0]) {
-  const isOwn = observation.type === 'log.effective' && observation.register === undefined;
-  const value =
-    isOwn && (observation.value === 'COMMIT' || observation.value === 'ABORT') ? observation.value : written;
-  return { accesses: accessesAfter(accesses, observation, 'recorder'), written: value };
+/** Notes what a recorded trace shows of the log. */
+function withRecordedLog(before: Whole, observation: Observation): Whole {
+  const accesses = accessesAfter(before.accesses, observation, 'recorder');
+  if (observation.type !== 'log.effective' || isOfSecondRegister(observation)) return { ...before, accesses };
+  const { value } = observation;
+  return { ...before, accesses, written: value === 'COMMIT' || value === 'ABORT' ? value : before.written };
 }

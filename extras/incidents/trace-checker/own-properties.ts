@@ -6,7 +6,7 @@
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import { childOf, type Observation } from '../../../model/observation.ts';
 import type { Claim, Condition, PartyView, World } from '../../../model/system/model.ts';
-import { evidenceOf } from '../../../properties/evidence.ts';
+import { evidenceOf } from '../../../properties/composite/evidence.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { anyOf } from '../../own-models/system/state-view.ts';
 

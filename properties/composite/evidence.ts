@@ -1,0 +1,39 @@
+/**
+ * Says what one observation proves about the decision log. All monitors use these functions, so that "has read COMMIT"
+ * means the same everywhere. A party has evidence of a decision if the log has returned that decision to a read or to
+ * a CAS, or if the party has verified a certificate that the log has signed (AMB-01).
+ */
+import type { Decision } from '../../model/names.ts';
+import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
+
+export const EVIDENCE_TYPES = ['log.answered', 'certificate.accepted'] as const satisfies readonly ObservationType[];
+
+/** The decision that the observing party now has evidence for, if any. */
+export function evidenceOf(observation: Observation): Decision | undefined {
+  const isAboutAnotherComposite = 'foreign' in observation && observation.foreign === true;
+  if (isAboutAnotherComposite) return undefined;
+  switch (observation.type) {
+    case 'certificate.accepted':
+      return observation.value;
+    case 'log.answered':
+      return observation.value === 'COMMIT' || observation.value === 'ABORT' ? observation.value : undefined;
+    default:
+      return undefined;
+  }
+}
+
+/** Whether the log answered, with any value. */
+export function logAnswered(observation: Observation): boolean {
+  return (
+    observation.type === 'certificate.accepted' ||
+    (observation.type === 'log.answered' &&
+      observation.outcome !== 'unknown' &&
+      observation.outcome !== 'refused_no_value')
+  );
+}
+
+/**
+ * A correct log keeps one register for each composite. A faulty log may keep a second one, whose value is not the
+ * decision. Only a change of such a second register names its register.
+ */
+export const isOfSecondRegister = ({ register }: ObservationOf<'log.effective'>): boolean => register !== undefined;

@@ -1,0 +1,88 @@
+/**
+ * Tracks which values the composite's register may hold. A trace does not always show the moment at which a CAS takes
+ * effect, so a monitor may know only a set of possible values.
+ */
+import type { Decision, LogValue } from '../../model/names.ts';
+import type { Observation } from '../../model/observation.ts';
+import type { Witness } from '../property.ts';
+import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
+
+export type KnownLog =
+  /** The trace has shown nothing of the log yet. It may omit the log altogether, so any value is possible. */
+  | 'UNSEEN'
+  | 'EMPTY'
+  /** A party has sent a CAS of that value (or parties have sent both), and the trace has not shown the result. */
+  | 'MAYBE_COMMIT'
+  | 'MAYBE_ABORT'
+  | 'MAYBE_EITHER'
+  | 'COMMIT'
+  | 'ABORT';
+
+/** The answer to a question about a trace. It is `perhaps` if the trace allows both answers. */
+export type Truth = 'yes' | 'no' | 'perhaps';
+
+/** The observations that `knownLogAfter` reads. */
+export const KNOWN_LOG_TYPES = ['composite.issued', 'log.invoked', 'log.effective', ...EVIDENCE_TYPES] as const;
+
+export function knownLogAfter(log: KnownLog, observation: Observation, witness: Witness): KnownLog {
+  if (observation.type === 'log.effective')
+    return isOfSecondRegister(observation) || observation.value === 'RETIRED' ? log : observation.value;
+  if (log === 'UNSEEN') {
+    /** If one of our engines issues the composite, the log starts empty, and the trace has every access to it. */
+    const isOfEngine = witness !== 'recorder' && observation.role === 'engine';
+    if (observation.type === 'composite.issued' && isOfEngine) return 'EMPTY';
+    /** Any other trace that shows one access is taken to show all of them, so the log was empty until now. */
+    if (observation.type === 'log.invoked' || observation.type === 'log.answered')
+      return knownLogAfter('EMPTY', observation, witness);
+  }
+  const evidence = evidenceOf(observation);
+  if (evidence !== undefined) return evidence;
+  if (observation.type !== 'log.invoked' || observation.operation !== 'cas' || observation.value === undefined)
+    return log;
+  /** The harness runs the log of a coordinator under test, and will show this CAS if it takes effect. */
+  if (witness === 'harness' && observation.role === 'coordinator') return log;
+  return withCasInFlight(log, observation.value);
+}
+
+function withCasInFlight(log: KnownLog, value: Decision): KnownLog {
+  switch (log) {
+    case 'UNSEEN':
+    case 'EMPTY':
+      return value === 'COMMIT' ? 'MAYBE_COMMIT' : 'MAYBE_ABORT';
+    case 'MAYBE_COMMIT':
+      return value === 'ABORT' ? 'MAYBE_EITHER' : log;
+    case 'MAYBE_ABORT':
+      return value === 'COMMIT' ? 'MAYBE_EITHER' : log;
+    case 'MAYBE_EITHER':
+    case 'COMMIT':
+    case 'ABORT':
+      return log;
+  }
+}
+
+/** Whether this observation proves that the trace covers the log, and so omits none of its values. */
+export const revealsLog = (observation: Observation, witness: Witness): boolean =>
+  knownLogAfter('UNSEEN', observation, witness) !== 'UNSEEN';
+
+/** Whether the register holds this decision now. */
+export function logHolds(log: KnownLog, decision: Decision): Truth {
+  if (log === decision) return 'yes';
+  return possibleValues(log).includes(decision) ? 'perhaps' : 'no';
+}
+
+/** Every value that the register may hold now. */
+export function possibleValues(log: KnownLog): readonly LogValue[] {
+  switch (log) {
+    case 'EMPTY':
+    case 'COMMIT':
+    case 'ABORT':
+      return [log];
+    case 'MAYBE_COMMIT':
+      return ['EMPTY', 'COMMIT'];
+    case 'MAYBE_ABORT':
+      return ['EMPTY', 'ABORT'];
+    case 'MAYBE_EITHER':
+    case 'UNSEEN':
+      return ['EMPTY', 'COMMIT', 'ABORT'];
+  }
+}

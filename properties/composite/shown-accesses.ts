@@ -1,0 +1,53 @@
+/**
+ * Tracks whether a trace shows the parties' accesses to the log. Several properties demand a read before an act, such
+ * as a post. In a recorded trace a missing read proves nothing, because the trace may omit all reads. So the verdict on
+ * such an act is deferred: if the trace later shows any read, it does not omit them, and the act was a violation.
+ */
+import type { Observation } from '../../model/observation.ts';
+import type { Witness } from '../property.ts';
+import { EVIDENCE_TYPES } from './evidence.ts';
+import { revealsLog } from './known-log.ts';
+
+export type ShownAccesses =
+  | 'none yet'
+  /** The trace shows how the register changes, but not who reads it, as a trace made from the log's table does. */
+  | 'changes only'
+  /** The trace has shown no access yet, although a party has done something that needs one. */
+  | 'verdict deferred'
+  /** An access that the trace does not show did not happen. */
+  | 'all';
+
+export function accessesAfter(before: ShownAccesses, observation: Observation, witness: Witness): ShownAccesses {
+  if (before === 'all' || !revealsLog(observation, witness)) return before;
+  if (witness !== 'recorder') return 'all';
+  switch (observation.type) {
+    case 'log.answered':
+    case 'certificate.accepted':
+      return 'all';
+    case 'log.effective':
+      return before === 'verdict deferred' ? before : 'changes only';
+    default:
+      return before;
+  }
+}
+
+/**
+ * Like `accessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come
+ * from the coordinator's files, and so does not show what the children have read.
+ */
+export function childAccessesAfter(before: ShownAccesses, observation: Observation, witness: Witness): ShownAccesses {
+  const isAccess =
+    observation.type === 'log.invoked' || (EVIDENCE_TYPES as readonly string[]).includes(observation.type);
+  const isOfOtherParty = witness === 'recorder' && isAccess && observation.role !== 'child';
+  return isOfOtherParty ? before : accessesAfter(before, observation, witness);
+}
+
+export const showsAccesses = (accesses: ShownAccesses): boolean => accesses === 'all';
+
+/** The state after a party has acted without the read that the act needs. */
+export const afterActWithoutRead = (accesses: ShownAccesses): ShownAccesses =>
+  showsAccesses(accesses) ? accesses : 'verdict deferred';
+
+/** Whether the latest observation turns a deferred verdict into a violation. */
+export const provesDeferredViolation = (before: ShownAccesses, after: ShownAccesses): boolean =>
+  before === 'verdict deferred' && after === 'all';

@@ -1,0 +1,98 @@
+/**
+ * Counts the required children by phase, for the monitors that judge a composite as a whole. A tally holds numbers and
+ * no names, so that a monitor's state does not depend on the order of the children.
+ */
+import { type JoinOutcome, leastOf, outcomeOf, parseJoinRule } from '../../model/composite/join-rule.ts';
+import type { Observation } from '../../model/observation.ts';
+import type { Standing, Witness } from '../property.ts';
+import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter } from './known-log.ts';
+import { countPostOnly, countRequired } from './listed-children.ts';
+import { CHILD_TYPES, type ChildFacts, cannotPost, childAfter, isPromised } from './promise.ts';
+
+export interface Tally {
+  /** The number of required children, or null until the trace has listed them. */
+  readonly required: number | null;
+  /** How many of them must post under the join rule: all, k under QUORUM(k), or one under BEST_EFFORT. */
+  readonly needed: number;
+  /** The state that a receipt reports once so many have posted. */
+  readonly outcome: JoinOutcome;
+  /** The post-only children whose turn has not come. They cannot prepare, and so post after all others. */
+  readonly untried: number;
+  readonly posted: number;
+  /** The children that have refused, have lost their reservation, or are unable to post for another reason. */
+  readonly cannotPost: number;
+  /** The children that have promised, and have since neither posted nor lost their reservation. */
+  readonly openPromises: number;
+  /** Those among the open promises for which a recorded trace suggests a loss without proving one. */
+  readonly perhapsLost: number;
+  /** A recorded trace has shown one `dropped`, so it is taken to show every loss. */
+  readonly showsLosses: boolean;
+  readonly log: KnownLog;
+}
+
+export const EMPTY_TALLY: Tally = {
+  required: null,
+  needed: 0,
+  outcome: 'EFFECTUATED',
+  untried: 0,
+  posted: 0,
+  cannotPost: 0,
+  openPromises: 0,
+  perhapsLost: 0,
+  showsLosses: false,
+  log: 'UNSEEN',
+};
+
+/** The observations that `tallyAfter` reads. */
+export const TALLY_TYPES = [...CHILD_TYPES, ...KNOWN_LOG_TYPES] as const;
+
+/** The tally after an observation, and the new facts of the child that the observation is about. */
+export function tallyAfter(
+  before: Tally,
+  childBefore: ChildFacts,
+  observation: Observation,
+  standing: Standing,
+  witness: Witness,
+): { readonly tally: Tally; readonly child: ChildFacts } {
+  const child = childAfter(childBefore, observation, witness);
+  const counts = withListedChildren(withChangeOfPhase(before, childBefore, child), observation);
+  const showsLosses = before.showsLosses || (witness === 'recorder' && observation.type === 'dropped');
+  const log = knownLogAfter(before.log, observation, witness);
+  const triesPostOnlyChild = standing === 'unprepared' && childBefore.phase === 'fresh' && child.phase !== 'fresh';
+  if (showsLosses === counts.showsLosses && log === counts.log && !triesPostOnlyChild) return { tally: counts, child };
+  return { tally: { ...counts, showsLosses, log, untried: counts.untried - Number(triesPostOnlyChild) }, child };
+}
+
+/** How many children will not post. Once any child cannot, the coordinator no longer tries the post-only children. */
+export const givenUp = (tally: Tally): number => tally.cannotPost + (tally.cannotPost > 0 ? tally.untried : 0);
+
+/** Only the first `composite.issued` counts. An unknown join rule is treated as ALL_REQUIRED. */
+function withListedChildren(before: Tally, observation: Observation): Tally {
+  if (observation.type !== 'composite.issued' || before.required !== null) return before;
+  const required = countRequired(observation);
+  const rule = parseJoinRule(observation.joinRule) ?? { kind: 'ALL_REQUIRED' };
+  return {
+    ...before,
+    required,
+    needed: leastOf(rule, required),
+    outcome: outcomeOf(rule),
+    untried: countPostOnly(observation),
+  };
+}
+
+/** Moves one child from the counts of its old phase to those of its new phase. */
+function withChangeOfPhase(before: Tally, from: ChildFacts, to: ChildFacts): Tally {
+  if (from.phase === to.phase) return before;
+  const changeIn = (isCounted: (child: ChildFacts) => boolean) => Number(isCounted(to)) - Number(isCounted(from));
+  /** A child that votes read-only has nothing to post, so it no longer counts as required. */
+  const readOnly = changeIn(({ phase }) => phase === 'read only');
+  return {
+    ...before,
+    required: before.required === null ? null : before.required - readOnly,
+    needed: Math.max(0, before.needed - readOnly),
+    posted: before.posted + changeIn(({ phase }) => phase === 'posted'),
+    cannotPost: before.cannotPost + changeIn(cannotPost),
+    openPromises: before.openPromises + changeIn(isPromised),
+    perhapsLost: before.perhapsLost + changeIn(({ phase }) => phase === 'perhaps lost'),
+  };
+}
