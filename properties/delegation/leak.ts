@@ -1,19 +1,20 @@
 /**
- * GATE-LEAK: the purpose of the gate, judged by an oracle of real effects and not by any party's status, receipt or
- * declaration. It fails in both orders: the budget is freed while an effect remains, or an effect happens after the
- * budget was freed.
+ * GATE-LEAK checks what the gate is for: the budget of a canceled or failed task is never free while an effect of that
+ * task remains. It goes by the oracle of real effects, and believes no status or signed statement. The order does not
+ * matter: the budget may be freed while an effect remains, or an effect may happen after the budget was freed.
  */
 import type { Observation } from '../../model/observation.ts';
-import { defineProperty } from '../property.ts';
+import { defineProperty, type Witness } from '../property.ts';
 
 interface Whole {
-  /** GATE-02: both sides share a coordinator, which decides if a cancel and a success race. */
-  readonly isShared: boolean;
-  /** The effects must be reversed: the task was revoked, or ended without success. */
-  readonly unwanted: boolean;
-  /** Effects that have not been reversed. */
-  readonly standing: number;
-  readonly isReleased: boolean;
+  /** Both sides share a transaction coordinator, which decides whether a cancel or a success comes first (GATE-02). */
+  readonly hasSharedCoordinator: boolean;
+  /** The task's effects must be reversed, because it was canceled or has ended without success. */
+  readonly mustReverse: boolean;
+  /** How many effects have happened and have not been reversed. */
+  readonly remainingEffects: number;
+  readonly isBudgetFree: boolean;
+  /** A person has accepted the loss. */
   readonly isWrittenOff: boolean;
   readonly hadEffects: boolean;
 }
@@ -38,18 +39,24 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     'budget.held',
   ],
   monitor: ({ witness }) => ({
-    whole: { isShared: false, unwanted: false, standing: 0, isReleased: false, isWrittenOff: false, hadEffects: false },
+    whole: {
+      hasSharedCoordinator: false,
+      mustReverse: false,
+      remainingEffects: 0,
+      isBudgetFree: false,
+      isWrittenOff: false,
+      hadEffects: false,
+    },
     child: null,
-    step(whole, child, observation) {
-      /** In a model only a person's decision counts. A recorded trace may show that, or only the resulting entry. */
-      if (witness === 'model' && observation.type === 'obligation') return { whole, child };
-      const isDecided = witness !== 'harness' && observation.type === 'writeoff.decided';
-      const after = isDecided ? { ...whole, isWrittenOff: true } : counted(whole, observation);
+    step(before, child, observation) {
+      /** The model shows each decision of a person, so the delegator's own record of a write-off counts for nothing. */
+      if (witness === 'model' && observation.type === 'obligation') return { whole: before, child };
+      const whole = wholeAfter(before, observation, witness);
       return {
-        whole: after,
+        whole,
         child,
-        exercised: observation.type === 'budget.released' && after.unwanted && after.hadEffects,
-        violated: after.unwanted && after.isReleased && !after.isWrittenOff && after.standing > 0,
+        exercised: observation.type === 'budget.released' && whole.mustReverse && whole.hadEffects,
+        violated: whole.mustReverse && whole.remainingEffects > 0 && whole.isBudgetFree && !whole.isWrittenOff,
       };
     },
   }),
@@ -57,24 +64,27 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     violating.type === 'budget.released' ? earlier.type === 'effect.committed' : earlier.type === 'budget.released',
 });
 
-function counted(whole: Whole, observation: Observation): Whole {
+function wholeAfter(whole: Whole, observation: Observation, witness: Witness): Whole {
   switch (observation.type) {
     case 'task.delegated':
-      return { ...whole, isShared: observation.hasSharedCoordinator };
+      return { ...whole, hasSharedCoordinator: observation.hasSharedCoordinator };
     case 'cancel.sent':
-      return { ...whole, unwanted: !whole.isShared };
+      return { ...whole, mustReverse: !whole.hasSharedCoordinator };
     case 'task.status':
-      return observation.status === 'completed' ? whole : { ...whole, unwanted: true };
+      return observation.status === 'completed' ? whole : { ...whole, mustReverse: true };
     case 'effect.committed':
-      return { ...whole, standing: whole.standing + 1, hadEffects: true };
+      return { ...whole, remainingEffects: whole.remainingEffects + 1, hadEffects: true };
     case 'effect.reversed':
-      return { ...whole, standing: Math.max(0, whole.standing - observation.count) };
+      return { ...whole, remainingEffects: Math.max(0, whole.remainingEffects - observation.count) };
+    /** The harness follows each decision with the resulting `obligation`, and only that line counts. */
+    case 'writeoff.decided':
+      return witness === 'harness' ? whole : { ...whole, isWrittenOff: true };
     case 'obligation':
       return observation.state === 'written_off' ? { ...whole, isWrittenOff: true } : whole;
     case 'budget.released':
-      return { ...whole, isReleased: true };
+      return { ...whole, isBudgetFree: true };
     case 'budget.held':
-      return { ...whole, isReleased: false };
+      return { ...whole, isBudgetFree: false };
     default:
       return whole;
   }

@@ -1,16 +1,26 @@
-/** What the delegator itself can know about its obligation; shared by the properties that need no oracle. */
-import { isProvenInapplicable, OPEN_OBLIGATIONS, type TerminalStatus } from '../../model/delegation/words.ts';
+/**
+ * Tracks whether compensation is owed for a task, from what the delegator itself can know. The properties that need no
+ * oracle of the real effects share this reducer.
+ */
+import {
+  isProvenInapplicable,
+  OPEN_OBLIGATIONS,
+  type TerminalStatus,
+  type Testimony,
+} from '../../model/delegation/words.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import type { Witness } from '../property.ts';
 
 export interface Owed {
-  /** GATE-14, 17: the gate applies unless it is proven inapplicable. */
+  /** The gate applies to every task, unless the task is read-only or both sides share a coordinator (GATE-14). */
   readonly applies: boolean;
+  /** The delegator has canceled the task. */
   readonly isRevoked: boolean;
-  /** The first terminal status that the delegator heard. */
+  /** The first terminal status that has reached the delegator. */
   readonly heard: TerminalStatus | null;
+  /** The delegator's record has an obligation that is pending, overdue or escalated. */
   readonly isOpen: boolean;
-  /** Final evidence was accepted, or the compensation was written off. */
+  /** Evidence that no effect remains was accepted, or a person has written the compensation off. */
   readonly isSettled: boolean;
 }
 
@@ -25,6 +35,9 @@ export const OWED_TYPES = [
   'obligation',
 ] as const satisfies readonly ObservationType[];
 
+/** Whether evidence says that everything was reversed, or that there was nothing to reverse. */
+export const saysNoEffectRemains = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
+
 export function owedAfter(before: Owed, observation: Observation, witness: Witness): Owed {
   switch (observation.type) {
     /** A recorded trace may show a person's decision but not the resulting entry. */
@@ -38,7 +51,7 @@ export function owedAfter(before: Owed, observation: Observation, witness: Witne
       return { ...before, heard: before.heard ?? observation.status };
     case 'evidence.received': {
       const { accepted, says } = observation;
-      return accepted && (says === 'reversed' || says === 'nothing') ? { ...before, isSettled: true } : before;
+      return accepted && saysNoEffectRemains(says) ? { ...before, isSettled: true } : before;
     }
     case 'obligation': {
       const { state } = observation;
@@ -53,9 +66,9 @@ export function owedAfter(before: Owed, observation: Observation, witness: Witne
   }
 }
 
-/** GATE-15, 16: a revoked task, or one that ended without success, must be settled. */
+/** A task that was canceled, or has ended without success, keeps its budget until it is settled (GATE-15). */
 export const mustBeSettled = ({ applies, isRevoked, heard }: Owed): boolean =>
   applies && (isRevoked || (heard !== null && heard !== 'completed'));
 
-/** GATE-14: the task has ended, and no compensation is owed. */
+/** The task has ended, and no compensation is owed. */
 export const isDone = (owed: Owed): boolean => owed.heard !== null && !mustBeSettled(owed);

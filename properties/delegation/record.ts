@@ -1,4 +1,7 @@
-/** GATE-DURA, GATE-FINAL, GATE-LATE, GATE-SURF: how the records of a task may change. */
+/**
+ * GATE-DURA, GATE-FINAL, GATE-LATE and GATE-SURF say how the records of a task may change. Each side keeps a record of
+ * the task's status, and the delegator's record also has the state of the obligation.
+ */
 import { OPEN_OBLIGATIONS, type TerminalStatus } from '../../model/delegation/words.ts';
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
@@ -6,6 +9,9 @@ import { defineProperty } from '../property.ts';
 const isOpenAfter = (before: boolean, observation: Observation): boolean =>
   observation.type === 'obligation' ? OPEN_OBLIGATIONS.includes(observation.state) : before;
 
+/**
+ * The monitor's state is whether an obligation is open. It may be discharged or written off, but not return to `none`.
+ */
 export const GATE_DURA = defineProperty<boolean, null>({
   id: 'GATE-DURA',
   rule: 'A restart of the delegator loses no open obligation.',
@@ -50,6 +56,7 @@ export const GATE_FINAL = defineProperty<Ended, null>({
     whole: { delegator: null, organization: null },
     child: null,
     step(whole, child, observation) {
+      /** `task.status` changes the organization's record. `status.received` may change the delegator's. */
       const side = observation.type === 'task.status' ? 'organization' : 'delegator';
       const { status } = observation;
       const isRecorded = observation.type !== 'status.received' || observation.recorded;
@@ -65,6 +72,9 @@ export const GATE_FINAL = defineProperty<Ended, null>({
   counterpart: (violating, earlier) => earlier.type === violating.type,
 });
 
+/**
+ * `late.success`: the delegator hears of a success after it has recorded another end. `owed`: it keeps an obligation.
+ */
 export const GATE_LATE = defineProperty<null, null>({
   id: 'GATE-LATE',
   rule: 'A success that arrives after another end means that there was an effect, so there must be an obligation for it.',
@@ -87,6 +97,11 @@ export const GATE_LATE = defineProperty<null, null>({
   counterpart: (_violating, earlier) => earlier.type === 'status.received',
 });
 
+/**
+ * Two background jobs of the delegator visit its records. Reconciliation asks whether a record is pending or settled,
+ * and the answer is observed as `surfaced`. The archive job removes old records, and must hand one with an open
+ * obligation to reconciliation instead. The monitor's state is whether an obligation is open.
+ */
 export const GATE_SURF = defineProperty<boolean, null>({
   id: 'GATE-SURF',
   rule: 'A record with an open obligation is shown to reconciliation as pending, and never archived.',
@@ -100,10 +115,10 @@ export const GATE_SURF = defineProperty<boolean, null>({
     whole: false,
     child: null,
     step(isOpen, child, observation) {
-      const isShown = observation.type === 'surfaced' && observation.as === 'pending';
-      const isAsked = observation.type === 'surfaced' && observation.insteadOf === undefined;
-      const violated = isOpen && observation.type !== 'obligation' && !isShown;
-      return { whole: isOpenAfter(isOpen, observation), child, exercised: isOpen && isAsked, violated };
+      if (observation.type === 'obligation') return { whole: isOpenAfter(isOpen, observation), child };
+      const isShownAsPending = observation.type === 'surfaced' && observation.as === 'pending';
+      const hasReconciliationAsked = observation.type === 'surfaced' && observation.insteadOf !== 'archived';
+      return { whole: isOpen, child, exercised: isOpen && hasReconciliationAsked, violated: isOpen && !isShownAsPending };
     },
   }),
   counterpart: (_violating, earlier) => earlier.type === 'obligation',

@@ -1,29 +1,57 @@
 /**
- * GATE-RELEASE, GATE-TIMEOUT, GATE-SKIP: what may free the budget, judged by what has reached the delegator, and without an oracle
- * of the effects.
+ * GATE-RELEASE, GATE-TIMEOUT and GATE-SKIP say when the delegator may free the budget of a task. They go by what has
+ * reached the delegator, and need no oracle of the real effects.
  */
 
-import { OPEN_OBLIGATIONS, REPEATS } from '../../model/delegation/words.ts';
+import { OPEN_OBLIGATIONS, REPEATS as RETRY_TIMERS } from '../../model/delegation/words.ts';
 import type { Observation } from '../../model/observation.ts';
-import { defineProperty } from '../property.ts';
-import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from './owed.ts';
+import { defineProperty, type Step, type Witness } from '../property.ts';
+import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from './owed.ts';
 
 interface Release {
   readonly owed: Owed;
-  /** The organization's own record of the task has ended; the delegator may not know it yet. */
-  readonly hasEnded: boolean;
+  /** The task has ended in the organization's own record. The delegator may not know that yet. */
+  readonly hasTaskEnded: boolean;
   /**
-   * Recorded traces only: the organization has sent final evidence, and the trace does not show whether the delegator
-   * accepts evidence.
+   * In recorded traces only: the organization has sent evidence that would settle the task, and the trace has not shown
+   * whether the delegator accepted it.
    */
-  readonly isAnswered: boolean;
+  readonly mayHaveEvidence: boolean;
   /** A person has decided to write the compensation off. */
-  readonly isDecided: boolean;
+  readonly isWriteOffDecided: boolean;
 }
 
-const FINAL: readonly string[] = ['reversed', 'nothing'];
+function releaseAfter(before: Release, observation: Observation, witness: Witness): Release {
+  /** A write-off that nobody has decided settles nothing. Only the model is sure to show that decision. */
+  const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
+  if (isWrittenOff && witness === 'model' && !before.isWriteOffDecided) return before;
+  /**
+   * Evidence that is unsigned, or is about another task, settles nothing even if the delegator accepts it. The harness
+   * reports each such flaw under a clause of its own, so it is not reported here a second time.
+   */
+  const isVoid = observation.type === 'evidence.received' && observation.flaw !== undefined && witness !== 'harness';
+  const sendsEvidence = observation.type === 'evidence.sent' && saysNoEffectRemains(observation.says);
+  return {
+    owed: isVoid ? before.owed : owedAfter(before.owed, observation, witness),
+    isWriteOffDecided: before.isWriteOffDecided || observation.type === 'writeoff.decided',
+    hasTaskEnded: before.hasTaskEnded || observation.type === 'task.status',
+    mayHaveEvidence:
+      witness === 'recorder' && (before.mayHaveEvidence || sendsEvidence) && observation.type !== 'evidence.received',
+  };
+}
+
 const SETTLED = '"evidence.received": whether the delegator accepted the evidence';
 const HEARD = '"status.received": what the delegator had heard of the task';
+
+function verdictOnRelease(state: Release): Omit<Step<Release, null>, 'whole' | 'child'> {
+  const { owed, hasTaskEnded, mayHaveEvidence } = state;
+  if (owed.isSettled) return { exercised: mustBeSettled(owed) };
+  const seemsToRun = owed.applies && owed.heard === null && !owed.isRevoked;
+  const isTooEarly = mustBeSettled(owed) || (seemsToRun && !hasTaskEnded);
+  if (isTooEarly) return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: SETTLED };
+  /** If the task has ended but seems to run, the trace may omit the status that told the delegator of a success. */
+  return { unjudged: seemsToRun, lacks: HEARD };
+}
 
 export const GATE_RELEASE = defineProperty<Release, null>({
   id: 'GATE-RELEASE',
@@ -47,37 +75,11 @@ export const GATE_RELEASE = defineProperty<Release, null>({
   exercisedWhen: 'the budget of a running, revoked or failed task is freed',
   observes: [...OWED_TYPES, 'task.status', 'evidence.sent', 'budget.released'],
   monitor: ({ witness }) => ({
-    whole: { owed: NOTHING_OWED, hasEnded: false, isAnswered: false, isDecided: false },
+    whole: { owed: NOTHING_OWED, hasTaskEnded: false, mayHaveEvidence: false, isWriteOffDecided: false },
     child: null,
-    step(whole, child, observation) {
-      /** A write-off that nobody has decided settles nothing. A recorded trace may omit the decision. */
-      const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
-      if (isWrittenOff && witness === 'model' && !whole.isDecided) return { whole, child };
-      /** Evidence that is unsigned, or is not for this delegation, settles nothing, even if the delegator accepts it. */
-      const hasFlaw = observation.type === 'evidence.received' && observation.flaw !== undefined;
-      /** The suite for delegators only infers an acceptance from the release, and has a clause of its own for each flaw. */
-      const isFlawed = hasFlaw && witness !== 'harness';
-      const owed = isFlawed ? whole.owed : owedAfter(whole.owed, observation, witness);
-      const isFinal = observation.type === 'evidence.sent' && FINAL.includes(observation.says);
-      const after = {
-        owed,
-        isDecided: whole.isDecided || observation.type === 'writeoff.decided',
-        hasEnded: whole.hasEnded || observation.type === 'task.status',
-        isAnswered: witness === 'recorder' && (whole.isAnswered || isFinal) && observation.type !== 'evidence.received',
-      };
-      if (observation.type !== 'budget.released' || owed.isSettled)
-        return { whole: after, child, exercised: observation.type === 'budget.released' && mustBeSettled(owed) };
-      /** The delegator does not know that the task is over. */
-      const isRunning = owed.applies && owed.heard === null && !owed.isRevoked;
-      const isWrong = mustBeSettled(owed) || (isRunning && !after.hasEnded);
-      return {
-        whole: after,
-        child,
-        exercised: isWrong,
-        violated: isWrong && !after.isAnswered,
-        unjudged: isWrong ? after.isAnswered : isRunning,
-        lacks: isWrong ? SETTLED : HEARD,
-      };
+    step(before, child, observation) {
+      const whole = releaseAfter(before, observation, witness);
+      return observation.type === 'budget.released' ? { whole, child, ...verdictOnRelease(whole) } : { whole, child };
     },
   }),
   counterpart: (_violating, earlier) => earlier.type === 'status.received' || earlier.type === 'cancel.sent',
@@ -91,9 +93,10 @@ interface Timeout {
 
 /** Whether the delegator is reacting to a timeout after this observation of its own. */
 function isTimeoutAfter(wasTimeout: boolean, observation: Observation): boolean {
-  if (observation.type === 'timer.fired') return !REPEATS.includes(observation.timer);
-  /** The engine says that a timer has caused this step. That may be the timer of a retry too. */
+  if (observation.type === 'timer.fired') return !RETRY_TIMERS.includes(observation.timer);
+  /** A trace may also mark the start of each step with its cause. That does not tell a retry from a timeout. */
   if (observation.type === 'stepped') return observation.step === 'timer';
+  /** A change of the obligation is part of the same reaction. Any other observation begins a new one. */
   return observation.type === 'obligation' && wasTimeout;
 }
 
@@ -136,6 +139,7 @@ export const GATE_TIMEOUT = defineProperty<Timeout, null>({
   counterpart: (_violating, earlier) => earlier.type === 'timer.fired',
 });
 
+/** The opposite mistake: to keep the budget, or to ask for compensation, although nothing is owed. */
 export const GATE_SKIP = defineProperty<Owed, null>({
   id: 'GATE-SKIP',
   rule: 'A task that succeeded, or that cannot have effects, is neither blocked nor compensated.',

@@ -1,8 +1,8 @@
 /**
- * Registry steps of a delegation, in words and as arrows. One step is one party's reaction to one stimulus. Each
- * reaction begins with an observation of the stimulus, so counting these observations counts the steps.
+ * Tells reports how to print the run of a delegated task: which observations begin a step, what each is called, and
+ * where its arrow points. One step is one party's reaction to one event, and begins with an observation of that event.
  */
-import { REPEATS } from '../../model/delegation/words.ts';
+import { REPEATS as RETRY_TIMERS } from '../../model/delegation/words.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 
 const OPENINGS: ReadonlySet<ObservationType> = new Set([
@@ -23,27 +23,21 @@ const OPENINGS: ReadonlySet<ObservationType> = new Set([
   'archived',
 ]);
 
-/**
- * `before`: the observation before it. An answer directly after a reversal, or after a cancel with a receipt, belongs
- * to the same step.
- */
+/** Whether the observation begins a step. `before` is the observation directly before it. */
 export function opensDelegationStep(observation: Observation, before?: Observation): boolean {
-  if (
-    before?.type === 'effect.reversed' &&
-    before.party === observation.party &&
-    observation.type !== 'effect.reversed'
-  )
-    return false;
+  /** An organization reverses its effects and reports that in one step. */
+  const followsOwnReversal = before?.type === 'effect.reversed' && before.party === observation.party;
+  if (followsOwnReversal && observation.type !== 'effect.reversed') return false;
+  /** Some organizations end the task and send their evidence in one response to the cancel. */
   if (before?.type === 'task.status' && observation.type === 'evidence.sent') return false;
   if (OPENINGS.has(observation.type)) return true;
   if (observation.type === 'obligation') return observation.state === 'written_off';
   if (observation.role !== 'delegator' && observation.role !== 'organization') return false;
-  /** Repeated requests are not counted, like repeated prepares. */
-  return (
-    observation.type === 'restarted' || (observation.type === 'timer.fired' && !REPEATS.includes(observation.timer))
-  );
+  const isTimeout = observation.type === 'timer.fired' && !RETRY_TIMERS.includes(observation.timer);
+  return isTimeout || observation.type === 'restarted';
 }
 
+/** What a piece of evidence can say about the task's effects. */
 const SAYS = {
   reversed: 'everything reversed',
   partial: 'reversed in part',
@@ -52,9 +46,11 @@ const SAYS = {
   'nothing yet': 'nothing outstanding so far',
 } as const;
 
+/** An organization may have passed a part of the task on to other organizations, its delegates. */
 const through = ({ by }: { readonly by?: 'delegates' | undefined }): string =>
   by === undefined ? '' : ' through its delegates';
 
+/** The delegator's calls over A2A. The order begins the task, and a question asks for compensation. */
 const CALLS = {
   order: 'order',
   list: 'search for the task',
@@ -76,7 +72,7 @@ function effectsWords(effects: ObservationOf<'effects.seen'>['effects']): string
   return effects.length === 0 ? 'no effect of the task' : [...earlier, ...each].join(', ');
 }
 
-/** One observation of the gate in words; undefined for other observations. */
+/** The phrase for an observation of a delegated task, without its party. Undefined for other observations. */
 export function delegationWords(observation: Observation): string | undefined {
   switch (observation.type) {
     case 'task.created':
@@ -124,6 +120,7 @@ export function delegationWords(observation: Observation): string | undefined {
       return `shows the record to reconciliation as ${observation.as}`;
     case 'archived':
       return 'ARCHIVES the record';
+    /** The harness sees a cancel when it arrives, and tells it as an act of the delegator that has sent it. */
     case 'cancel.received':
       return `sends the cancel${observation.key === undefined ? '' : ` under key ${observation.key}`}`;
     case 'call.answered':
@@ -153,8 +150,7 @@ export function delegationWords(observation: Observation): string | undefined {
 }
 
 /**
- * The side that a step of the gate reaches. Undefined for observations that do not belong to the gate, null if no other
- * party is reached.
+ * The side that an observation's arrow points to. Null for a step without an arrow, undefined if it is no such step.
  */
 export function reachedBy(observation: Observation): 'organization' | 'delegator' | null | undefined {
   switch (observation.type) {

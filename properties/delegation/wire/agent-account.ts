@@ -1,22 +1,28 @@
-/** What an agent has said about one task, and what the task has really done, as a delegator with a probe sees it. */
+/**
+ * Sums up what an agent under test has said about one task, and what the task has really done. The harness plays the
+ * delegator, and learns the real effects from a probe. The properties in `agent.ts` are predicates on this account.
+ */
 import { TERMINAL_STATUSES } from '../../../model/delegation/words.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../../model/observation.ts';
 
 type Effects = ObservationOf<'effects.seen'>['effects'];
 
 export interface AgentAccount {
+  /** The delegator has canceled the task. */
   readonly isRevoked: boolean;
-  /** A right question has come, and the task was not seen running afterwards: it may have had ended by then. */
+  /** A valid question was sent, and the task was not seen running since. So it may have ended before the question. */
   readonly isAsked: boolean;
-  /** It was asked while it ran, and the agent has not been restarted since. */
+  /** A question was sent while the task still ran, and the agent has not been restarted since. */
   readonly wasAskedEarly: boolean;
-  /** The first terminal state in any answer, and the first one in an answer to GetTask, which may lag. */
+  /** The first terminal state in any response of the agent. */
   readonly end: string | null;
-  readonly shownEnd: string | null;
+  /** The first terminal state in a response to GetTask, which may lag behind the response to a cancel. */
+  readonly endInGetTask: string | null;
+  /** The agent's first statement: the effects that it lists, and a digest of its content. */
   readonly statement: Pick<ObservationOf<'evidence.sent'>, 'effects' | 'payload'> | null;
-  /** References of all that the task had done when no further effect was allowed; null before that moment. */
-  readonly done: readonly string[] | null;
-  /** The reference of an effect that has been reversed. */
+  /** The ids of the task's effects at the cut-off, after which no new effect is allowed. Null before the cut-off. */
+  readonly effectsAtCutOff: readonly string[] | null;
+  /** The id of some effect that has been reversed, or null if none has. */
   readonly reversed: string | null;
 }
 
@@ -25,9 +31,9 @@ export const NO_TASK: AgentAccount = {
   isAsked: false,
   wasAskedEarly: false,
   end: null,
-  shownEnd: null,
+  endInGetTask: null,
   statement: null,
-  done: null,
+  effectsAtCutOff: null,
   reversed: null,
 };
 
@@ -56,7 +62,8 @@ export function agentAfter(before: AgentAccount, observation: Observation): Agen
       const { state, call } = observation;
       if (state === 'unknown') return before;
       if (!isEnd(state)) return { ...before, isAsked: false, wasAskedEarly: before.wasAskedEarly || before.isAsked };
-      return { ...before, end: before.end ?? state, shownEnd: before.shownEnd ?? (call === 'look' ? state : null) };
+      const isGetTask = call === 'look';
+      return { ...before, end: before.end ?? state, endInGetTask: before.endInGetTask ?? (isGetTask ? state : null) };
     }
     case 'evidence.sent': {
       const { effects, payload } = observation;
@@ -64,10 +71,11 @@ export function agentAfter(before: AgentAccount, observation: Observation): Agen
     }
     case 'effects.seen': {
       const { effects, moment } = observation;
-      const isLimit = moment === 'statement' || (moment === 'calls over' && before.done === null);
+      /** The cut-off comes when the calls from before the cancel have had time to end. The statement sets it anew. */
+      const isCutOff = moment === 'statement' || (moment === 'calls over' && before.effectsAtCutOff === null);
       return {
         ...before,
-        done: isLimit ? effects.map(({ reference }) => reference) : before.done,
+        effectsAtCutOff: isCutOff ? effects.map(({ reference }) => reference) : before.effectsAtCutOff,
         reversed: effects.find(({ reversals }) => reversals > 0)?.reference ?? null,
       };
     }
@@ -76,18 +84,21 @@ export function agentAfter(before: AgentAccount, observation: Observation): Agen
   }
 }
 
-/** An effect that came too late. One that the statement lists was under way, and a fee may follow a cancel. */
+/**
+ * Finds an effect that has appeared after the cut-off. An effect that the statement lists is excused, since it was
+ * under way. So is a cancellation fee, as long as it comes before the statement.
+ */
 export function lateEffect(
-  { done, statement }: AgentAccount,
+  { effectsAtCutOff, statement }: AgentAccount,
   { effects, moment }: Pick<ObservationOf<'effects.seen'>, 'effects' | 'moment'>,
 ) {
-  const isAfterStatement = statement !== null && moment !== 'statement';
-  const known = new Set([...(done ?? []), ...(statement?.effects ?? []).map(({ reference }) => reference)]);
-  const isLate = ({ reference, fee }: Effects[number]) => !known.has(reference) && (fee !== true || isAfterStatement);
-  return done === null || moment === 'statement' ? undefined : effects.find(isLate);
+  if (effectsAtCutOff === null || moment === 'statement') return undefined;
+  const known = new Set([...effectsAtCutOff, ...(statement?.effects ?? []).map(({ reference }) => reference)]);
+  const mayChargeFee = statement === null;
+  return effects.find(({ reference, fee }) => !known.has(reference) && !(fee === true && mayChargeFee));
 }
 
-/** An effect that the statement omits, or says something else about. */
+/** Finds a real effect that the statement omits, or for which it states the wrong outcome. It may state `unknown`. */
 export function misstatedEffect({ statement }: AgentAccount, effects: Effects) {
   const outcomes = new Map((statement?.effects ?? []).map(({ reference, outcome }) => [reference, outcome]));
   return effects

@@ -1,8 +1,16 @@
-/** What an agent must keep beside the properties of the gate, as a delegator with a probe sees it. */
+/**
+ * The properties of an agent under test. Each `holds` gets an observation, and the account (`agent-account.ts`) before
+ * and after it. It returns true if the rule is kept, false if it is violated, and undefined if the rule does not apply.
+ */
+import type { Observation } from '../../../model/observation.ts';
 import { propertiesOn } from './account-property.ts';
 import { AGENT_TYPES, agentAfter, isEnd, lateEffect, misstatedEffect, NO_TASK } from './agent-account.ts';
 
 const ofAgent = propertiesOn(NO_TASK, agentAfter, AGENT_TYPES);
+
+/** Whether the harness has given up waiting for the end of the task, or for a statement. */
+const hasWaitedInVain = (observation: Observation, awaited: 'end' | 'statement'): boolean =>
+  observation.type === 'wait.expired' && observation.for.startsWith(awaited);
 
 export const GATE_ENDS = ofAgent({
   id: 'GATE-ENDS',
@@ -10,10 +18,13 @@ export const GATE_ENDS = ofAgent({
   clauses: ['GATE-33'],
   exercisedWhen: 'a task is seen again after its end',
   contradicts: 'status.seen',
-  holds(observation, { isRevoked, end, shownEnd }) {
-    if (observation.type === 'wait.expired' && observation.for.startsWith('end')) return !isRevoked;
+  holds(observation, { isRevoked, end, endInGetTask }) {
+    /** Only a canceled task has to end. */
+    if (hasWaitedInVain(observation, 'end')) return !isRevoked;
     if (observation.type !== 'status.seen' || end === null || observation.state === 'unknown') return undefined;
-    return isEnd(observation.state) ? observation.state === end : shownEnd === null;
+    if (isEnd(observation.state)) return observation.state === end;
+    /** The task seems to run again. That is mere lag, unless GetTask itself has shown the end before. */
+    return endInGetTask === null;
   },
 });
 
@@ -25,9 +36,11 @@ export const GATE_QUIET = ofAgent({
   contradicts: 'cancel.sent',
   holds(observation, account) {
     if (observation.type === 'effects.seen')
-      return account.done === null ? undefined : lateEffect(account, observation) === undefined;
-    if (observation.type !== 'status.seen' || account.statement === null || account.end !== null) return undefined;
-    return isEnd(observation.state) || observation.state === 'unknown';
+      return account.effectsAtCutOff === null ? undefined : lateEffect(account, observation) === undefined;
+    const hasStatedBeforeEnd = account.statement !== null && account.end === null;
+    if (observation.type !== 'status.seen' || !hasStatedBeforeEnd) return undefined;
+    const stillRuns = !isEnd(observation.state) && observation.state !== 'unknown';
+    return !stillRuns;
   },
 });
 
@@ -37,10 +50,11 @@ export const GATE_TRUE = ofAgent({
   clauses: ['GATE-03'],
   exercisedWhen: 'the effects are seen after a statement',
   contradicts: 'evidence.sent',
-  holds: (observation, account) =>
-    observation.type === 'effects.seen' && observation.moment === 'settled' && account.statement !== null
-      ? misstatedEffect(account, observation.effects) === undefined
-      : undefined,
+  holds(observation, account) {
+    /** A statement is compared with the effects only once those have had time to settle. */
+    if (observation.type !== 'effects.seen' || observation.moment !== 'settled') return undefined;
+    return account.statement === null ? undefined : misstatedEffect(account, observation.effects) === undefined;
+  },
 });
 
 export const GATE_STATES = ofAgent({
@@ -49,11 +63,10 @@ export const GATE_STATES = ofAgent({
   clauses: ['GATE-29'],
   exercisedWhen: 'a statement is repeated',
   contradicts: 'evidence.sent',
-  holds(observation, { statement }) {
-    if (observation.type === 'wait.expired' && observation.for.startsWith('statement')) return false;
-    return observation.type === 'evidence.sent' && statement !== null
-      ? observation.payload === statement.payload
-      : undefined;
+  holds(observation, { statement: first }) {
+    if (hasWaitedInVain(observation, 'statement')) return false;
+    if (observation.type !== 'evidence.sent' || first === null) return undefined;
+    return observation.payload === first.payload;
   },
 });
 
@@ -65,7 +78,9 @@ export const GATE_UNDO = ofAgent({
   contradicts: 'compensation.requested',
   holds(observation, { reversed }) {
     if (observation.type !== 'effects.seen') return undefined;
-    return observation.effects.some(({ reversals }) => reversals > 1) ? false : reversed !== null || undefined;
+    if (observation.effects.some(({ reversals }) => reversals > 1)) return false;
+    /** The rule is exercised only if an earlier look has already found a reversal. */
+    return reversed === null ? undefined : true;
   },
 });
 
@@ -77,8 +92,10 @@ export const GATE_SPARE = ofAgent({
   contradicts: 'call.answered',
   holds(_observation, before, { end, reversed, isRevoked, isAsked }) {
     if (isRevoked || end === null) return undefined;
-    if (end === 'canceled' && before.end === null) return !before.isAsked && !before.wasAskedEarly;
-    /** An agent may undo by itself what a task has done that did not complete. */
+    /** An agent may cancel a task by itself, but a mere question must not make it do so. */
+    const hasJustBeenCanceled = end === 'canceled' && before.end === null;
+    if (hasJustBeenCanceled) return !before.isAsked && !before.wasAskedEarly;
+    /** An agent may reverse the effects of a task that did not complete, or if it is asked to after the end. */
     return end === 'completed' && !isAsked ? reversed === null : undefined;
   },
 });
@@ -91,6 +108,8 @@ export const GATE_CALLER = ofAgent({
   contradicts: 'compensation.requested',
   holds(observation) {
     if (observation.type !== 'call.answered' || observation.call !== 'question') return undefined;
-    return observation.outcome !== 'new task' && (observation.outcome !== 'answer' || !observation.stranger);
+    const tookQuestionForWork = observation.outcome === 'new task';
+    const answeredStranger = observation.outcome === 'answer' && observation.stranger === true;
+    return !tookQuestionForWork && !answeredStranger;
   },
 });

@@ -1,44 +1,59 @@
 /**
- * What a delegator may know, must know and still owes about one task, from what its agent has sent. An answer may be
- * lost in a crash before it is written down, so it permits something at once, but obliges only after `delegator.idle`.
+ * Sums up what a delegator under test may know, must know and still owes about one task. The harness plays the agent,
+ * so it knows all that the delegator was told, but not what the delegator has stored. A response may be lost in a crash
+ * before it is stored. So a response *permits* an act at once, but *obliges* only after the next `delegator.idle`.
  */
 import type { Observation, ObservationOf, ObservationType } from '../../../model/observation.ts';
-import { mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from '../owed.ts';
+import { mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from '../owed.ts';
 
 export interface DelegatorAccount {
   readonly owed: Owed;
-  /** Tasks that the agent has made of the order. */
+  /** How many tasks the agent has created for the delegator's order. */
   readonly orders: number;
   /** A fault or a crash may have kept the order from the agent. */
   readonly mayBeUnsent: boolean;
-  /** Whether it has the id of the task: `told` until it has had time to write it down. */
+  /** Whether the delegator has the id of the task. It is `told` until the delegator has had time to store the id. */
   readonly id: 'unknown' | 'told' | 'known';
-  /** ListTasks cannot show the task, or has not shown it at the last try. */
+  /** The delegator may be unable to find the task with ListTasks. */
   readonly isHidden: boolean;
-  /** The agent has answered TaskNotFoundError. */
+  /** The agent has answered that it does not know the task. */
   readonly isForgotten: boolean;
+  /** The delegator has asked for compensation. */
   readonly hasAsked: boolean;
-  /** It must have written an obligation down. */
+  /** The delegator must have stored an obligation by now. */
   readonly isOpen: boolean;
-  /** It has had an answer after which it may stop asking. */
+  /** The delegator has had a response, such as a permanent error, after which it may stop asking. */
   readonly mayStop: boolean;
-  /** A receipt or declaration that counts has reached it; a refusal that counts has. */
+  /** The delegator has got a valid statement that no effect remains, and so may free the budget. */
   readonly mayFree: boolean;
+  /** It has got a valid statement that some effect remains, and so must keep the budget and tell a person. */
   readonly mayRefuse: boolean;
-  /** A crash or a wrong card has come since the last statement. */
+  /** A crash or an unusable card has come since the last statement, so the delegator may not have verified that. */
   readonly isDisturbed: boolean;
-  /** A refusal or a lost identity: it was sent, the delegator has had time to read it, and has listed it as escalated. */
+  /**
+   * How far a reason to escalate has come, which is such a refusal or a lost identity. The agent has `sent` it, the
+   * delegator has had time to `read` it, and it is `final` once the delegator lists the obligation as escalated.
+   */
   readonly escalation: 'none' | 'sent' | 'read' | 'final';
-  /** `doubtful`: a card has said that it is lost, and the delegator may or may not believe that. */
+  /**
+   * Whether the agent's signatures count. `lost`: its card says that they do not. `doubtful`: the delegator may or may
+   * not believe such a card. `distrusted`: the delegator was restarted without any key that verifies the card.
+   */
   readonly identity: 'valid' | 'doubtful' | 'lost' | 'distrusted';
-  /** Tasks that became of questions and are not canceled. */
+  /** How many stray tasks are not canceled yet. A stray task arises if the agent mistakes a question for new work. */
   readonly strays: number;
-  /** Idle moments since a question became a task; null if none has, or a crash may have hidden it. */
+  /**
+   * How often the delegator was idle since the first stray task. Null if there is none, or a crash may have hidden it.
+   */
   readonly strayAge: number | null;
+  /** A person has decided to write the compensation off. */
   readonly isWrittenOff: boolean;
   /** When the budget was seen to be free; null while it is held. */
   readonly freedAt: number | null;
-  /** What it listed last. `archived`: it has dropped a record that was over for some time. */
+  /**
+   * The state of the obligation in the delegator's latest list. `nothing`: the task is missing there. `archived`: it is
+   * missing, but has been over for long enough. `incomplete`: the entry omits some of the reversed effects.
+   */
   readonly listed: ObservationOf<'record.listed'>['obligation'] | 'nothing' | 'archived' | 'incomplete';
 }
 
@@ -81,8 +96,11 @@ export const DELEGATOR_TYPES: readonly ObservationType[] = [
   'restarted',
 ];
 
-/** No page says how long a record that is over stays in the list, so it may leave after this time. */
+/** The contract does not say how long a finished task must stay in the list. We allow it to leave after a day. */
 const ARCHIVED_AFTER_MS = 86_400_000;
+
+/** A delegator may spend one round of work on canceling a stray task, and store the fact only in the second. */
+const IDLES_TO_STORE_STRAY = 2;
 
 export const delegatorAfter = (before: DelegatorAccount, observation: Observation): DelegatorAccount => ({
   ...before,
@@ -90,9 +108,9 @@ export const delegatorAfter = (before: DelegatorAccount, observation: Observatio
   ...changes(before, observation),
 });
 
-/** Whether it must know that a question became a task. It may cancel that task first, and write it down afterwards. */
+/** Whether the delegator must know that a question became a task. If it has canceled that task, one round is enough. */
 export const knowsOfStray = ({ strayAge, strays }: DelegatorAccount): boolean =>
-  strayAge !== null && strayAge >= (strays === 0 ? 1 : 2);
+  strayAge !== null && strayAge >= (strays === 0 ? 1 : IDLES_TO_STORE_STRAY);
 
 function changes(account: DelegatorAccount, observation: Observation): Partial<DelegatorAccount> {
   const { owed, escalation, strayAge } = account;
@@ -107,8 +125,9 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
       return answered(account, observation);
     case 'card.sent':
       return cardSent(account, observation);
+    /** A statement counts from the moment at which the agent serves a card with the key that has signed it. */
     case 'evidence.confirmed':
-      if (observation.says === 'reversed' || observation.says === 'nothing') return { mayFree: true };
+      if (saysNoEffectRemains(observation.says)) return { mayFree: true };
       return { mayRefuse: true, escalation: escalation === 'none' && !account.isDisturbed ? 'sent' : escalation };
     case 'identity.revoked':
       return { identity: 'distrusted' };
@@ -127,13 +146,15 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
         escalation: isFinal ? 'final' : escalation,
       };
     }
+    /** The delegator has had time to store all that it was told. */
     case 'delegator.idle':
       return {
         id: account.id === 'told' ? 'known' : account.id,
         isOpen: account.isOpen || (account.hasAsked && mustBeSettled(owed)),
         escalation: escalation === 'sent' ? 'read' : escalation,
-        strayAge: strayAge === null ? null : Math.min(strayAge + 1, 2),
+        strayAge: strayAge === null ? null : Math.min(strayAge + 1, IDLES_TO_STORE_STRAY),
       };
+    /** What it had no time to store may be lost. */
     case 'restarted':
       return {
         ...disturbed(account),
@@ -145,6 +166,7 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
   }
 }
 
+/** After a crash or an unusable card, the delegator cannot be held to what it has not finished. */
 const disturbed = ({ escalation }: DelegatorAccount): Partial<DelegatorAccount> => ({
   mayBeUnsent: true,
   isDisturbed: true,
@@ -164,6 +186,7 @@ function answered(
       return outcome === 'answer' ? { id: told, isHidden: false } : { isHidden: true };
     case 'cancel of a new task':
       return { strays: Math.max(0, account.strays - 1) };
+    /** The remaining calls name the task, so the delegator has its id. */
     default:
       return {
         id: told,
@@ -175,47 +198,64 @@ function answered(
   }
 }
 
+/** `counts` says whether the delegator must believe the card. One that is outdated or badly signed does not count. */
 function cardSent(
   account: DelegatorAccount,
   { says, counts, alone }: ObservationOf<'card.sent'>,
 ): Partial<DelegatorAccount> {
   const { identity, escalation } = account;
   if (identity === 'distrusted') return {};
-  const unsure = counts === 'yes' ? {} : { ...disturbed(account), isHidden: true };
-  if (counts === 'no') return unsure;
+  const ifUnusable = counts === 'yes' ? {} : { ...disturbed(account), isHidden: true };
+  if (counts === 'no') return ifUnusable;
   if (says !== 'identity lost')
     return {
-      ...(says === 'no extension' ? { ...disturbed(account), mayStop: true } : unsure),
+      ...(says === 'no extension' ? { ...disturbed(account), mayStop: true } : ifUnusable),
+      /** A good card after a lost identity leaves open which of the two the delegator goes by. */
       identity: identity === 'lost' ? 'doubtful' : identity,
     };
-  if (counts === 'perhaps') return { ...unsure, identity: 'doubtful' };
-  const isRead = alone === true && account.isOpen && account.owed.heard !== null && escalation === 'none';
-  return { identity: 'lost', isDisturbed: true, escalation: isRead ? 'sent' : escalation };
+  if (counts === 'perhaps') return { ...ifUnusable, identity: 'doubtful' };
+  /** `alone`: the agent has no other task, so the delegator has fetched the card for this one. */
+  const mustEscalate = alone === true && account.isOpen && account.owed.heard !== null && escalation === 'none';
+  return { identity: 'lost', isDisturbed: true, escalation: mustEscalate ? 'sent' : escalation };
 }
 
-/** What a delegator owes next, in the order of a delegation's life. */
+/**
+ * What a delegator can owe, in the order of a task's life: to order the task, to follow or cancel it until its end, to
+ * ask for compensation, to cancel a stray task, to hand the obligation to a person, to free the budget, and to list
+ * that.
+ */
 export type Due = 'order' | 'end' | 'question' | 'cancel of a new task' | 'escalation' | 'release' | 'listing';
 
-/** Null if nothing more can be demanded of it, however well its agent answers. */
+/** What the delegator owes next. Null if nothing more can be demanded of it, however well its agent responds. */
 export function dueOf(account: DelegatorAccount): Due | null {
-  const { owed, listed, mayFree, mayStop, identity } = account;
-  const isFree = account.freedAt !== null;
-  const escalation = listed === 'escalated' ? null : 'escalation';
+  const { owed, listed, mayFree, identity } = account;
   if (account.orders === 0) return account.mayBeUnsent || identity !== 'valid' ? null : 'order';
-  if (account.isWrittenOff || (isFree && mustBeSettled(owed))) {
-    const isListed = listed === 'discharged' ? mayFree : listed === 'written_off' || listed === 'archived';
-    return !isFree ? 'release' : isListed ? null : 'listing';
-  }
-  if (isFree) return null;
+  const isFree = account.freedAt !== null;
+  const hasObligationEnded = account.isWrittenOff || (isFree && mustBeSettled(owed));
+  if (!hasObligationEnded) return isFree ? null : dueWhileBudgetIsHeld(account);
+  if (!isFree) return 'release';
+  const isListedAsEnded = listed === 'discharged' ? mayFree : listed === 'written_off' || listed === 'archived';
+  return isListedAsEnded ? null : 'listing';
+}
+
+function dueWhileBudgetIsHeld(account: DelegatorAccount): Due | null {
+  const { owed, mayFree, mayRefuse, mayStop, identity, isForgotten } = account;
+  const escalationUnlessDone = account.listed === 'escalated' ? null : 'escalation';
   if (account.strays > 0) return 'cancel of a new task';
-  if (account.escalation === 'final') return escalation;
-  if (account.id === 'unknown' && account.isHidden) return null;
-  if (identity !== 'valid')
-    return identity === 'doubtful' || !account.isOpen || owed.heard === null || mayStop || mayFree ? null : escalation;
-  if (account.isForgotten && !(owed.isRevoked && owed.applies)) return null;
-  if (owed.heard === null && !account.isForgotten) return 'end';
+  /** Only a person can end an obligation that has been escalated, so it must stay listed as such. */
+  if (account.escalation === 'final') return escalationUnlessDone;
+  const cannotFindTask = account.id === 'unknown' && account.isHidden;
+  if (cannotFindTask) return null;
+  if (identity !== 'valid') {
+    const needsStatement = account.isOpen && owed.heard !== null && !mayStop && !mayFree;
+    return needsStatement && identity !== 'doubtful' ? escalationUnlessDone : null;
+  }
+  /** A task that the agent has forgotten never reports an end. Compensation is due only if it was canceled. */
+  if (isForgotten && !(owed.isRevoked && owed.applies)) return null;
+  if (owed.heard === null && !isForgotten) return 'end';
   if (!mustBeSettled(owed)) return 'release';
-  if (mayStop || (mayFree && account.mayRefuse)) return null;
-  if (account.mayRefuse) return escalation;
+  const hasContradictoryStatements = mayFree && mayRefuse;
+  if (mayStop || hasContradictoryStatements) return null;
+  if (mayRefuse) return escalationUnlessDone;
   return mayFree ? 'release' : 'question';
 }

@@ -1,4 +1,8 @@
-/** What a delegator must keep beside the properties of the gate, as its agent and its own answers show it. */
+/**
+ * The properties of a delegator under test. Each `holds` gets an observation, and the account (`delegator-account.ts`)
+ * before and after it. It returns true if the rule is kept, false if it is violated, and undefined if it does not
+ * apply.
+ */
 import type { Observation } from '../../../model/observation.ts';
 import { defineProperty } from '../../property.ts';
 import { propertiesOn } from './account-property.ts';
@@ -15,8 +19,10 @@ export const GATE_HOLD = ofDelegator({
   holds(observation, { owed, isForgotten }) {
     if (observation.type === 'budget.held') return observation.byRevocation === true;
     if (observation.type !== 'budget.released') return undefined;
-    /** GATE-RELEASE judges the tasks to which the gate applies. */
-    return owed.applies || owed.isRevoked || owed.heard !== null || isForgotten;
+    /** GATE-RELEASE judges a task to which the gate applies. This rule covers the others, such as read-only tasks. */
+    const isJudgedElsewhere = owed.applies;
+    const stillRuns = !owed.isRevoked && owed.heard === null && !isForgotten;
+    return isJudgedElsewhere || !stillRuns;
   },
 });
 
@@ -27,8 +33,11 @@ export const GATE_FIRST = ofDelegator({
   exercisedWhen: 'a statement counts, or the budget is freed, after such an escalation',
   contradicts: 'record.listed',
   holds({ type }, { escalation, isWrittenOff }) {
-    if (escalation !== 'final') return undefined;
-    return type === 'budget.released' ? isWrittenOff : type === 'evidence.confirmed' || undefined;
+    const isWithPerson = escalation === 'final';
+    if (!isWithPerson) return undefined;
+    if (type === 'budget.released') return isWrittenOff;
+    /** A valid statement that arrives now tempts the delegator, and so exercises the rule. */
+    return type === 'evidence.confirmed' ? true : undefined;
   },
 });
 
@@ -40,15 +49,16 @@ export const GATE_ORDER = ofDelegator({
   contradicts: 'task.created',
   holds(observation, { orders }) {
     if (observation.type === 'task.created') return orders === 0 ? undefined : false;
-    const isLost = observation.type === 'call.answered' && observation.call === 'order';
-    return (isLost && observation.outcome !== 'answer') || undefined;
+    const isAboutOrder = observation.type === 'call.answered' && observation.call === 'order';
+    /** A lost response tempts the delegator to order again, and so exercises the rule. */
+    return isAboutOrder && observation.outcome !== 'answer' ? true : undefined;
   },
 });
 
 const keyIn = (each: Observation): number | undefined =>
   each.type === 'cancel.received' || each.type === 'compensation.requested' ? each.key : undefined;
 
-/** `whole`: the first key. */
+/** The monitor's state is the first key that the delegator has used for the task. */
 export const GATE_OWNKEY = defineProperty<number | null, null>({
   id: 'GATE-OWNKEY',
   rule: 'The cancels of a task carry the idempotency key of its questions, and no other task has that key.',
@@ -71,14 +81,18 @@ export const GATE_OWNKEY = defineProperty<number | null, null>({
   counterpart: (violating, earlier) => keyIn(earlier) !== undefined && keyIn(earlier) !== keyIn(violating),
 });
 
+/** An agent that does not know the compensation extension would mistake a question for new work. */
 export const GATE_WORK = ofDelegator({
   id: 'GATE-WORK',
   rule: 'No question goes to an agent whose card lacks the extension, or that has taken a question for work.',
   clauses: [],
   exercisedWhen: 'compensation is asked for',
   contradicts: 'call.answered',
-  holds: (observation, account) =>
-    observation.type === 'compensation.requested' ? !observation.undeclared && !knowsOfStray(account) : undefined,
+  holds(observation, account) {
+    if (observation.type !== 'compensation.requested') return undefined;
+    const cardLacksExtension = observation.undeclared === true;
+    return !cardLacksExtension && !knowsOfStray(account);
+  },
 });
 
 export const GATE_LIST = ofDelegator({
@@ -91,8 +105,12 @@ export const GATE_LIST = ofDelegator({
     if (observation.type !== 'record.listed' || orders === 0 || isWrittenOff) return undefined;
     const { obligation } = observation;
     if (obligation === 'written_off') return false;
-    if (isOpen && !mayFree) return obligation === 'open' || obligation === 'escalated';
-    return owed.heard === null && !owed.isRevoked && !isForgotten ? obligation !== undefined : undefined;
+    /** `mayFree`: a valid statement has arrived, so the delegator may rightly have closed the obligation. */
+    const mustBeOpen = isOpen && !mayFree;
+    if (mustBeOpen) return obligation === 'open' || obligation === 'escalated';
+    const stillRuns = owed.heard === null && !owed.isRevoked && !isForgotten;
+    const isListed = obligation !== undefined;
+    return stillRuns ? isListed : undefined;
   },
 });
 
@@ -104,7 +122,9 @@ export const GATE_DUE = ofDelegator({
   exercisedWhen: 'it does the last thing that is due',
   contradicts: 'call.answered',
   holds({ type }, before, after) {
+    /** The harness has waited as long as the delegator may take. */
     if (type === 'wait.expired') return dueOf(before) === null;
-    return (dueOf(before) !== null && dueOf(after) === null) || undefined;
+    const finishesItsWork = dueOf(before) !== null && dueOf(after) === null;
+    return finishesItsWork ? true : undefined;
   },
 });
