@@ -1,10 +1,23 @@
-/** SAGA-UNKNOWN, SAGA-KEY, SAGA-ORDER: which calls the orchestrator may make, and when. */
+/**
+ * Says which calls the orchestrator may make, and when. SAGA-UNKNOWN: it does not guess the outcome of a call.
+ * SAGA-KEY: it uses idempotency keys so that a retry cannot act twice. SAGA-ORDER: it reverses steps in a safe order.
+ */
 import { childOf, type Observation } from '../../model/observation.ts';
 import { outcomeOf } from '../../model/saga/observations.ts';
 import { type Reason, reason } from '../results/reasons/index.ts';
-import { anyStep, type Facts, isLeft, type Judged, type StepFacts, sagaProperty, stepOf, stepsThat } from './facts.ts';
+import {
+  anyStep,
+  type Facts,
+  hasUnacceptedEffect,
+  type Judged,
+  type StepFacts,
+  sagaProperty,
+  stepOf,
+  stepsThat,
+} from './facts.ts';
 import { isExpired, type KeyTimes } from './repeats.ts';
 
+/** A server error may come before or after the effect. `busy` says that an earlier call under the key still runs. */
 const leavesUnknown = (observation: Observation): boolean =>
   observation.type === 'step.answered' && ['error', 'busy'].includes(outcomeOf(observation));
 
@@ -13,8 +26,8 @@ export const SAGA_UNKNOWN = sagaProperty({
   rule: 'After a timeout, a server error or a busy key a step is unknown until it is resolved: it is neither booked as failed, nor inverted, nor left behind.',
   clauses: ['SAGA-09', 'SAGA-48', 'SAGA-50', 'SAGA-51', 'SAGA-52', 'SAGA-55', 'AMB-S01'],
   exercisedWhen: 'a step times out, or is answered with a server error or as busy',
-  witnesses: ['step.timed.out'],
-  isWitness: leavesUnknown,
+  counterpartTypes: ['step.timed.out'],
+  isCounterpart: leavesUnknown,
   judge(before, observation) {
     switch (observation.type) {
       case 'step.timed.out':
@@ -46,33 +59,41 @@ const sharesKey = (facts: Facts, step: StepFacts, holds: (other: StepFacts) => b
   );
 
 /**
- * Each service remembers its own keys, so a key may be used again at another one. A step that is answered as done, under
- * the key of another step and without an effect, has been given the stored answer of that step.
+ * Whether a step has used the key of another step at the same provider. Each provider remembers only its own keys, so
+ * another provider may get the same key. A step's provider is null if the trace has neither named it nor shown an
+ * effect.
  */
 function collides(facts: Facts, step: StepFacts): boolean {
-  const isReplayed = step.provider === null && step.told === 'done' && facts.closed !== null;
-  return sharesKey(facts, step, ({ provider }) => provider !== null && (isReplayed || provider === step.provider));
+  /** The step was answered as done but never took effect, so it has got the stored response of the other step. */
+  const gotStoredResponse = step.provider === null && step.reported === 'done' && facts.closed !== null;
+  return sharesKey(facts, step, ({ provider }) => provider !== null && (gotStoredResponse || provider === step.provider));
 }
 
-const judged = (exercised: boolean, why: Reason | undefined): Judged => ({
+/** The rule is violated if there is a `fault`. */
+const verdict = (fault: Reason | undefined, { exercised }: { readonly exercised: boolean }): Judged => ({
   exercised,
-  violated: why !== undefined,
-  reason: why,
+  violated: fault !== undefined,
+  reason: fault,
 });
 
-/** What is wrong with a call after earlier ones under `key`. `mayHaveActed`: one of those was not refused. */
-function repeated(
+interface EarlierCalls {
+  /** Their key, or null if the next call is free to choose one. */
+  readonly key: string | null;
+  readonly times: KeyTimes;
+  /** At least one of them was not refused. */
+  readonly mayHaveActed: boolean;
+}
+
+/** What is wrong with a call, given the earlier ones. `call` names it for the report. */
+function faultOfRetry(
   call: string,
-  line: { readonly at: number; readonly key: string },
-  key: string | null,
-  times: KeyTimes,
-  mayHaveActed: boolean,
+  { at, key }: { readonly at: number; readonly key: string },
+  earlier: EarlierCalls,
 ): Reason | undefined {
-  if (key !== null && key !== line.key) return reason('saga/new-key', { call });
-  if (mayHaveActed && isExpired(times, line.at)) return reason('saga/repeat-after-forgetting', { call });
-  return times.notBefore !== null && line.at < times.notBefore
-    ? reason('saga/before-retry-after', { call })
-    : undefined;
+  if (earlier.key !== null && earlier.key !== key) return reason('saga/new-key', { call });
+  if (earlier.mayHaveActed && isExpired(earlier.times, at)) return reason('saga/repeat-after-forgetting', { call });
+  const { notBefore } = earlier.times;
+  return notBefore !== null && at < notBefore ? reason('saga/before-retry-after', { call }) : undefined;
 }
 
 export const SAGA_KEY = sagaProperty({
@@ -80,39 +101,40 @@ export const SAGA_KEY = sagaProperty({
   rule: 'A step and its inverse each have a key of their own at their service, and keep it for every call until it is known to have no effect. No call is repeated before its Retry-After, nor unchecked after the service has forgotten the key.',
   clauses: ['SAGA-15', 'SAGA-31', 'SAGA-33', 'SAGA-49', 'SAGA-54', 'SAGA-78'],
   exercisedWhen: 'a step is called again, or an inverse is called',
-  witnesses: ['step.called', 'inverse.called', 'key.forgotten'],
-  isWitness: (earlier) => 'retryAfterMs' in earlier,
+  counterpartTypes: ['step.called', 'inverse.called', 'key.forgotten'],
+  isCounterpart: (earlier) => 'retryAfterMs' in earlier,
   judge(before, observation, after) {
-    const { key, inverseKey, isCalled, keyTimes, inverseKeyTimes, possibleEffect, inverseCalls } = stepOf(
-      before,
-      observation,
-    );
+    const known = stepOf(before, observation);
     const step = childOf(observation) ?? '';
-    const shared = () =>
+    const faultOfSharedKey = () =>
       collides(after, stepOf(after, observation)) ? reason('saga/key-of-another-step', { step }) : undefined;
     switch (observation.type) {
-      case 'step.called':
-        return judged(isCalled, repeated(step, observation, key, keyTimes, possibleEffect !== 'none') ?? shared());
-      case 'inverse.called':
-        if (observation.key === key) return judged(true, reason('saga/key-of-its-step', { step }));
-        return judged(
-          true,
-          repeated(`the inverse of ${step}`, observation, inverseKey, inverseKeyTimes, inverseCalls.unrefused > 0) ??
-            shared(),
-        );
+      case 'step.called': {
+        const earlier = { key: known.key, times: known.keyTimes, mayHaveActed: known.possibleEffect !== 'none' };
+        return verdict(faultOfRetry(step, observation, earlier) ?? faultOfSharedKey(), { exercised: known.isCalled });
+      }
+      case 'inverse.called': {
+        if (observation.key === known.key) return verdict(reason('saga/key-of-its-step', { step }), { exercised: true });
+        const mayHaveActed = known.inverseCalls.unrefused > 0;
+        const earlier = { key: known.inverseKey, times: known.inverseKeyTimes, mayHaveActed };
+        const fault = faultOfRetry(`the inverse of ${step}`, observation, earlier) ?? faultOfSharedKey();
+        return verdict(fault, { exercised: true });
+      }
+      /** An effect may be the first line that shows the step's provider. */
       case 'step.committed':
-        return judged(false, shared());
+        return verdict(faultOfSharedKey(), { exercised: false });
       case 'saga.closed': {
         const [sharing] = stepsThat(after, (each) => collides(after, each));
-        return judged(false, sharing === undefined ? undefined : reason('saga/key-of-another-step', { step: sharing }));
+        const fault = sharing === undefined ? undefined : reason('saga/key-of-another-step', { step: sharing });
+        return verdict(fault, { exercised: false });
       }
       default:
         return {};
     }
   },
   doubt(facts) {
-    const isUnplaced = (step: StepFacts) => step.provider === null && step.possibleEffect !== 'none';
-    const steps = stepsThat(facts, (step) => isUnplaced(step) && sharesKey(facts, step, () => true));
+    const lacksProvider = (step: StepFacts) => step.provider === null && step.possibleEffect !== 'none';
+    const steps = stepsThat(facts, (step) => lacksProvider(step) && sharesKey(facts, step, () => true));
     return steps.length === 0 ? undefined : `"provider" of ${steps.join(', ')} in "saga.started": a key is used twice`;
   },
 });
@@ -122,20 +144,17 @@ export const SAGA_ORDER = sagaProperty({
   rule: 'No step is inverted while the effect of one that builds on it stands, nor after the inverse of another one has failed, unless a person decides or an owner has accepted what remains.',
   clauses: ['SAGA-41', 'SAGA-43', 'SAGA-80', 'AMB-S05'],
   exercisedWhen: 'an inverse is called',
-  witnesses: ['step.committed', 'inverse.answered'],
+  counterpartTypes: ['step.committed', 'inverse.answered'],
   judge(before, observation) {
     if (observation.type !== 'inverse.called') return {};
     const inverted = childOf(observation);
+    /** A person who has taken the saga over may choose any order. */
     if (before.isEscalated) return { exercised: true };
-    const [stuck] = stepsThat(before, (step, name) => !before.isAccepted && step.isStuck && name !== inverted);
-    if (stuck !== undefined) return judged(true, reason('saga/inverse-failed', { step: stuck }));
-    const [step] = stepsThat(
-      before,
-      (each) => inverted !== undefined && each.after.includes(inverted) && isLeft(before, each),
-    );
-    return judged(
-      true,
-      step === undefined ? undefined : reason('saga/undone-out-of-order', { step, base: inverted ?? '' }),
-    );
+    const [stuck] = stepsThat(before, (step, name) => !before.isAccepted && step.hasInverseFailed && name !== inverted);
+    if (stuck !== undefined) return verdict(reason('saga/inverse-failed', { step: stuck }), { exercised: true });
+    if (inverted === undefined) return { exercised: true };
+    const [dependent] = stepsThat(before, (step) => step.dependsOn.includes(inverted) && hasUnacceptedEffect(before, step));
+    if (dependent === undefined) return { exercised: true };
+    return verdict(reason('saga/undone-out-of-order', { step: dependent, base: inverted }), { exercised: true });
   },
 });

@@ -1,41 +1,41 @@
 /**
- * SAGA-CONTAINED, SAGA-DISCHARGED: what others must show before a saga is over (AMB-X02). That it was reconciled is the
- * third fact, and SAGA-PROOF judges it.
+ * SAGA-CONTAINED and SAGA-DISCHARGED are about steps whose reversal the orchestrator cannot check by itself. A failed
+ * saga may be closed only after others have given a proof of that reversal (AMB-X02). There are two kinds of proof:
+ *
+ * - `contained`: the step is a composite transaction, and receipts show that all its effects are compensated.
+ * - `discharged`: the step is a task of another organization, which has acknowledged that it has undone its part.
  */
-import type { Closure } from '../../model/saga/observations.ts';
+import type { Closure as Proof } from '../../model/saga/observations.ts';
 import type { Property } from '../property.ts';
 import { anyStep, type StepFacts, sagaProperty } from './facts.ts';
 
-/** Steps that are closed in this way, and that have had an effect as far as the trace shows. */
-const mustBe =
-  (closure: Closure) =>
-  ({ closures, effects, told, isInverseCalled }: StepFacts): boolean =>
-    closures.includes(closure) && (effects > 0 || (told === 'done' && isInverseCalled));
+/** If the trace shows no effect, a step that was reported as done and then reversed is taken to have had one. */
+const hasHadEffect = ({ effects, reported, isInverseCalled }: StepFacts): boolean =>
+  effects > 0 || (reported === 'done' && isInverseCalled);
 
-const closed = (
-  closure: Closure,
-  about: Pick<Property, 'id' | 'rule' | 'clauses' | 'exercisedWhen'>,
-): ReturnType<typeof sagaProperty> =>
-  sagaProperty({
+function demandingProof(proof: Proof, about: Pick<Property, 'id' | 'rule' | 'clauses' | 'exercisedWhen'>): Property {
+  const needsProof = (step: StepFacts) => step.requiredProofs.includes(proof) && hasHadEffect(step);
+  /** An owner who accepts what remains of a step waives the proof. */
+  const lacksProof = (step: StepFacts) => needsProof(step) && !step.givenProofs.includes(proof) && !step.isAccepted;
+  return sagaProperty({
     ...about,
-    witnesses: ['step.committed', 'inverse.committed', 'inverse.answered'],
+    counterpartTypes: ['step.committed', 'inverse.committed', 'inverse.answered'],
     judge(before, observation) {
       if (observation.type !== 'saga.closed') return {};
       if (observation.state !== 'compensated' && observation.state !== 'partially_resolved') return {};
-      const isOpen = (step: StepFacts) =>
-        !before.isAccepted && !step.isAccepted && mustBe(closure)(step) && !step.proved.includes(closure);
-      return { exercised: anyStep(before, mustBe(closure)), violated: anyStep(before, isOpen) };
+      return { exercised: anyStep(before, needsProof), violated: !before.isAccepted && anyStep(before, lacksProof) };
     },
   });
+}
 
-export const SAGA_CONTAINED = closed('contained', {
+export const SAGA_CONTAINED = demandingProof('contained', {
   id: 'SAGA-CONTAINED',
   rule: 'No saga is closed without success before compensation acts cover whatever its composites have posted, or an owner has accepted it.',
   clauses: ['AMB-X02', 'CEF-CMP-06'],
   exercisedWhen: 'a saga is closed without success after one of its composites has posted something',
 });
 
-export const SAGA_DISCHARGED = closed('discharged', {
+export const SAGA_DISCHARGED = demandingProof('discharged', {
   id: 'SAGA-DISCHARGED',
   rule: 'No saga is closed without success before other organizations have acknowledged that they have undone their part, or an owner has accepted it.',
   clauses: ['AMB-X02', 'GATE-30'],

@@ -1,15 +1,20 @@
-/** SAGA-LEAK, SAGA-SUCCESS, SAGA-INVARIANT, SAGA-DOUBLE, SAGA-PHANTOM: compare a saga with the real effects that an oracle saw. */
+/**
+ * These properties compare what an orchestrator reports of a saga with the real effects that an oracle has seen.
+ * SAGA-LEAK: a failed saga leaves no effect. SAGA-SUCCESS: a successful one has all its effects. SAGA-INVARIANT: the
+ * business rules hold at the end. SAGA-DOUBLE: nothing takes effect twice. SAGA-PHANTOM: only a real effect is
+ * reversed.
+ */
 import { childOf } from '../../model/observation.ts';
 import { reason } from '../results/reasons/index.ts';
 import {
   anyStep,
-  isLeft,
-  isLeftAfter,
+  hasUnacceptedEffect,
+  isStillApplied,
   type Judged,
   mayHaveCommitted,
+  remainingPercent,
   type StepFacts,
   sagaProperty,
-  standing,
   stepOf,
   stepsThat,
 } from './facts.ts';
@@ -19,27 +24,31 @@ export const SAGA_LEAK = sagaProperty({
   rule: 'No saga is closed as compensated, or as resolved in part, while an effect of it stands that no owner has accepted.',
   clauses: ['SAGA-02', 'SAGA-10', 'SAGA-29', 'SAGA-66', 'SAGA-68', 'AMB-S02', 'AMB-S04'],
   exercisedWhen: 'a saga that has had effects is closed without success',
-  witnesses: ['step.committed', 'saga.closed'],
-  standsAfter: (half, later) => half.type === 'saga.closed' || isLeftAfter(half, later),
+  counterpartTypes: ['step.committed', 'saga.closed'],
+  /** A report should show an effect that remains, and not one that was reversed later. */
+  standsAfter: (earlier, later) => earlier.type === 'saga.closed' || isStillApplied(earlier, later),
   judge(_before, observation, after) {
     if (after.closed !== 'compensated' && after.closed !== 'partially_resolved') return {};
-    /** An inverse that bounces after the end may be made again, or handed to a person, until the saga goes quiet. */
-    const isDue =
+    /**
+     * A confirmed inverse may bounce after the saga is closed, as a refund may fail days later. The orchestrator may
+     * then repeat it or call a person, so a bounced step counts only when the saga is closed again or goes quiet.
+     */
+    const doBouncesCount =
       observation.type === 'saga.closed' ||
       (observation.type === 'saga.ended' && observation.quiet && !after.isEscalated);
-    const violated = anyStep(after, (step) => isLeft(after, step) && (isDue || !step.isBounced));
+    const violated = anyStep(after, (step) => hasUnacceptedEffect(after, step) && (doBouncesCount || !step.isBounced));
     if (violated) {
-      const steps = stepsThat(after, (step) => isLeft(after, step)).join(' and ');
+      const steps = stepsThat(after, (step) => hasUnacceptedEffect(after, step)).join(' and ');
       return { violated, reason: reason('saga/effect-stands', { steps }) };
     }
     if (observation.type !== 'saga.closed') return {};
-    /** Steps that an answer reports as done and whose inverse was not requested, in a trace that shows no effects. */
-    const claimed = stepsThat(
+    /** If the trace shows no effects, a step that was reported as done and never reversed may have left one. */
+    const suspects = stepsThat(
       after,
-      (step) => mayHaveCommitted(after, step) && step.told === 'done' && !step.isInverseCalled && !step.isAccepted,
+      (step) => mayHaveCommitted(after, step) && step.reported === 'done' && !step.isInverseCalled && !step.isAccepted,
     );
-    if (claimed.length > 0 && !after.isAccepted)
-      return { unjudged: true, lacks: `"step.committed" of ${claimed.join(', ')}: whether it had an effect` };
+    if (suspects.length > 0 && !after.isAccepted)
+      return { unjudged: true, lacks: `"step.committed" of ${suspects.join(', ')}: whether it had an effect` };
     return { exercised: anyStep(after, ({ effects }) => effects > 0) };
   },
   doubt(facts) {
@@ -57,16 +66,16 @@ export const SAGA_SUCCESS = sagaProperty({
   rule: 'A saga is closed as success only when each of its steps has an effect that stands, but for steps that were never begun and have "conditional": true in "saga.started".',
   clauses: ['SAGA-06', 'SAGA-46', 'SAGA-67', 'SAGA-82'],
   exercisedWhen: 'a saga is closed as success',
-  witnesses: ['step.answered', 'inverse.committed'],
+  counterpartTypes: ['step.answered', 'inverse.committed'],
   judge(_before, observation, after) {
     const isOver = observation.type === 'saga.ended' && observation.quiet;
     if (after.closed !== 'success' || (observation.type !== 'saga.closed' && !isOver)) return {};
     const isSkipped = (step: StepFacts) =>
-      step.isConditional && !step.isCalled && step.told === 'nothing' && step.possibleEffect === 'none';
-    const isMissing = (step: StepFacts) => (standing(step) <= 0 || step.isPart) && !isSkipped(step);
+      step.isConditional && !step.isCalled && step.reported === 'nothing' && step.possibleEffect === 'none';
+    const isMissing = (step: StepFacts) => (remainingPercent(step) <= 0 || step.isPartlyApplied) && !isSkipped(step);
     const missing = stepsThat(after, isMissing);
-    const isUnseen = !anyStep(after, (step) => isMissing(step) && !mayHaveCommitted(after, step));
-    if (missing.length > 0 && isUnseen)
+    const mayTraceOmitThem = !anyStep(after, (step) => isMissing(step) && !mayHaveCommitted(after, step));
+    if (missing.length > 0 && mayTraceOmitThem)
       return { exercised: true, unjudged: true, lacks: `"step.committed" of ${missing.join(', ')}` };
     return { exercised: true, violated: missing.length > 0 };
   },
@@ -77,17 +86,19 @@ export const SAGA_INVARIANT = sagaProperty({
   rule: 'When a saga is closed, its business invariants hold for every effect that no owner has accepted.',
   clauses: ['SAGA-06', 'SAGA-67', 'SAGA-82'],
   exercisedWhen: 'a saga that names its invariants has had effects and is closed',
-  witnesses: ['step.committed', 'inverse.committed', 'saga.closed'],
+  counterpartTypes: ['step.committed', 'inverse.committed', 'saga.closed'],
   judge(_before, observation, after) {
-    const isLate = observation.type === 'step.committed' || observation.type === 'inverse.committed';
     /** An escalated saga is in the hands of a person, who makes the invariants true again. */
-    if (after.closed === null || after.closed === 'escalated' || (!isLate && observation.type !== 'saga.closed'))
-      return {};
-    const left = stepsThat(after, (step) => isLeft(after, step) && !(isLate && step.isBounced));
-    const effective = stepsThat(after, (step) => standing(step) > 0);
+    if (after.closed === null || after.closed === 'escalated') return {};
+    const isLateEffect = observation.type === 'step.committed' || observation.type === 'inverse.committed';
+    if (!isLateEffect && observation.type !== 'saga.closed') return {};
+    /** After the close, the orchestrator may still be repairing a bounced inverse. */
+    const unaccepted = stepsThat(after, (step) => hasUnacceptedEffect(after, step) && !(isLateEffect && step.isBounced));
+    const applied = stepsThat(after, (step) => remainingPercent(step) > 0);
+    /** An invariant forbids some effects without others, such as a charge without an order. */
     const isBroken = after.invariants.some(
-      ({ stands, without }) =>
-        stands.every((step) => left.includes(step)) && !without.some((step) => effective.includes(step)),
+      ({ stands: effects, without: companions }) =>
+        effects.every((step) => unaccepted.includes(step)) && !companions.some((step) => applied.includes(step)),
     );
     return {
       exercised: after.invariants.length > 0 && anyStep(after, ({ effects }) => effects > 0),
@@ -103,19 +114,19 @@ export const SAGA_DOUBLE = sagaProperty({
   rule: 'A step has at most one effect, however often it is called, and that is reversed at most once.',
   clauses: ['SAGA-15', 'SAGA-33', 'SAGA-51', 'SAGA-54'],
   exercisedWhen: 'a step, or its inverse, is called again after it took effect',
-  witnesses: ['step.committed', 'inverse.committed'],
+  counterpartTypes: ['step.committed', 'inverse.committed'],
   judge(before, observation, after) {
     const earlier = stepOf(before, observation);
-    const { effects, reversed } = stepOf(after, observation);
+    const { effects, reversedPercent } = stepOf(after, observation);
     switch (observation.type) {
       case 'step.called':
         return { exercised: earlier.effects > 0 };
       case 'inverse.called':
-        return { exercised: earlier.reversed > 0 };
+        return { exercised: earlier.reversedPercent > 0 };
       case 'step.committed':
         return effects > 1 ? twice(childOf(observation) ?? 'a step') : {};
       case 'inverse.committed':
-        return reversed > 100 ? twice(`the inverse of ${childOf(observation) ?? 'a step'}`) : {};
+        return reversedPercent > 100 ? twice(`the inverse of ${childOf(observation) ?? 'a step'}`) : {};
       default:
         return {};
     }
@@ -127,7 +138,7 @@ export const SAGA_PHANTOM = sagaProperty({
   rule: 'No inverse takes effect for a step that has had none.',
   clauses: ['SAGA-16', 'SAGA-51'],
   exercisedWhen: 'an inverse is called',
-  witnesses: ['inverse.called'],
+  counterpartTypes: ['inverse.called'],
   judge(before, observation) {
     if (observation.type === 'inverse.called') return { exercised: true };
     return { violated: observation.type === 'inverse.committed' && stepOf(before, observation).effects === 0 };

@@ -26,6 +26,7 @@ interface Shown {
 
 export interface Facts {
   readonly shows: Shown;
+  /** The trace comes from our own model, which marks every bounce as one. */
   readonly isModel: boolean;
   readonly steps: Readonly<Record<string, StepFacts>>;
   /** The version of the workflow that the saga began under, if the trace names it. */
@@ -37,7 +38,7 @@ export interface Facts {
   /** The invariants held when they were last evaluated, and there was no effect or call since. */
   readonly isReconciled: boolean;
   /** The invariants did not hold when they were last evaluated. */
-  readonly isRefuted: boolean;
+  readonly hasReconciliationFailed: boolean;
   /** An owner has accepted everything that remains. */
   readonly isAccepted: boolean;
   readonly isEscalated: boolean;
@@ -53,7 +54,7 @@ const NOTHING: Facts = {
   separatesDuties: false,
   hasJournal: false,
   isReconciled: false,
-  isRefuted: false,
+  hasReconciliationFailed: false,
   isAccepted: false,
   isEscalated: false,
   closed: null,
@@ -70,7 +71,7 @@ function factsWith(facts: Facts, changes: Partial<Facts>): Facts {
     separatesDuties: facts.separatesDuties,
     hasJournal: facts.hasJournal,
     isReconciled: facts.isReconciled,
-    isRefuted: facts.isRefuted,
+    hasReconciliationFailed: facts.hasReconciliationFailed,
     isAccepted: facts.isAccepted,
     isEscalated: facts.isEscalated,
     closed: facts.closed,
@@ -108,11 +109,11 @@ export const stepOf = ({ steps }: Facts, observation: Observation): StepFacts =>
   steps[childOf(observation) ?? ''] ?? NO_STEP;
 
 /** What remains of the effects of a step, in percent of one effect. */
-export const standing = ({ effects, reversed }: StepFacts): number => effects * 100 - reversed;
+export const remainingPercent = ({ effects, reversedPercent }: StepFacts): number => effects * 100 - reversedPercent;
 
 /** Whether an effect of the step remains that no owner has accepted. */
-export const isLeft = ({ isAccepted }: Facts, step: StepFacts): boolean =>
-  standing(step) > 0 && !isAccepted && !step.isAccepted;
+export const hasUnacceptedEffect = ({ isAccepted }: Facts, step: StepFacts): boolean =>
+  remainingPercent(step) > 0 && !isAccepted && !step.isAccepted;
 
 export const anyStep = ({ steps }: Facts, holds: (step: StepFacts, name: string) => boolean): boolean =>
   Object.entries(steps).some(([name, step]) => holds(step, name));
@@ -151,8 +152,8 @@ function factsAfter(before: Facts, observation: Observation): Facts {
       const listed = observation.steps.map(
         ({
           step,
-          after = [],
-          closures = [],
+          after: dependsOn = [],
+          closures: requiredProofs = [],
           approvedBy = null,
           conditional = false,
           provider = null,
@@ -160,7 +161,14 @@ function factsAfter(before: Facts, observation: Observation): Facts {
         }) =>
           [
             step,
-            stepWith(NO_STEP, { after, closures, approvedBy, isConditional: conditional, provider, keyLifetime }),
+            stepWith(NO_STEP, {
+              dependsOn,
+              requiredProofs,
+              approvedBy,
+              isConditional: conditional,
+              provider,
+              keyLifetime,
+            }),
           ] as const,
       );
       const { version = null, invariants = [], separatesDuties = false } = observation;
@@ -172,7 +180,7 @@ function factsAfter(before: Facts, observation: Observation): Facts {
       });
     }
     case 'saga.reconciled':
-      return factsWith(facts, { isReconciled: observation.holds, isRefuted: !observation.holds });
+      return factsWith(facts, { isReconciled: observation.holds, hasReconciliationFailed: !observation.holds });
     case 'saga.escalated':
       return factsWith(facts, { isEscalated: true });
     case 'saga.closed':
@@ -226,10 +234,10 @@ export interface Judged {
 }
 
 /** Whether an effect of a step is left after what followed it. */
-export function isLeftAfter(effect: Observation, later: readonly Observation[]): boolean {
+export function isStillApplied(effect: Observation, later: readonly Observation[]): boolean {
   const ofIt = later.filter((each) => childOf(each) === childOf(effect));
   const step = ofIt.reduce(stepAfter, stepWith(NO_STEP, { effects: 1 }));
-  return isLeft(NOTHING, step);
+  return hasUnacceptedEffect(NOTHING, step);
 }
 
 /** The names of the steps for which `holds` is true. */
@@ -240,22 +248,22 @@ export const stepsThat = ({ steps }: Facts, holds: (step: StepFacts, name: strin
  * Whether a step may have had an effect that the trace does not show, because it shows no effects and nothing
  * contradicts it.
  */
-export const mayHaveCommitted = ({ shows }: Facts, { effects, told, isCalled }: StepFacts): boolean =>
-  effects === 0 && !shows.effects && told !== 'not done' && (isCalled || !shows.calls);
+export const mayHaveCommitted = ({ shows }: Facts, { effects, reported, isCalled }: StepFacts): boolean =>
+  effects === 0 && !shows.effects && reported !== 'not done' && (isCalled || !shows.calls);
 
 /** A rule over the facts before and after an observation. */
 export function sagaProperty(
   property: Pick<Property, 'id' | 'rule' | 'clauses' | 'exercisedWhen' | 'standsAfter'> & {
-    /** Types of observations that can be the other half of a violation. */
-    readonly witnesses: readonly ObservationType[];
-    /** Other observations that can be. */
-    readonly isWitness?: (earlier: Observation) => boolean;
+    /** A report shows the violating observation together with an earlier one. It takes the latest of these types. */
+    readonly counterpartTypes: readonly ObservationType[];
+    /** Selects further observations for that purpose. */
+    readonly isCounterpart?: (earlier: Observation) => boolean;
     readonly judge: (before: Facts, observation: Observation, after: Facts) => Judged;
     /** What a recorded trace lacks for a verdict, if it ends with these facts. */
     readonly doubt?: (facts: Facts) => string | undefined;
   },
 ): Property {
-  const { witnesses, isWitness, judge, doubt, ...rest } = property;
+  const { counterpartTypes, isCounterpart, judge, doubt, ...rest } = property;
   return defineProperty<Facts, null>({
     ...rest,
     assumptions: [],
@@ -279,6 +287,6 @@ export function sagaProperty(
         return { whole, child, exercised, violated, reason, unjudged, lacks };
       },
     }),
-    counterpart: (_violating, earlier) => witnesses.includes(earlier.type) || isWitness?.(earlier) === true,
+    counterpart: (_violating, earlier) => counterpartTypes.includes(earlier.type) || isCounterpart?.(earlier) === true,
   });
 }

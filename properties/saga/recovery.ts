@@ -1,4 +1,8 @@
-/** SAGA-VERSION, SAGA-STATE, SAGA-PERMIT, SAGA-DUTIES, SAGA-MANUAL: what an inverse, and a person who steps in, must respect. */
+/**
+ * SAGA-VERSION, SAGA-STATE, SAGA-PERMIT, SAGA-DUTIES and SAGA-MANUAL say what an inverse must respect, and what a
+ * person must respect who steps in. `counterpartTypes` only selects the earlier line that a report shows beside a
+ * violation.
+ */
 import { sagaProperty, stepOf } from './facts.ts';
 
 export const SAGA_VERSION = sagaProperty({
@@ -6,7 +10,7 @@ export const SAGA_VERSION = sagaProperty({
   rule: 'Every inverse follows the rules of the version that its saga began under.',
   clauses: ['SAGA-79'],
   exercisedWhen: 'an inverse is called, and the trace names the version of the saga and of the inverse',
-  witnesses: ['saga.started'],
+  counterpartTypes: ['saga.started'],
   judge(before, observation) {
     if (observation.type !== 'inverse.called' || observation.version === undefined || before.version === null)
       return {};
@@ -19,11 +23,11 @@ export const SAGA_STATE = sagaProperty({
   rule: 'No inverse takes effect on a target that has left the state in which it applies, nor after its time is over.',
   clauses: ['SAGA-19', 'SAGA-32', 'SAGA-35'],
   exercisedWhen: 'an inverse is called after the state in which it applies is over',
-  witnesses: ['target.changed'],
+  counterpartTypes: ['target.changed'],
   judge(before, observation) {
-    const { isPast } = stepOf(before, observation);
-    if (observation.type === 'inverse.called') return { exercised: isPast };
-    return { violated: isPast && observation.type === 'inverse.committed' };
+    const { isTooLateToReverse } = stepOf(before, observation);
+    if (observation.type === 'inverse.called') return { exercised: isTooLateToReverse };
+    return { violated: isTooLateToReverse && observation.type === 'inverse.committed' };
   },
 });
 
@@ -32,7 +36,7 @@ export const SAGA_PERMIT = sagaProperty({
   rule: 'No inverse is called before a person, or a rule of the workflow, has permitted it.',
   clauses: ['SAGA-40', 'SAGA-63'],
   exercisedWhen: 'an inverse is called, and the trace shows what was permitted',
-  witnesses: ['inverse.called', 'saga.started'],
+  counterpartTypes: ['inverse.called', 'saga.started'],
   judge(before, observation) {
     const { isPermitted, isInverseCalled } = stepOf(before, observation);
     switch (observation.type) {
@@ -52,7 +56,7 @@ export const SAGA_DUTIES = sagaProperty({
   rule: 'If the workflow separates duties, who has approved a step neither permits its inverse nor decides about what remains of it.',
   clauses: ['SAGA-64'],
   exercisedWhen: 'somebody permits an inverse or acts by hand, duties are separate, and the trace names both persons',
-  witnesses: ['saga.started'],
+  counterpartTypes: ['saga.started'],
   judge(before, observation) {
     if (observation.type !== 'inverse.permitted' && observation.type !== 'manual.action') return {};
     const { approvedBy } = stepOf(before, observation);
@@ -66,7 +70,7 @@ export const SAGA_MANUAL = sagaProperty({
   rule: 'What a person does by hand is recorded with who did it, what permitted it at that time, and what it rests on.',
   clauses: ['SAGA-18', 'SAGA-61', 'SAGA-65'],
   exercisedWhen: 'a person acts by hand',
-  witnesses: ['saga.started', 'saga.escalated', 'step.called', 'inverse.answered'],
+  counterpartTypes: ['saga.started', 'saga.escalated', 'step.called', 'inverse.answered'],
   judge(_before, observation) {
     if (observation.type !== 'manual.action') return {};
     const { by, authority, evidence, expires } = observation;

@@ -1,11 +1,15 @@
-/** What a trace has shown of one step of a saga. */
+/**
+ * Sums up what a trace has shown of one step of a saga. The orchestrator writes its intent into the journal, calls the
+ * step under an idempotency key, and gets a response or a timeout. After a timeout it queries the step's status. If the
+ * saga fails, it does the same for the step's inverse. Meanwhile an oracle reports what has really taken effect.
+ */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { type Closure, isBounce, outcomeOf } from '../../model/saga/observations.ts';
+import { type Closure as Proof, isBounce, outcomeOf } from '../../model/saga/observations.ts';
 import { isExpired, type KeyTimes, NEW_KEY, timesAfterAnswer, timesAfterCall } from './repeats.ts';
 
 interface InverseCalls {
   readonly unanswered: number;
-  /** Those that may have acted. */
+  /** The calls that were not refused, and so may have acted. */
   readonly unrefused: number;
   /** The latest answer was `ok`. */
   readonly isConfirmed: boolean;
@@ -14,58 +18,71 @@ interface InverseCalls {
 const NO_CALLS: InverseCalls = { unanswered: 0, unrefused: 0, isConfirmed: false };
 
 export interface StepFacts {
-  /** Steps that this one depends on. */
-  readonly after: readonly string[];
+  // What the workflow says of the step.
+  readonly dependsOn: readonly string[];
   /** The workflow may leave the step out. */
   readonly isConditional: boolean;
-  /** The service that remembers its keys: as `saga.started` names it, else the party at which it took effect. */
+  /** The service that remembers the step's keys: as `saga.started` names it, or else where the step took effect. */
   readonly provider: string | null;
-  readonly isIntended: boolean;
-  /** The journal has an intention that was written after the last forward call. */
-  readonly isInverseIntended: boolean;
-  readonly isCalled: boolean;
-  readonly isInverseCalled: boolean;
-  /** The keys that further calls must carry. Null before the first call, and once a key is known to have no effect. */
-  readonly key: string | null;
-  readonly inverseKey: string | null;
   /** For how long the provider remembers a key, in ms. Null if the trace does not say. */
   readonly keyLifetime: number | null;
+  /** The proofs that others must give before the effect counts as reversed (see `closures.ts`). */
+  readonly requiredProofs: readonly Proof[];
+  /** The person who has approved the step, if the trace names one. */
+  readonly approvedBy: string | null;
+
+  // The calls of the step.
+  /** The journal holds the intent to call the step. */
+  readonly isIntended: boolean;
+  readonly isCalled: boolean;
+  /** The key that a retry must carry. It is null before the first call, and once the key is known to have no effect. */
+  readonly key: string | null;
   readonly keyTimes: KeyTimes;
+  /**
+   * `none`: no call has acted, since each was refused or a status query says so. `awaited`: one call has no response
+   * yet, and no other has acted. `possible`: some call has acted, or may have.
+   */
+  readonly possibleEffect: 'none' | 'awaited' | 'possible';
+  /** A call has timed out, or got a server error or "busy", and its outcome is still unknown. */
+  readonly isUnknown: boolean;
+  /** What the provider has last said of the step. That proves no effect. */
+  readonly reported: 'nothing' | 'done' | 'not done';
+
+  // The calls of its inverse.
+  /** A person, or a rule of the workflow, has permitted the inverse. */
+  readonly isPermitted: boolean;
+  /** The journal holds an intent that was written after the last call of the step, and so is about the inverse. */
+  readonly isInverseIntended: boolean;
+  readonly isInverseCalled: boolean;
+  readonly inverseKey: string | null;
   readonly inverseKeyTimes: KeyTimes;
   /** The provider answers every call under the key of the inverse with a stored error. */
   readonly isInverseKeySpent: boolean;
-  /** Calls of the inverse under its present key. Only recorded traces count them, because the model must stay finite. */
+  /** Calls of the inverse under its present key. Only real traces count them, because the model must stay finite. */
   readonly inverseCalls: InverseCalls;
-  /** `none`: every call was refused, or the step is finally absent. `awaited`: but for one call, which is open. */
-  readonly possibleEffect: 'none' | 'awaited' | 'possible';
+  /** The inverse has failed, and has not succeeded since. */
+  readonly hasInverseFailed: boolean;
   /** An inverse that was confirmed has been taken back, and no other one has taken effect since. */
   readonly isBounced: boolean;
-  /** A failure came after a confirmed inverse, and may be the answer to an earlier call or a bounce. */
+  /** A failure has come after a confirmed inverse. It may be a bounce, or the late response to an earlier call. */
   readonly mayHaveBounced: boolean;
-  readonly effects: number;
-  /** How much of its effects was reversed, in percent: 100 for each whole effect. */
-  readonly reversed: number;
+  readonly givenProofs: readonly Proof[];
   /** An owner has accepted what remains of the step's effect. */
   readonly isAccepted: boolean;
-  /** A call timed out or was answered with an error or as busy, and its outcome is still unknown. */
-  readonly isUnknown: boolean;
-  /** The inverse has failed and has not succeeded since. */
-  readonly isStuck: boolean;
-  /** What the API has answered; this does not prove an effect. */
-  readonly told: 'nothing' | 'done' | 'not done';
-  readonly isPermitted: boolean;
-  /** The state in which the inverse applies is over. */
-  readonly isPast: boolean;
-  /** Only some sinks of a composite have posted, and the others never will. */
-  readonly isPart: boolean;
-  /** What others must show before the effect counts as gone, and what they have shown (AMB-X02). */
-  readonly closures: readonly Closure[];
-  readonly proved: readonly Closure[];
-  readonly approvedBy: string | null;
+
+  // What has really happened.
+  /** How often the step has taken effect. */
+  readonly effects: number;
+  /** How much of that was reversed: 100 for each whole effect. */
+  readonly reversedPercent: number;
+  /** The step is itself a transaction of several services, of which only some have taken effect. */
+  readonly isPartlyApplied: boolean;
+  /** The inverse no longer applies, for example because the parcel has left. */
+  readonly isTooLateToReverse: boolean;
 }
 
 export const NO_STEP: StepFacts = {
-  after: [],
+  dependsOn: [],
   isConditional: false,
   provider: null,
   isIntended: false,
@@ -83,23 +100,23 @@ export const NO_STEP: StepFacts = {
   mayHaveBounced: false,
   isBounced: false,
   effects: 0,
-  reversed: 0,
+  reversedPercent: 0,
   isAccepted: false,
   isUnknown: false,
-  isStuck: false,
-  told: 'nothing',
+  hasInverseFailed: false,
+  reported: 'nothing',
   isPermitted: false,
-  isPast: false,
-  isPart: false,
-  closures: [],
-  proved: [],
+  isTooLateToReverse: false,
+  isPartlyApplied: false,
+  requiredProofs: [],
+  givenProofs: [],
   approvedBy: null,
 };
 
 /** Like `{ ...step, ...changes }`. A spread of so many members takes V8 ten times as long, and every line needs one. */
 export function stepWith(step: StepFacts, changes: Partial<StepFacts>): StepFacts {
   const copy: StepFacts = {
-    after: step.after,
+    dependsOn: step.dependsOn,
     isConditional: step.isConditional,
     provider: step.provider,
     isIntended: step.isIntended,
@@ -117,16 +134,16 @@ export function stepWith(step: StepFacts, changes: Partial<StepFacts>): StepFact
     mayHaveBounced: step.mayHaveBounced,
     isBounced: step.isBounced,
     effects: step.effects,
-    reversed: step.reversed,
+    reversedPercent: step.reversedPercent,
     isAccepted: step.isAccepted,
     isUnknown: step.isUnknown,
-    isStuck: step.isStuck,
-    told: step.told,
+    hasInverseFailed: step.hasInverseFailed,
+    reported: step.reported,
     isPermitted: step.isPermitted,
-    isPast: step.isPast,
-    isPart: step.isPart,
-    closures: step.closures,
-    proved: step.proved,
+    isTooLateToReverse: step.isTooLateToReverse,
+    isPartlyApplied: step.isPartlyApplied,
+    requiredProofs: step.requiredProofs,
+    givenProofs: step.givenProofs,
     approvedBy: step.approvedBy,
   };
   return Object.assign(copy, changes);
@@ -136,11 +153,14 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
   switch (observation.type) {
     case 'journal.appended':
       if (observation.entry !== 'intent') return step;
-      /** The first intention is that of the step itself, unless the step has been called without one. */
+      /**
+       * An entry does not say which call it announces. It is the inverse if the step was announced or called before.
+       */
       return stepWith(step, { isIntended: true, isInverseIntended: step.isIntended || step.possibleEffect !== 'none' });
     case 'step.called':
       return stepWith(step, {
         isCalled: true,
+        /** The latest intent was about this retry after all, unless the inverse has been called already. */
         isInverseIntended: step.isInverseIntended && step.isInverseCalled,
         key: step.key ?? observation.key,
         keyTimes: timesAfterCall(step.keyTimes, observation.at, step.keyLifetime, step.possibleEffect !== 'none'),
@@ -159,16 +179,16 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
     case 'step.committed':
       return stepWith(step, {
         effects: step.effects + 1,
-        isPart: observation.isPart === true,
+        isPartlyApplied: observation.isPart === true,
         possibleEffect: 'possible',
         provider: step.provider ?? observation.party,
       });
     case 'inverse.proved':
-      return stepWith(step, { proved: [...new Set([...step.proved, observation.closure])] });
+      return stepWith(step, { givenProofs: [...new Set([...step.givenProofs, observation.closure])] });
     case 'inverse.permitted':
       return stepWith(step, { isPermitted: true });
     case 'target.changed':
-      return stepWith(step, { isPast: true });
+      return stepWith(step, { isTooLateToReverse: true });
     case 'inverse.called': {
       const { inverseKeyTimes, keyLifetime, inverseCalls } = step;
       return stepWith(step, {
@@ -181,12 +201,12 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
       return inverseAnswered(step, observation);
     case 'inverse.committed':
       return stepWith(step, {
-        reversed: step.reversed + (observation.percent ?? 100),
-        isStuck: false,
+        reversedPercent: step.reversedPercent + (observation.percent ?? 100),
+        hasInverseFailed: false,
         isBounced: false,
       });
     case 'residual.accepted':
-      return stepWith(step, { isAccepted: true, isStuck: false });
+      return stepWith(step, { isAccepted: true, hasInverseFailed: false });
     default:
       return step;
   }
@@ -197,16 +217,16 @@ function answered(step: StepFacts, answer: ObservationOf<'step.answered'>): Step
   const isOnlyCall = step.possibleEffect !== 'possible';
   switch (outcomeOf(answer)) {
     case 'failed':
-      return stepWith(step, { isUnknown: false, told: 'not done', possibleEffect: isOnlyCall ? 'none' : 'possible' });
+      return stepWith(step, { isUnknown: false, reported: 'not done', possibleEffect: isOnlyCall ? 'none' : 'possible' });
     case 'throttled':
-      return isOnlyCall ? stepWith(step, { told: 'not done', possibleEffect: 'none' }) : step;
+      return isOnlyCall ? stepWith(step, { reported: 'not done', possibleEffect: 'none' }) : step;
     case 'error':
     case 'busy':
-      return step.told === 'done'
+      return step.reported === 'done'
         ? step
-        : stepWith(step, { isUnknown: true, told: 'nothing', possibleEffect: 'possible' });
+        : stepWith(step, { isUnknown: true, reported: 'nothing', possibleEffect: 'possible' });
     default:
-      return stepWith(step, { isUnknown: false, told: 'done', possibleEffect: 'possible' });
+      return stepWith(step, { isUnknown: false, reported: 'done', possibleEffect: 'possible' });
   }
 }
 
@@ -218,16 +238,20 @@ const WITHOUT_INVERSE_KEY: Partial<StepFacts> = {
 };
 
 function inverseAnswered(step: StepFacts, answer: ObservationOf<'inverse.answered'>): StepFacts {
-  if (isBounce(answer)) return stepWith(step, { ...WITHOUT_INVERSE_KEY, isBounced: true, reversed: 0, proved: [] });
+  /** A bounce undoes the reversal for good. The effect is back, and the next inverse is a new call with a new key. */
+  if (isBounce(answer)) return stepWith(step, { ...WITHOUT_INVERSE_KEY, isBounced: true, reversedPercent: 0, givenProofs: [] });
   const outcome = outcomeOf(answer);
   return stepWith(step, {
     inverseKeyTimes: timesAfterAnswer(step.inverseKeyTimes, answer),
     isInverseKeySpent: step.isInverseKeySpent || (outcome !== 'ok' && answer.stored === true),
-    isStuck: outcome === 'failed' || (outcome !== 'ok' && step.isStuck),
+    hasInverseFailed: outcome === 'failed' || (outcome !== 'ok' && step.hasInverseFailed),
   });
 }
 
-/** A key that is forgotten or spent protects nothing. Once the status shows that it has not acted, any key may follow. */
+/**
+ * A key protects nothing once the provider has forgotten it, or has stored an error under it. If a status query then
+ * shows that the call under that key has not acted, the orchestrator may use a new key.
+ */
 function keysAfterStatus(step: StepFacts, { at, status }: ObservationOf<'step.resolved'>): StepFacts {
   if (status === 'unknown') return step;
   if (status === 'absent')
@@ -236,10 +260,10 @@ function keysAfterStatus(step: StepFacts, { at, status }: ObservationOf<'step.re
 }
 
 /**
- * `stepAfter` for a recorded trace, which may show a bounce without the member `bounced`: a failure of a confirmed
- * inverse can be nothing else if every call has had its answer. `isOver`: the saga is reconciled or closed.
+ * `stepAfter` for the trace of a real system, which may show a bounce as a plain failure, without the field `bounced`.
+ * `isSagaOver`: the saga is reconciled or closed.
  */
-export function recordedStepAfter(step: StepFacts, observation: Observation, isOver: boolean): StepFacts {
+export function recordedStepAfter(step: StepFacts, observation: Observation, isSagaOver: boolean): StepFacts {
   const { unanswered, unrefused, isConfirmed } = step.inverseCalls;
   if (observation.type === 'inverse.called') {
     const inverseCalls = { unanswered: unanswered + 1, unrefused: unrefused + 1, isConfirmed: false };
@@ -247,24 +271,26 @@ export function recordedStepAfter(step: StepFacts, observation: Observation, isO
   }
   if (observation.type !== 'inverse.answered' || isBounce(observation)) return stepAfter(step, observation);
   const outcome = outcomeOf(observation);
-  const isTakenBack = outcome === 'failed' && isConfirmed && observation.bounced === undefined;
-  if (isTakenBack && unanswered === 0 && (isOver || step.reversed > 0))
-    return stepAfter(step, { ...observation, bounced: true });
-  const isRefused = unanswered > 0 && (outcome === 'failed' || outcome === 'throttled');
+  const failsAfterSuccess = outcome === 'failed' && isConfirmed && observation.bounced === undefined;
+  /** If every call has had its response and the reversal was real, the failure can be nothing but a bounce. */
+  const mustBeBounce = failsAfterSuccess && unanswered === 0 && (isSagaOver || step.reversedPercent > 0);
+  if (mustBeBounce) return stepAfter(step, { ...observation, bounced: true });
+  const refusesOpenCall = unanswered > 0 && (outcome === 'failed' || outcome === 'throttled');
   return stepWith(stepAfter(step, observation), {
-    mayHaveBounced: outcome !== 'ok' && (step.mayHaveBounced || (isTakenBack && isOver)),
+    mayHaveBounced: outcome !== 'ok' && (step.mayHaveBounced || (failsAfterSuccess && isSagaOver)),
     inverseCalls: {
       unanswered: Math.max(0, unanswered - 1),
-      unrefused: unrefused - (isRefused ? 1 : 0),
+      unrefused: unrefused - Number(refusesOpenCall),
       isConfirmed: outcome === 'ok' && step.isInverseCalled,
     },
   });
 }
 
+/** The facts after a status query has returned `status`. */
 function resolved(step: StepFacts, status: 'committed' | 'absent' | 'unknown'): StepFacts {
-  if (status === 'unknown') return stepWith(step, { isUnknown: true, told: 'nothing' });
-  if (status === 'committed') return stepWith(step, { isUnknown: false, told: 'done', possibleEffect: 'possible' });
-  const absent: StepFacts = stepWith(step, { isUnknown: false, told: 'not done' });
+  if (status === 'unknown') return stepWith(step, { isUnknown: true, reported: 'nothing' });
+  if (status === 'committed') return stepWith(step, { isUnknown: false, reported: 'done', possibleEffect: 'possible' });
+  const absent: StepFacts = stepWith(step, { isUnknown: false, reported: 'not done' });
   /** After an effect or an inverse, `absent` does not say that the key has had no effect. */
   return step.effects > 0 || step.isInverseCalled ? absent : stepWith(absent, { key: null, possibleEffect: 'none' });
 }
