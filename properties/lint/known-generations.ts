@@ -3,7 +3,9 @@ import { nearestText } from '../../model/nearest-name.ts';
 import type { LintRule } from './finding.ts';
 
 /**
- * CEF-DIG-05: a generation under a misspelt name leaves the real child at generation 0, whose handles may be revoked.
+ * Each key of the document's `generations` must be the id of a child. A generation is a counter in every handle, and a
+ * sink accepts only handles of the child's current generation, so raising it revokes all older handles. A child without
+ * an entry is at generation 0. So under a misspelt key, the revoked handles of generation 0 would be valid again.
  */
 export const knownGenerations: LintRule = {
   id: 'known-generations',

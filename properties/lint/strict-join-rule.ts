@@ -2,10 +2,16 @@ import { type CompositeDocument, joinRuleOf } from '../../model/composite/compos
 import type { Switches } from '../../model/composite/switches.ts';
 import { type Fault, isStrict, type LintRule } from './finding.ts';
 
-/** The classes for which the draft forbids QUORUM and BEST_EFFORT by name (CEF-JOIN-06). */
+/**
+ * The kinds of effect for which the Internet-Draft forbids QUORUM and BEST_EFFORT by name (CEF-JOIN-06). RF is a radio
+ * transmission. They get a sharper message here.
+ */
 const HIGH_CONSEQUENCE: readonly string[] = ['FINANCIAL', 'PHYSICAL', 'RF', 'CLINICAL', 'MODEL_RELEASE'];
 
-/** Prevention permits ALL_REQUIRED only, for all classes (AMB-11, CEF-PRF-01, M-53). */
+/**
+ * The strict profile claims to prevent partial outcomes, so its join rule must be ALL_REQUIRED. QUORUM and BEST_EFFORT
+ * let some children take effect without the others, and are refused for every kind of effect (AMB-11).
+ */
 export const strictJoinRule: LintRule = {
   id: 'strict-join-rule',
   level: 'MUST',
@@ -18,6 +24,9 @@ function faults(document: CompositeDocument, switches: Switches): readonly Fault
   switch (joinRuleOf(document).kind) {
     case 'ALL_REQUIRED':
       return [];
+    /**
+     * The source is ambiguous here. One reading allows this rule ("ato"), and limits the claim to required children.
+     */
     case 'ALL_THEN_OPTIONAL':
       if (switches.ato_claim === 'required_set') return [];
       return [
@@ -36,9 +45,9 @@ function faults(document: CompositeDocument, switches: Switches): readonly Fault
 }
 
 function quorumFault(document: CompositeDocument, pointer: string): Fault {
-  const grave = document.children.filter((child) => HIGH_CONSEQUENCE.includes(child.sink.consequence_class));
+  const highConsequence = document.children.filter((child) => HIGH_CONSEQUENCE.includes(child.sink.consequence_class));
   const remedy = 'Use ALL_REQUIRED, or claim ef-composite-mitigation.';
-  if (grave.length === 0) {
+  if (highConsequence.length === 0) {
     return {
       pointer,
       clauses: ['CEF-PRF-01', 'CEF-PRF-02', 'CEF-PRF-05', 'AMB-11'],
@@ -46,7 +55,7 @@ function quorumFault(document: CompositeDocument, pointer: string): Fault {
       remedy,
     };
   }
-  const names = grave.map((child) => `"${child.child_id}" (${child.sink.consequence_class})`).join(', ');
+  const names = highConsequence.map((child) => `"${child.child_id}" (${child.sink.consequence_class})`).join(', ');
   return {
     pointer,
     message: `Safety defect: ${document.join_rule} under a prevention claim joins children of high class: ${names}.`,

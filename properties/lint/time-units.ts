@@ -1,10 +1,15 @@
-/** Rules about times of a composite that are in seconds, microseconds or nanoseconds instead of milliseconds. */
+/**
+ * All times of a composite document are in milliseconds since 1970. These two rules notice times that look like
+ * seconds, microseconds or nanoseconds. A handle's signature covers its times, so they cannot simply be converted.
+ */
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
-import { unitOf } from '../../model/files/times.ts';
+import { unitOf as wrongUnitOf } from '../../model/files/times.ts';
 import { childPointer, type LintRule } from './finding.ts';
 
-/** Handles are signed over their times, so a time in another unit is named and never converted. */
-function otherUnitsIn({ issued_at, expires_at, composite_handle, children }: CompositeDocument) {
+/**
+ * One finding for each time in a wrong unit, and whether the times differ in their unit. `unit` is undefined for ms.
+ */
+function wrongUnitsIn({ issued_at, expires_at, composite_handle, children }: CompositeDocument) {
   const times = [
     { pointer: '/issued_at', time: issued_at },
     { pointer: '/expires_at', time: expires_at },
@@ -13,7 +18,7 @@ function otherUnitsIn({ issued_at, expires_at, composite_handle, children }: Com
       pointer: childPointer(index, 'handle', 'expiresAt'),
       time: handle?.expiresAt,
     })),
-  ].flatMap(({ pointer, time }) => (time === undefined ? [] : [{ pointer, time, unit: unitOf(time) }]));
+  ].flatMap(({ pointer, time }) => (time === undefined ? [] : [{ pointer, time, unit: wrongUnitOf(time) }]));
   return {
     areMixed: new Set(times.map(({ unit }) => unit)).size > 1,
     findings: times
@@ -26,24 +31,26 @@ function otherUnitsIn({ issued_at, expires_at, composite_handle, children }: Com
   };
 }
 
-/** With `issued_at` in seconds, a handle that has long expired would verify. */
+/** Mixed units break comparisons: with `issued_at` in seconds, a handle that has long expired would verify. */
 export const mixedTimeUnits: LintRule = {
   id: 'mixed-time-units',
   level: 'MUST',
   clauses: ['AMB-31'],
   check: (document) => {
-    const { areMixed, findings } = otherUnitsIn(document);
+    const { areMixed, findings } = wrongUnitsIn(document);
     return areMixed ? findings : [];
   },
 };
 
-/** The times are in the right order, but no lifetime can be held against `ttl_ms`. */
+/**
+ * If all times have the same wrong unit, their order is right. But their differences cannot be compared with `ttl_ms`.
+ */
 export const timeUnit: LintRule = {
   id: 'time-unit',
   level: 'SHOULD',
   clauses: ['AMB-31'],
   check: (document) => {
-    const { areMixed, findings } = otherUnitsIn(document);
+    const { areMixed, findings } = wrongUnitsIn(document);
     return areMixed ? [] : findings.slice(0, 1);
   },
 };

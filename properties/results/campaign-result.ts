@@ -1,4 +1,4 @@
-/** The result of `finality sim`. */
+/** The result of `finality sim`, which runs a campaign: many seeded runs of one model with random faults. */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
@@ -12,17 +12,23 @@ export const propertyResultSchema = z
       .describe("Whether the draft's assumptions hold. If they do, every verdict but *held* counts as a failure."),
     verdict: propertyVerdictSchema,
     violations: z.int().describe('The number of runs (or composites of a trace) with a violation.'),
+    /** The number of runs in which a wrong model would have violated the property. */
     exercised: z.int(),
+    /** The number of runs whose trace allows both verdicts. */
     unjudged: z.int(),
   })
   .meta({ id: 'PropertyResult' });
 export type PropertyResult = Plain<typeof propertyResultSchema>;
 
-/** An interesting situation, and how often it came up. */
+/** A witness is a situation that a good campaign should reach, such as a crash after COMMIT. This counts its runs. */
 export const witnessCountSchema = z.object({ id: z.string(), about: z.string(), count: z.int() });
 export type WitnessCount = Plain<typeof witnessCountSchema>;
 
-/** The witness of the runs that `within` has cut. With `: PROPERTY` behind it, of those whose last state violates that. */
+/**
+ * A user's own model may bound its states with a predicate, `within`, and a run is cut off when it leaves that bound.
+ * This is the id of the witness that counts such runs. The id "cut-by-within: NAME" counts those among them whose last
+ * state violates the property NAME.
+ */
 export const CUT_BY_WITHIN = 'cut-by-within';
 
 /** A schedule that once violated a property. The corpus is replayed before the random runs. */
@@ -34,6 +40,7 @@ export const corpusResultSchema = z.object({
 export type CorpusResult = Plain<typeof corpusResultSchema>;
 
 export const campaignResultSchema = z.object({
+  /** The name of the version of the rules that was simulated, such as `reference`. */
   draft: z.string(),
   composite: z.string(),
   scenarios: z.array(z.string()),

@@ -1,4 +1,7 @@
-/** The results of `finality test` and `finality doctor`. */
+/**
+ * The results of `finality test` and `finality doctor`, which run a real program, the *target*. `test` runs named cases
+ * and then searches over schedules of faults. `doctor` only checks that the target can be started and spoken to.
+ */
 import * as z from 'zod';
 import { scheduleStepSchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
@@ -6,11 +9,11 @@ import { reasonsSchema } from './reasons/index.ts';
 import { timelineSchema } from './timeline.ts';
 import { checkVerdictSchema, faultSchema } from './verdict.ts';
 
-/** How binding a clause is for the author of a sink. */
+/** How binding a clause of the specification is. */
 export const conformanceLevelSchema = z.enum(['MUST', 'SHOULD', 'MAY']);
 export type ConformanceLevel = Plain<typeof conformanceLevelSchema>;
 
-/** One directed case against an implementation. */
+/** The result of one named test case. Its `schedule` has one line for each reaction of a party (a registry step). */
 export const caseResultSchema = z.object({
   id: z.string(),
   title: z.string(),
@@ -95,6 +98,7 @@ export const foundScheduleResultSchema = z.object({
     ),
   case: caseResultSchema.optional().describe('The shrunken schedule as a failed case, with its timeline and messages.'),
   schedules: z.int().optional().describe('How many schedules of the search broke this first.'),
+  /** The default search is the one that follows the named cases without being asked for. */
   isKnown: z
     .literal(true)
     .optional()
@@ -102,6 +106,7 @@ export const foundScheduleResultSchema = z.object({
 });
 export type FoundScheduleResult = Plain<typeof foundScheduleResultSchema>;
 
+/** The search after the named cases. It injects faults into fixed *base* scenarios, and into randomly *drawn* ones. */
 export const randomResultSchema = z.object({
   seed: z.string(),
   kept: z.int().describe('Number of schedules from a corpus, which are replayed before the random ones.'),
@@ -112,6 +117,7 @@ export const randomResultSchema = z.object({
     .optional()
     .describe('Only if the time budget ended the search: how many runs there would have been.'),
   found: z.array(foundScheduleResultSchema),
+  /** Here `fault` says who is to blame: the target, its adapter, the harness, or a limit. */
   stuck: z
     .object({ fault: faultSchema, why: z.string() })
     .nullable()
@@ -125,8 +131,11 @@ export type RandomResult = Plain<typeof randomResultSchema>;
 /** How much a search over the faults at a program's calls has covered. */
 export const searchResultSchema = z.object({
   subject: z.string().describe('What kind of program it is: "program", "service" or "MCP server", among others.'),
+  /** The program was cut off from the network, so no call of it can have escaped the harness. */
   isContained: z.boolean(),
+  /** The search has left out schedules that are unlikely to show anything new. */
   isPruned: z.boolean(),
+  /** Who calls whom. It is reported if the user has described several services, but nothing to check in them. */
   edges: z
     .array(
       z.object({
@@ -173,8 +182,12 @@ export const searchResultSchema = z.object({
 });
 export type SearchResult = Plain<typeof searchResultSchema>;
 
+/** How many were covered, and how many there are. */
 const shareSchema = z.tuple([z.int(), z.int()]);
 
+/**
+ * A bound of the user's own model, against which one party is tested. `within` is a predicate that bounds its states.
+ */
 const partyBoundSchema = z.object({
   name: z.string().describe('Such as `within` or `faults.crash.bank`.'),
   unseen: z.string().describe('What lies beyond it, and was not tested.'),
@@ -234,12 +247,14 @@ export const conformanceResultSchema = z.object({
     .optional()
     .describe('A failure is repeated by a test, and not by a command.'),
   role: z.string().describe('What the target was tested as, for example sink.'),
+  /** How the target has introduced itself. The key is `sink` for every role. */
   sink: z
     .object({ name: z.string(), version: z.string(), sinkId: z.string().optional() })
     .nullable()
     .describe('Null if the implementation never answered.'),
   suite: z.string().describe('Version of the suite; it rises when a case is added or changed.'),
   requirements: z.string().describe('The revision of the draft, and the set of its requirements.'),
+  /** `strict` prevents partial outcomes. `mitigation` allows them, and compensates afterwards. */
   profile: z
     .enum(['strict', 'mitigation'])
     .nullable()

@@ -1,4 +1,12 @@
-/** How hard a run tries. A plan has what only its target's file knows, and a policy has the least that it accepts. */
+/**
+ * An effort says how thoroughly a run has tested. A CI policy states the least effort that it accepts, and `finality
+ * gate` compares each run with that, so that nobody can turn the gate green by weakening a test. For example:
+ *
+ *     { atLeast: { depth: 2 }, with: ['probe'], without: ['charge: reply-lost'] }
+ *
+ * demands schedules of two faults, and a probe, which is the user's program that reports the real effects. It lets the
+ * run leave out one fault, `reply-lost`, and only at the effect `charge`.
+ */
 import * as z from 'zod';
 import { testFormSchema } from './test-form.ts';
 
@@ -11,6 +19,7 @@ export const effortSchema = z.strictObject({
   atMost: amounts.optional().describe('limits that let more pass if they are raised'),
   with: names.optional().describe('what must be switched on, such as a probe'),
   without: names.optional().describe('the only faults that may be left out, as FAULT or as EFFECT: FAULT'),
+  /** A normal form is a fingerprint of the file that describes a test (`test-form.ts`). */
   tests: z
     .array(testFormSchema)
     .max(1_000)
@@ -19,7 +28,10 @@ export const effortSchema = z.strictObject({
 });
 export type Effort = z.infer<typeof effortSchema>;
 
-/** The limits of a file as an effort. A limit that is in neither list may not change in either direction. */
+/**
+ * Turns the section `limits` of a test file into an effort. Raising a limit in `harder` makes the test stronger, so a
+ * policy lets it rise. Raising one in `laxer` lets more pass, so it may only fall. Any other limit may not change.
+ */
 export function boundLimits<Limits extends Readonly<Record<string, number>>>(
   limits: Limits,
   { harder, laxer }: Readonly<Record<'harder' | 'laxer', readonly (keyof Limits)[]>>,
@@ -34,7 +46,7 @@ export function boundLimits<Limits extends Readonly<Record<string, number>>>(
   return { atLeast: except(laxer), atMost: except(harder) };
 }
 
-/** Of a scenario: those of which a lower value allows fewer schedules. */
+/** The limits of a simulator's scenario for which a lower value allows fewer schedules, and so weakens the test. */
 export const SCENARIO_LIMITS = [
   'composites',
   'coordinators',
@@ -44,5 +56,5 @@ export const SCENARIO_LIMITS = [
   'maximumEvents',
 ];
 
-/** The amount of runs that a search or a proof has beside it. */
+/** The name, in `atLeast`, of the number of simulated runs that cross-check an exhaustive search or a proof. */
 export const SEEDED_RUNS = 'seeded runs';

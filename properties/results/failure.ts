@@ -1,9 +1,12 @@
-/** A counterexample, as every result shows it. */
+/** A counterexample, as every result shows it: the violated rule, and the shortest run that was found to violate it. */
 import * as z from 'zod';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
 
-/** One step of a schedule, as a line of text and as an arrow of a sequence diagram. `to` is null if no other party is reached. */
+/**
+ * One step of a schedule, as a line of text and as an arrow of a sequence diagram. `to` is null if no other party is
+ * reached.
+ */
 export interface ScheduleStep {
   readonly text: string;
   readonly from: string;
@@ -11,7 +14,7 @@ export interface ScheduleStep {
   /** This step is wrong by itself, so it is probably the cause of the failed case. */
   readonly isWrong?: true | undefined;
 }
-/** Results have no mark of a wrong step: whatever the step belongs to says what is wrong. */
+/** The schema leaves `isWrong` out. Only the harness uses that mark, and a result names the mistake in other fields. */
 export const scheduleStepSchema = z
   .object({ text: z.string(), from: z.string(), to: z.string().nullable() })
   .meta({ id: 'ScheduleStep' }) as z.ZodType<ScheduleStep>;
@@ -23,11 +26,13 @@ export const failureSummarySchema = z
     property: propertyIdSchema,
     rule: z.string().describe("The property's rule, in one sentence."),
     clauses: z.array(z.string()),
+    /** The name of the version of the rules under which the run fails, such as `reference`. */
     draft: z.string(),
     scenario: z.string(),
     seen: z
       .array(z.string())
       .describe('The observation that completed the violation and, if there is one, its counterpart: one line each.'),
+    /** A registry step is one party's reaction to one event. */
     schedule: z
       .array(scheduleStepSchema)
       .describe('The shrunken schedule up to the violation, one line per registry step.'),

@@ -1,9 +1,16 @@
-/** Only a run shows whether the balances of a `ledger` have `free`. The result says so by a line, from which a policy takes its word. */
+/**
+ * Lets a CI policy notice that the tests of a vendor's hooks have lost a part of their check of the money.
+ *
+ * The option `ledger` lets the test suite read the balance of an account. A balance has the amounts `held` and `paid`,
+ * and may have `free`, the funds that are still available. Only with `free` can the suite test an overdraft. Whether
+ * `free` is there shows only during the run, so the report notes its absence under the heading "Not tested", and
+ * `reports/policy/` reads that note to choose between the two names below.
+ */
 
-/** In a policy, this word means a ledger with `free`. */
+/** In a policy's list of what a run must use, this name demands a ledger with `free`. */
 export const LEDGER = 'ledger';
-/** A ledger with `free` meets this demand too. */
+/** This name demands any ledger, with or without `free`. */
 export const LEDGER_WITHOUT_FREE = 'a ledger of held and paid';
 
-/** A line under `Not tested` begins so. Stored runs have these words, so they are permanent. */
+/** The note on a missing `free` begins with these words. Stored runs have them, so they must not change. */
 export const FREE_NOT_TESTED = 'the free funds of an account';

@@ -1,11 +1,16 @@
-/** The matrix of a draft: its mutations, what notices each, and what is needed for what. */
+/**
+ * The mutation matrix of a model. A *rule* is one choice in how a party behaves, such as what a child does when its
+ * timer fires, and a mutation breaks one rule on purpose. The matrix has a row for each mutation and a column for each
+ * property, and so shows which checks notice which bug.
+ */
 import * as z from 'zod';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
-/** Something that notices a mutation: a property, a vector check or a lint rule. */
+/** A check that fails ("falls") under a mutation: a property, a set of fixed test vectors, or a lint rule. */
 export const fallSchema = z.object({
   by: z.string(),
+  /** The length of the counterexample. One of T2, which says that every composite ends, may be an endless run. */
   steps: z.int().nullable().describe('Registry steps; null without a schedule, or if it never ends (T2).'),
 });
 export type Fall = Plain<typeof fallSchema>;
@@ -34,6 +39,7 @@ export const matrixRowSchema = z.object({
     .nullable()
     .describe('For `equivalent`, the reason; if no property fails, what notices the mutation instead.'),
   falls: z.array(fallSchema),
+  /** The registry is our table of mutations, which lists for each the checks that should notice it. */
   missed: z
     .array(z.object({ by: z.string(), reason: z.string().nullable() }))
     .describe('What the registry expects to fail and does not. The reason is null if the difference is unexplained.'),
@@ -49,6 +55,7 @@ export const necessitySchema = z.object({
       falls: z.array(fallSchema).describe('The earliest failure of each property; empty if nothing needs the rule.'),
     }),
   ),
+  /** Such a rule settles an ambiguity of the specification, so none of its values is plainly a bug. */
   unremoved: z.array(z.string()).describe('Rules without a mutation, because they are choices between readings.'),
   properties: z.array(
     z.object({

@@ -1,8 +1,12 @@
-/** What notices a mutation. */
+/**
+ * The results of mutation testing. A mutation breaks one rule of the model on purpose, and some check must notice that.
+ * The registry, our table of mutations, lists those checks, and how many steps their shortest counterexample has.
+ */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 
+/** One mutation, searched for with the one property that must catch it. */
 export const mutantResultSchema = z.object({
   mutation: z.string(),
   title: z.string(),
@@ -24,10 +28,12 @@ export type MutantResult = Plain<typeof mutantResultSchema>;
 export const killResultSchema = z.object({
   by: z.string().describe('A property, or the name of a vector check or lint rule.'),
   outcome: z.enum(['killed', 'survived', 'not exercised']),
+  /** The length that the registry expects. */
   registrySteps: z
     .int()
     .nullable()
     .describe("Length of the shortest schedule in registry steps, the registry's and ours; null if there is none."),
+  /** The length of the counterexample that this run has found. */
   steps: z.int().nullable(),
   run: z.int().nullable().describe('The first run of the search in which it failed.'),
   failure: failureSummarySchema.nullable(),

@@ -1,4 +1,8 @@
-/** The result of `finality prove`. */
+/**
+ * The result of `finality prove`, which proves properties for any number of children and faults. The prover works with
+ * *views*: a view is the state of the coordinator and the log together with that of one child. It collects every view
+ * that may be reachable. That set is an inductive invariant, and a property is proved if it holds in each view.
+ */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
@@ -9,6 +13,7 @@ const provedPropertySchema = z.object({
   required: z
     .boolean()
     .describe('The draft claims it, a proof is attempted and it can come up, so it decides the exit code.'),
+  /** `left to verify`: only the bounded search of `finality verify` can check this property. */
   verdict: z.enum(['proved', 'violated', 'not proved', 'left to verify', 'not claimed']),
   remark: z.string().nullable(),
   view: z.string().nullable().describe('If it is not proved: the view that stands in the way. It may be unreachable.'),
@@ -21,6 +26,7 @@ export type ProvedProperty = Plain<typeof provedPropertySchema>;
 
 export const proofResultSchema = z.object({
   draft: z.string(),
+  /** The kinds of transactions ("acts") that are covered, such as "any number of required and optional children". */
   subject: z.string().describe('The acts that the proof is about.'),
   assumptions: z.array(z.string()),
   settings: z
@@ -28,6 +34,7 @@ export const proofResultSchema = z.object({
     .describe(
       'Sets of faults that occur together, each any number of times, with the size of their confirmed invariants.',
     ),
+  /** `given` is a situation, such as "log COMMIT, a required child", and `states` are those possible in it. */
   invariant: z
     .array(z.object({ given: z.string(), states: z.array(z.string()) }))
     .describe('A summary of the views: the states in which a party can be.'),

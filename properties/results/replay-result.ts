@@ -1,10 +1,10 @@
-/** The result of `finality replay`. */
+/** The result of `finality replay`, which runs the schedule of a saved failure again, perhaps under changed rules. */
 import * as z from 'zod';
 import { scheduleStepSchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
 
-/** The result of replaying a failure file. */
+/** A stimulus is an event that the engine delivers, such as a message or a timer. `showed` lists what was observed. */
 const stimuli = z.array(z.object({ at: z.int(), stimulus: z.string(), showed: z.array(z.string()) }));
 
 export const replayResultSchema = z.object({
@@ -15,11 +15,15 @@ export const replayResultSchema = z.object({
   ),
   rule: z.string(),
   clauses: z.array(z.string()),
+  /** The name of the version of the rules under which the failure was saved. */
   recordedDraft: z.string().describe('The draft in the file, and the draft that was judged now.'),
+  /** The name of the version under which it was replayed. */
   draft: z.string(),
+  /** The length of the saved failure. A registry step is a reaction of a party, and not every stimulus causes one. */
   recordedSteps: z
     .int()
     .describe('Registry steps up to the violation: in the file, and now (null if nothing fails now).'),
+  /** The length of the failure in this replay. */
   steps: z.int().nullable(),
   seen: z.array(z.string()),
   schedule: z.array(scheduleStepSchema),

@@ -1,25 +1,33 @@
-/** The numbered steps of a run. Every command and every format that prints a run takes them from here. */
+/**
+ * Turns a timeline into the numbered steps that a report prints. A timeline has every event of a run. A printed run
+ * has only the main events, and joins a call and its result into one step. Every output format takes its steps from
+ * here.
+ */
 import { stepText } from './step-grammar.ts';
 import type { Timeline, TimelineEvent } from './timeline.ts';
 
-/** What goes wrong or becomes real is shown also where it is no registry step. */
-const ALWAYS: readonly TimelineEvent['kind'][] = ['crash', 'restart', 'outage', 'fault', 'effect'];
+/** Faults and real effects are printed even if the timeline marks them as details. */
+const ALWAYS_MAIN: readonly TimelineEvent['kind'][] = ['crash', 'restart', 'outage', 'fault', 'effect'];
 
-/** A cause is earlier than what it leads to. A file from elsewhere may say something else, and must not make this endless. */
+/**
+ * Returns `cause` only if it is earlier than `event`. A damaged file could otherwise send a reader of causes in
+ * circles.
+ */
 export const earlier = (event: number, cause: number | undefined): number | undefined =>
   cause !== undefined && cause < event ? cause : undefined;
 
-/**
- * The indexes of the registry steps, of what shows the violation, of what goes wrong, and of what the decision log does;
- * and of the timers that led to one of them.
- */
+/** The indexes of the events that are printed, in order. */
 export function mainEvents({ parties, events, witnesses, noReturn }: Timeline): readonly number[] {
+  /** The witnesses are the events that show the violation. */
   const shown = new Set(witnesses);
+  /** The point of no return is the event after which the run could no longer end well. */
   if (noReturn !== undefined && 'event' in noReturn) shown.add(noReturn.event);
   for (const [index, { isDetail, isImplied, kind, party }] of events.entries()) {
-    const isMain = isDetail !== true || ALWAYS.includes(kind) || parties[party]?.role === 'log';
-    if (isMain && isImplied !== true) shown.add(index);
+    const isMain = isDetail !== true || ALWAYS_MAIN.includes(kind) || parties[party]?.role === 'log';
+    const doesNextEventSayIt = isImplied === true;
+    if (isMain && !doesNextEventSayIt) shown.add(index);
   }
+  /** A timer is printed if it has led to a printed event. */
   for (const index of [...shown]) {
     let cause = events[index]?.cause;
     while (cause !== undefined && !shown.has(cause)) {
@@ -39,13 +47,13 @@ export interface Step {
   readonly kind: TimelineEvent['kind'];
   /** It shows the violation, alone or together with the other marked steps. */
   readonly isMarked: boolean;
-  /** It changes the world each time that it happens, so no repeat of it is left out. */
+  /** It is a real effect or a crash. A report that shortens repeated steps never leaves such a step out. */
   readonly isReal: boolean;
   /** `seq` of its events. */
   readonly events: readonly number[];
 }
 
-/** The number of the step that each main event belongs to, by the index of the event. */
+/** The number of each main event's step, by the index of the event. The result of a call shares the call's number. */
 export function stepNumbers(timeline: Timeline): ReadonlyMap<number, number> {
   let number = 0;
   return new Map(
@@ -61,24 +69,23 @@ export function timelineSteps(timeline: Timeline): readonly Step[] {
   const nameOf = (party: number | undefined): string | null => timeline.parties[party ?? -1]?.name ?? null;
   const steps: Step[] = [];
   for (const [index, number] of stepNumbers(timeline)) {
-    const { seq, party, text, form, kind, isOfAll, isClaim, with: other } = timeline.events[index] as TimelineEvent;
-    const from = nameOf(party) ?? '';
+    const event = timeline.events[index] as TimelineEvent;
+    const { seq, text, kind } = event;
+    const party = nameOf(event.party) ?? '';
     const isMarked = timeline.witnesses.includes(index);
-    const isReal = (kind === 'effect' && isClaim !== true) || kind === 'crash';
+    const isOnlyReported = event.isClaim === true;
+    const isReal = (kind === 'effect' && !isOnlyReported) || kind === 'crash';
     const call = steps[number - 1];
-    const whole = isOfAll === true || text.startsWith(`${from} `) ? text : stepText(from, text, form);
-    steps[number - 1] =
-      call === undefined
-        ? { number, text: whole, from, to: nameOf(other), kind, isMarked, isReal, events: [seq] }
-        : {
-            ...call,
-            text: text === '' ? call.text : `${call.text}: ${text}`,
-            to: from,
-            kind,
-            isMarked,
-            isReal,
-            events: [...call.events, seq],
-          };
+    if (call === undefined) {
+      const isFullSentence = event.isOfAll === true || text.startsWith(`${party} `);
+      const sentence = isFullSentence ? text : stepText(party, text, event.form);
+      const to = nameOf(event.with);
+      steps[number - 1] = { number, text: sentence, from: party, to, kind, isMarked, isReal, events: [seq] };
+    } else {
+      /** This event is the result of that call, and happens at the callee. */
+      const sentence = text === '' ? call.text : `${call.text}: ${text}`;
+      steps[number - 1] = { ...call, text: sentence, to: party, kind, isMarked, isReal, events: [...call.events, seq] };
+    }
   }
   return steps;
 }

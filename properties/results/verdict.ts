@@ -1,5 +1,5 @@
 /**
- * The verdicts, in one table: four for a property, six for a check. Only the first of each is green. Only this file
+ * The verdicts: four for a property, and four for a test case. Only the first of each is a pass. Only this file
  * decides how many observations a verdict needs.
  */
 import * as z from 'zod';

@@ -1,14 +1,23 @@
-/** The reason codes of a vendor's hooks. Each has the fact `hook`: the one to repair. */
+/**
+ * The reason codes for a vendor's hooks. Hooks are the four functions through which our sink calls the vendor's payment
+ * provider: `reserve` puts a hold on funds, `post` captures the hold, `release` cancels it, and the look-up reports
+ * what has become of it. Each *order* that the test suite makes has an idempotency *key*. The suite interrupts the
+ * calls, and compares their responses with the *books*, which are the holds, payments and balances that really exist.
+ */
+
+/** Every code has the fact `hook`, the name of the function to repair. */
 const FACTS = ['hook'] as const;
 
-/** Further facts, by which the advice is chosen. Records of earlier releases have none of them. */
+/** Further facts, by which a report chooses its advice. Records of earlier releases have none of them. */
 export type Circumstances = {
-  /** An interruption is named only if the same calls have gone well without it. With `unknown`, the run shows no cause. */
+  /** What came before the violation. An interruption is named only if the same calls have gone well without it. */
   readonly after:
     | 'plain call'
     | 'repeat'
+    /** A reserve has arrived after its order was posted or released. */
     | 'late reserve'
     | 'release without reservation'
+    /** At the same time there ran: the same call; another hook for the same order; a call for another order. */
     | 'concurrent copy'
     | 'rival of its key'
     | 'rival of another key'
@@ -22,6 +31,7 @@ export type Circumstances = {
     | 'wait'
     | 'slow call'
     | 'many orders'
+    /** The run shows no cause. */
     | 'unknown';
   /** Where the call has met its fault or its kill. */
   readonly at?: 'provider' | 'store';
@@ -31,7 +41,11 @@ export type Circumstances = {
   readonly response?: string;
   /** How much money the blamed hook has moved, if the books show that. */
   readonly moved?: 'too much' | 'too little' | 'another amount' | 'more than the funds' | 'a new reservation';
-  /** The hook and the code of the failed run, if its control run is shown with others. Baselines know the bug by these. */
+  /**
+   * After a failure the suite repeats the calls without the interruption. If that control run fails too, but with
+   * another hook or code, the report shows the simpler control run. This field then keeps the first ones, such as
+   * "post hooks/twice", because a baseline of known failures identifies the bug by them.
+   */
   readonly foundAs?: string;
 };
 
@@ -54,7 +68,9 @@ export const HOOKS_REASONS = {
   /** A day after its post or release, a key was taken for a new one. */
   'hooks/forgets-key': FACTS,
   'hooks/hold-ends-early': FACTS,
-  /** A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one. */
+  /**
+   * A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one.
+   */
   'hooks/hold-not-posted': FACTS,
   'hooks/hold-left': FACTS,
   /** Every released hold can be posted. No books show whether `release` leaves it, or `post` does not look. */
