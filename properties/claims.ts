@@ -1,7 +1,12 @@
-/** The claim of a draft that each property judges. The type requires an entry for every property. */
+/**
+ * Says which properties count against a variant of the protocol. An author who writes such a variant, a *draft*, in a
+ * file can list what it *claims*, such as atomicity or closure. It is then judged only by the properties of those
+ * claims.
+ */
 import type { ClaimName } from '../model/composite/claims.ts';
 import type { AssumptionId, CompositePropertyId, Property, PropertyId } from './property.ts';
 
+/** The claim that each property checks. The type requires an entry for every property. */
 const CLAIM_OF: Readonly<Record<CompositePropertyId, ClaimName>> = {
   T1: 'atomicity',
   NoSplit: 'atomicity',
@@ -41,21 +46,30 @@ const CLAIM_OF: Readonly<Record<CompositePropertyId, ClaimName>> = {
 export const claimOf = (id: PropertyId): ClaimName | undefined =>
   (CLAIM_OF as Partial<Record<PropertyId, ClaimName>>)[id];
 
-/** The assumptions that follow from a profile. A draft that states its claims replaces them. */
-const PROFILE_SAYS: ReadonlySet<AssumptionId> = new Set([
+/**
+ * These assumptions excuse a property where the draft's profile or readings promise less. A list of claims says
+ * directly what the draft promises, so they excuse nothing in a draft that has one.
+ */
+const REPLACED_BY_CLAIMS: ReadonlySet<AssumptionId> = new Set([
   'prevention is claimed',
   'a log decides',
   'decision_trust is not relay',
   'decision_trust is not relay, unless no log decides',
 ]);
 
-/** What must be assumed for a property to count against a draft; `not claimed` if it judges none of its stated claims. */
+interface DraftWithClaims {
+  /** What the author's file says. A built-in draft has no file. */
+  readonly written?: { readonly claims?: readonly ClaimName[] };
+}
+
+/** The assumptions under which a draft must keep a property, or `not claimed` if the draft does not have to. */
 export function assumptionsUnder(
   { id, assumptions }: Property,
-  { written }: { readonly written?: { readonly claims?: readonly ClaimName[] } },
+  draft: DraftWithClaims,
 ): readonly (AssumptionId | 'not claimed')[] {
-  if (written?.claims === undefined) return assumptions;
+  const listedClaims = draft.written?.claims;
+  if (listedClaims === undefined) return assumptions;
   const claim = claimOf(id);
-  if (claim !== undefined && !written.claims.includes(claim)) return ['not claimed'];
-  return assumptions.filter((each) => !PROFILE_SAYS.has(each));
+  if (claim !== undefined && !listedClaims.includes(claim)) return ['not claimed'];
+  return assumptions.filter((each) => !REPLACED_BY_CLAIMS.has(each));
 }

@@ -1,4 +1,4 @@
-/** What an observation is in a diagram: each kind has a sign of its own. */
+/** Classifies observations for the sequence diagram of a report, which draws each kind with a symbol of its own. */
 import type { Observation, ObservationType } from '../model/observation.ts';
 import { TIMELINE_EVENT_KINDS, type TimelineEvent } from './results/timeline.ts';
 
@@ -61,6 +61,7 @@ const KINDS: Readonly<Partial<Record<ObservationType, TimelineEvent['kind']>>> =
   'target.changed': 'fault',
 };
 
+/** The observations that are the response to a call of another party. */
 const ANSWERS: ReadonlySet<ObservationType> = new Set([
   'compensation.answered',
   'cancel.refused',
@@ -69,6 +70,7 @@ const ANSWERS: ReadonlySet<ObservationType> = new Set([
   'inverse.answered',
 ]);
 
+/** The call of a sink to its provider, such as a bank, that has caused each of these effects. */
 const PROVIDER_CALLS: Readonly<Partial<Record<ObservationType, TimelineEvent['providerCall']>>> = {
   reserved: 'reserve',
   posted: 'post',
@@ -86,27 +88,35 @@ export function callEndedBy(
   }
   const providerCall = PROVIDER_CALLS[observation.type];
   if (providerCall !== undefined) return { providerCall };
-  /** The party that asked records these too, when it hears the answer. */
-  const isHeard = observation.role === 'coordinator' || observation.role === 'delegator';
+  /** A response gets an arrow only if it is observed at the callee. The caller's record of it is the arrow's end. */
+  const isAtCaller = observation.role === 'coordinator' || observation.role === 'delegator';
+  /** A bounce is the news that a confirmed refund has failed later. It responds to no open call. */
   const isBounce = observation.type === 'inverse.answered' && observation.bounced === true;
-  return ANSWERS.has(observation.type) && !isHeard && !isBounce ? { reply: 'arrives' } : {};
+  return ANSWERS.has(observation.type) && !isAtCaller && !isBounce ? { reply: 'arrives' } : {};
 }
 
-/** The harness writes what no monitor reads as a `fault`, also where nothing goes wrong. */
-export const isNote = (observation: Observation): boolean =>
-  observation.type === 'fault' &&
-  /^(?:is (?:called|read|told)|has the task|waits for|answers)\b/.test(observation.fault);
+/**
+ * The test harness also uses the type `fault` for notes to the reader, such as "is told again to cancel the task".
+ * Only their first words tell such notes from real faults.
+ */
+const START_OF_NOTE = /^(?:is (?:called|read|told)|has the task|waits for|answers)\b/;
 
-/** `isReaction`: another party has led to it. `next`: the observation after it. */
+export const isNote = (observation: Observation): boolean =>
+  observation.type === 'fault' && START_OF_NOTE.test(observation.fault);
+
+/** `isReaction`: another party has caused the observation. `next`: the observation after it. */
 export function kindOf(
   observation: Observation,
   { isReaction, next }: { readonly isReaction: boolean; readonly next: Observation | undefined },
 ): TimelineEvent['kind'] {
+  /** A step of a user's own system names its kind itself. */
   if (observation.type === 'stepped') return TIMELINE_EVENT_KINDS.find((kind) => kind === observation.step) ?? 'other';
-  if (isNote(observation) || isSaidOnly(observation, next)) return 'other';
+  if (isNote(observation) || isReportBeforeEffect(observation, next)) return 'other';
   return KINDS[observation.type] ?? (isReaction ? 'message' : 'other');
 }
 
-/** What a party says of its reservation is no effect if the next line shows what has become of it. */
-const isSaidOnly = ({ type, party }: Observation, next: Observation | undefined): boolean =>
+/**
+ * `released` is a child's report, and `dropped` is the real effect. If both are there, only the second is drawn as one.
+ */
+const isReportBeforeEffect = ({ type, party }: Observation, next: Observation | undefined): boolean =>
   type === 'released' && next?.type === 'dropped' && next.party === party;

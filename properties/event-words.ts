@@ -1,8 +1,9 @@
 /**
- * The one wording of each observation, in the terms of its source and without the party's name. Diagrams, schedules and the
- * lines of a trial all use it. `results/step-grammar.ts` puts the party before it.
+ * Gives each observation its English phrase, such as "asks pay to prepare". Every diagram and every printed run uses
+ * these phrases. A phrase lacks the name of its party, which `results/step-grammar.ts` puts before it.
  *
- * The failure files of explorations keep their words. So before you reword a case, copy it to `stored-words.ts`.
+ * The saved failures of `finality verify` contain such phrases, and must still replay. So before you reword a case,
+ * copy it to `stored-words.ts`.
  */
 
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
@@ -10,11 +11,12 @@ import { delegationWords } from './delegation/steps.ts';
 import type { StepForm } from './results/step-grammar.ts';
 import { sagaWords } from './saga/words.ts';
 
-/** No party does these, so their words name none. */
+/** Whether the observation is about the run as a whole. Its phrase is then a full sentence that names no party. */
 export const isOfAll = ({ type, role }: Observation): boolean =>
   ENDS.has(type) || (type === 'stepped' && role === 'engine');
 const ENDS: ReadonlySet<ObservationType> = new Set(['run.ended', 'task.ended', 'protocol.ended']);
 
+/** Whether the phrase tells of an `event` at the party or of a `fault` that it suffers. Undefined if the party acts. */
 export function formOf(observation: Observation): StepForm | undefined {
   switch (observation.type) {
     case 'timer.fired':
@@ -34,7 +36,7 @@ export function formOf(observation: Observation): StepForm | undefined {
   }
 }
 
-/** The words of each observation of a trace. The reply to a write does not say what was to be written, but its request does. */
+/** The phrases of a whole trace. They can say more than `eventWords`, since a request tells what its reply is about. */
 export function traceWords(trace: readonly Observation[]): readonly string[] {
   const attempts = new Map<string, string | undefined>();
   return trace.map((observation, index) => {
@@ -48,7 +50,10 @@ export function traceWords(trace: readonly Observation[]): readonly string[] {
   });
 }
 
-/** Undefined if the write may have lost to another one. Only a trace that an engine begins shows every change of the log. */
+/**
+ * Explains why a log that is still empty has refused COMMIT. Undefined if the write may simply have lost to another
+ * one. That can be ruled out only if one of our engines has issued the composite, and so shows every change of the log.
+ */
 function whyCommitIsRefused({ composite, role }: Observation, earlier: readonly Observation[]): string | undefined {
   const own = earlier.filter((each) => each.composite === composite);
   const issued = own.find((each) => each.type === 'composite.issued');
@@ -69,6 +74,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return `begins ${observation.children.map((each) => each.child).join(', ')} as one composite`;
     case 'prepare.sent':
       return `asks ${child} to prepare`;
+    /** `truth` is the oracle's verification of the handle: `ok`, or the error code that is due. */
     case 'prepare.received':
       return observation.truth === 'ok'
         ? 'is asked to prepare'
@@ -138,7 +144,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
     case 'log.up':
       return 'can reach the log again';
     case 'fault':
-      if (PREDICATE.test(observation.fault)) return observation.fault;
+      if (BEGINS_WITH_VERB.test(observation.fault)) return observation.fault;
       return FAULTS[observation.fault] ?? `meets a fault: ${observation.fault}`;
     case 'handle.checked':
       return observation.current ? 'sees that its handle is current' : 'sees that its handle is revoked';
@@ -146,6 +152,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return 'refuses to undo through a used handle';
     case 'bound.passed':
       return BOUND_WORDS[observation.bound];
+    /** A party of a user's own protocol takes an event. A coordinator does so in its notes about one participant. */
     case 'moved':
       return observation.child === undefined || observation.role === 'child'
         ? `takes ${observation.event}, now "${observation.state}"`
@@ -179,12 +186,14 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return 'has its pending effect altered';
     case 'compensation.issued':
       return `issues compensation ${observation.attempt} for ${child}`;
+    /** `through` is the kind of handle that the reversal has used. Only a `fresh` one is allowed. */
     case 'compensation.posted':
       return observation.through === 'fresh'
         ? 'REVERSES its post under a new handle'
         : `REVERSES through the ${observation.through} handle`;
     case 'compensation.answered':
       return `answers compensation ${observation.attempt}: ${observation.outcome}`;
+    /** A step of a user's own system brings its text along. */
     case 'stepped':
       return observation.step === 'timer' ? timerWords(observation.text) : observation.text;
     default:
@@ -209,7 +218,7 @@ function answerWords({ operation, outcome, value }: ObservationOf<'log.answered'
   }
 }
 
-/** How the trace of a system of one's own begins the step of a timer. Traces are stored, so they keep these words. */
+/** Stored traces of a user's own system say "times out (NAME)", which reports reword. */
 const TRACED_TIMER = /^times out \((.*?)\)(?=$|: | \[)/;
 
 export const timerWords = (traced: string): string => traced.replace(TRACED_TIMER, 'timer "$1" expires');
@@ -224,8 +233,8 @@ const TIMERS: ReadonlyMap<string, string> = new Map([
   ['provider', 'authorization expires at its provider'],
 ]);
 
-/** Such a text continues the name of its party. */
-const PREDICATE = /^(?:is|has|will|waits|does|answers|expires|calls|gets)\b/;
+/** The name of a fault that begins with one of these verbs is already a phrase. */
+const BEGINS_WITH_VERB = /^(?:is|has|will|waits|does|answers|expires|calls|gets)\b/;
 
 const FAULTS: Readonly<Record<string, string>> = {
   'cut off from the other parties': 'is CUT OFF from the other parties',

@@ -1,10 +1,11 @@
 /**
- * What a property is: an id, the clauses it comes from, the assumptions under which it is required, and a monitor.
+ * Defines what a property is: a rule, the clauses that it comes from, the assumptions under which it must hold, and a
+ * monitor that checks it.
  *
  * A monitor is a pure reducer over observations. It keeps one small state for the composite as a whole and one for each
  * child, and a step sees only the whole and the child that the observation is about. So a monitor cannot tell children
- * apart, its states can be numbered like those of the machines (`compiled/`), and the same object judges a
- * simulated run, an exhaustive search, a vendor's process and a recorded log. States are plain JSON values.
+ * apart, its states can be numbered and compiled to tables, and the same object judges a simulated run, an exhaustive
+ * search, a vendor's process and a recorded log. States are plain JSON values.
  */
 
 import type { Switches } from '../model/composite/switches.ts';
@@ -53,48 +54,60 @@ export const PROPERTY_IDS = [
 ] as const;
 export type CompositePropertyId = (typeof PROPERTY_IDS)[number];
 export type PropertyId = CompositePropertyId | DelegationPropertyName | SagaPropertyName | OwnPropertyId;
-/** Of a protocol of one's own: any name that its author gives. */
+/** The author of a protocol may give its properties any names. The empty brand keeps the known ids in completions. */
 type OwnPropertyId = string & { readonly own?: never };
 
-/** Assumptions of Theorems 1 and 2, and of the properties that need an honest coordinator. */
+/** What a property may assume. `assumptions.ts` states each in full. */
 export type AssumptionId =
+  /** After COMMIT, every required child is able to post. */
   | 'A4'
+  /** A party that can retry does so in the end. */
   | 'A5'
+  /** The log stays reachable in the end. */
   | 'A6'
+  /** Some child promises, or a coordinator's write reaches the log. */
   | 'A7'
+  /** The coordinator may crash, but follows its rules. */
   | 'honest coordinator'
+  /** Children do not act on the coordinator's word alone. */
   | 'decision_trust is not relay'
   | 'decision_trust is not relay, unless no log decides'
+  /** The log checks the composite's handle as part of the write of COMMIT. */
   | 'ehc_check is in_cas'
   /** The profile under test claims all or nothing (CEF-PRF-09). */
   | 'prevention is claimed'
   /** There is a log that every child can ask (CEF-LOG-08). */
   | 'a log decides';
 
-/**
- * How the child of an observation relates to the composite: in R; in R but unable to prepare (CEF-PRE-12); listed but
- * optional; not listed. `none` if the observation is not about a child.
- */
-export type Standing = 'required' | 'unprepared' | 'optional' | 'unlisted' | 'none';
+/** How the child that an observation is about belongs to the composite. */
+export type Standing =
+  /** The composite needs the child's effect, and the child can prepare. */
+  | 'required'
+  /** The composite needs its effect, but it is post-only: it cannot prepare (CEF-PRE-12). */
+  | 'unprepared'
+  | 'optional'
+  /** The composite does not list the child. */
+  | 'unlisted'
+  /** The observation is about no child. */
+  | 'none';
 
-/**
- * Who recorded the observations. `model`: our own machines, which show everything and report their real state.
- * `harness`: our log and our oracle around an implementation; facts are complete, and reports of the implementation are
- * claims. `recorder`: the log of a real system, in which any line may be missing.
- */
-export type Witness = 'model' | 'harness' | 'recorder';
+/** Who has written a trace, and so what the trace may leave out. */
+export type Witness =
+  /** Our own machines, which show everything and report their real state. */
+  | 'model'
+  /** Our test harness around a real program. It sees all real effects, but the program's reports may be false. */
+  | 'harness'
+  /** A real system in its own log files, in which any line may be missing. */
+  | 'recorder';
 
-/** What a monitor must know about the draft that it judges, and about the trace. */
+/** What a monitor must know about the trace, and about the variant of the protocol that it judges. */
 export interface Judgement {
   readonly witness: Witness;
-  /**
-   * Nothing is missing, so a missing alert or answer is a breach. A trace states this in its header (`complete`).
-   * Naming a draft there is not enough, because people write such traces too.
-   */
+  /** The trace omits nothing, so a missing alert or answer is a violation. A trace file states this in its header. */
   readonly isComplete: boolean;
   /** An empty log counts as ABORT, so aborts are not recorded: two-phase commit with presumed abort. */
   readonly presumedAbort: boolean;
-  /** How the draft reads its ambiguities. A mutation changes what machines do, but not what they are held to. */
+  /** For each ambiguity of the specification, the reading that the parties are held to. */
   readonly readings: Switches;
 }
 
@@ -102,6 +115,7 @@ export function judgementFor(readings: Switches, witness: Witness = 'model'): Ju
   return { witness, isComplete: witness === 'model', presumedAbort: false, readings };
 }
 
+/** The result of one step of a monitor: the next states, and what the observation means for the verdict. */
 export interface Step<Whole, Child> {
   readonly whole: Whole;
   readonly child: Child;
@@ -117,13 +131,14 @@ export interface Step<Whole, Child> {
 }
 
 export interface Monitor<Whole, Child> {
+  /** The initial states of the composite, and of each child. */
   readonly whole: Whole;
   readonly child: Child;
   /** `child` is the state of the child that the observation is about, or the initial state if there is none. */
   step(whole: Whole, child: Child, observation: Observation, standing: Standing): Step<Whole, Child>;
   /**
-   * The line that would settle the verdict, if it is still open at the end of a recorded trace: a claim may not have
-   * been followed by the fact. Engines show every fact and never ask.
+   * Is asked at the end of a recorded trace. If the verdict is still open, for example because a party's report was
+   * never confirmed, it names the line that would settle it.
    */
   readonly doubt?: (whole: Whole, children: ReadonlyMap<string, Child>) => string | undefined;
 }
@@ -135,17 +150,17 @@ export interface Property {
   readonly clauses: readonly string[];
   readonly assumptions: readonly AssumptionId[];
   readonly kind: 'safety' | 'liveness';
-  /** `promising`: only the children in R that can prepare count. `required`: all of R. `listed`: every child. */
+  /** The children that the monitor follows: the required ones that can prepare, all required ones, or all children. */
   readonly scope: 'promising' | 'required' | 'listed';
-  /** What a composite needs so that the situation can come up; a smaller one cannot exercise the property. */
+  /** Only a composite with two children that promise, or with two that post, can exercise the property. */
   readonly occasion?: 'two promises' | 'two effects';
   /** In words: when this property counts as exercised. */
   readonly exercisedWhen: string;
   readonly observes: readonly ObservationType[];
   readonly monitor: (judgement: Judgement) => Monitor<unknown, unknown>;
-  /** Whether an earlier observation is the other half of a violation that `violating` completed. */
+  /** A report shows two observations: the violating one, and an earlier one that it contradicts. This selects those. */
   readonly counterpart: (violating: Observation, earlier: Observation) => boolean;
-  /** Whether such an observation still counts after `later` ones; absent: it does. `other-half.ts` asks. */
+  /** Whether such a counterpart is still in force after `later` observations. If absent, it always is. */
   readonly standsAfter?: (earlier: Observation, later: readonly Observation[]) => boolean;
 }
 
@@ -157,8 +172,8 @@ const ABOUT_THE_LOG: ReadonlySet<ObservationType> = new Set([
 ]);
 
 /**
- * Whether a property looks at an observation. Log answers to a child outside R count for every property; other
- * observations of that child do not.
+ * Whether a property looks at an observation. Of a child outside its scope it sees only the accesses to the log, since
+ * those tell what the log holds.
  */
 export function looksAt(property: Property, type: ObservationType, standing: Standing): boolean {
   if (!property.observes.includes(type)) return false;

@@ -1,47 +1,58 @@
 /**
- * Registry steps: the unit of length everywhere. One step is one party's reaction to one stimulus. The decisions list
- * what counts: prepared, rejected, vote received, local declaration, receipt, CannotPost, decision sent (and received),
- * a log access together with its consequence, crash, restart, operator act, revocation, log fault. A read counts
- * separately only if a CAS follows later. Prepare requests, started timers and deliveries without effect do not count.
+ * Groups the observations of a trace into *registry steps*, the unit in which every report gives the length of a run.
+ * One step is one party's reaction to one event, and may span several observations: a read of COMMIT and the post that
+ * follows are one step. The unit is named after the registry, our table of mutations, which states for each how many
+ * such steps its shortest counterexample has. So a change here changes the expected lengths.
+ *
+ * Requests to prepare, started timers and deliveries without effect are no steps. A read is a step of its own only if
+ * it finds the log empty and a CAS follows.
  */
 import { childOf, type Observation } from '../model/observation.ts';
 import { opensDelegationStep, reachedBy } from './delegation/steps.ts';
 import { calledBy, opensSagaStep } from './saga/words.ts';
 
-/** Indexes into `trace` of one observation per registry step, in order. */
+/** The step that a party is in. What the same party does next belongs to it. */
+interface OpenStep {
+  /** The composite and the party. */
+  readonly key: string;
+  /** False after a read, which becomes a step only through what the party does about it. */
+  readonly isCounted: boolean;
+  readonly isRestart?: true;
+}
+
+/** For each registry step, in order, the index in `trace` of the observation that stands for it. */
 export function registrySteps(trace: readonly Observation[]): readonly number[] {
   const steps: number[] = [];
   /** Per composite and party: index of a read of EMPTY that was not followed by a CAS yet. */
   const emptyReads = new Map<string, number>();
   /** Per composite, child and value: indexes of decisions that were sent and have not been received. */
   const sent = new Map<string, readonly number[]>();
-  /** Per party: index of the log answer that it is reacting to, so that the consequence is counted as the same step. */
-  let handling: { readonly key: string; readonly counted: boolean; readonly restart?: true } | undefined;
+  let openStep: OpenStep | undefined;
   for (const [index, observation] of trace.entries()) {
     const key = `${observation.composite}\n${observation.party}`;
-    const sameHandling: typeof handling = handling?.key === key ? handling : undefined;
+    const ownStep: OpenStep | undefined = openStep?.key === key ? openStep : undefined;
     if (opensDelegationStep(observation, trace[index - 1]) || opensSagaStep(observation)) steps.push(index);
     switch (observation.type) {
       case 'log.invoked': {
         const read = emptyReads.get(key);
         if (observation.operation === 'cas' && read !== undefined) steps.push(read);
         emptyReads.delete(key);
-        handling = undefined;
+        openStep = undefined;
         break;
       }
       case 'log.answered': {
         const isCas = observation.operation === 'cas';
         if (isCas) steps.push(index);
         else if (observation.value === 'EMPTY') emptyReads.set(key, index);
-        handling = { key, counted: isCas };
+        openStep = { key, isCounted: isCas };
         break;
       }
       case 'prepared':
       case 'rejected':
         if (observation.type === 'rejected' || observation.repeat !== true) {
           emptyReads.delete(key);
-          if (sameHandling?.counted !== true) steps.push(index);
-          handling = { key, counted: true };
+          if (ownStep?.isCounted !== true) steps.push(index);
+          openStep = { key, isCounted: true };
         }
         break;
       case 'held':
@@ -50,16 +61,16 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
       case 'released':
       case 'dropped':
       case 'tombstone':
-        if (sameHandling?.counted !== true) steps.push(index);
-        handling = { key, counted: true };
+        if (ownStep?.isCounted !== true) steps.push(index);
+        openStep = { key, isCounted: true };
         break;
-      /** Part of the restart that it follows (M-34: 3), but a separate step after a log access (M-31: 7). */
+      /** A coordinator declares an outcome without asking the log. After a restart, that is part of the restart. */
       case 'declared':
-        if (sameHandling?.restart !== true) steps.push(index);
+        if (ownStep?.isRestart !== true) steps.push(index);
         break;
       case 'restarted':
         steps.push(index);
-        handling = { key, counted: true, restart: true };
+        openStep = { key, isCounted: true, isRestart: true };
         break;
       /**
        * A coordinator tells all children at once, but a message that has not arrived yet might as well be sent later.
@@ -69,16 +80,17 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
         const about = `${observation.composite}\n${childOf(observation)}\n${observation.value}`;
         sent.set(about, [...(sent.get(about) ?? []), index]);
         if (index === trace.length - 1) steps.push(index);
-        handling = undefined;
+        openStep = undefined;
         break;
       }
       case 'decision.received': {
         const [first, ...rest] = sent.get(`${key}\n${observation.value}`) ?? [];
         sent.set(`${key}\n${observation.value}`, rest);
         if (first !== undefined) steps.push(first);
-        handling = undefined;
+        openStep = undefined;
         break;
       }
+      /** A user's own system marks its minor steps itself. A line of the engine is about the whole run. */
       case 'stepped':
         if (observation.isDetail !== true && observation.role !== 'engine') steps.push(index);
         break;
@@ -92,44 +104,29 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
       case 'compensation.issued':
       case 'compensation.answered':
         steps.push(index);
-        handling = undefined;
+        openStep = undefined;
         break;
       /** An operator's act on a sink or handle; the sink's reaction is part of this step. */
       case 'operator.act':
       case 'revoked': {
         steps.push(index);
         const child = childOf(observation);
-        handling = child === undefined ? undefined : { key: `${observation.composite}\n${child}`, counted: true };
+        openStep = child === undefined ? undefined : { key: `${observation.composite}\n${child}`, isCounted: true };
         break;
       }
-      /** Nothing was issued for an undo through a consumed or unverified handle, so the undo itself is a step. */
+      /** A proper compensation was counted when it was issued. One without a fresh handle was never issued. */
       case 'compensation.posted':
         if (observation.through !== 'fresh') steps.push(index);
         break;
       case 'certificate.accepted':
       case 'timer.fired':
-        handling = undefined;
+        openStep = undefined;
         break;
-      case 'composite.issued':
-      case 'prepare.sent':
-      case 'reserved':
+      /** A faulty log forgets its value. If it has just crashed, that crash is the step. */
       case 'log.effective':
-        /** The log forgets its value without a restart (M-42). */
         if (observation.value === 'EMPTY' && trace[index - 1]?.role !== 'log') steps.push(index);
         break;
-      case 'prepare.received':
-      case 'prepare.failed':
-      case 'stopped':
-      case 'handle.checked':
-      case 'undo.refused':
-      case 'bound.passed':
-      case 'timer.armed':
-      case 'hold.left':
-      case 'child.receipt':
-      case 'alert':
-      case 'log.up':
-      case 'fault':
-      case 'run.ended':
+      default:
         break;
     }
   }
@@ -138,12 +135,13 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
 
 /**
  * A step as an arrow between parties. `to` is null if no other party is reached, or if the message may have been lost.
+ * The engine is no party of a diagram, so its observations are drawn at the party that they are about.
  */
 export function arrowOf(observation: Observation): { readonly from: string; readonly to: string | null } {
   const { party } = observation;
   const child = childOf(observation) ?? null;
-  const ofTask = reachedBy(observation);
-  const reached = ofTask === undefined ? calledBy(observation) : ofTask;
+  const reachedInTask = reachedBy(observation);
+  const reached = reachedInTask === undefined ? calledBy(observation) : reachedInTask;
   if (reached !== undefined) return { from: party, to: reached };
   switch (observation.type) {
     case 'log.answered':

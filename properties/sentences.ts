@@ -1,4 +1,4 @@
-/** A trace in whole sentences: its schedule, and the two observations that show a violation. */
+/** Turns a trace into the sentences that a report prints: the steps of the run, and the two that show a violation. */
 
 import { childOf, type Observation } from '../model/observation.ts';
 import { eventWords, formOf, isOfAll, traceWords } from './event-words.ts';
@@ -8,14 +8,16 @@ import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { ScheduleStep } from './results/result.ts';
 import { stepText } from './results/step-grammar.ts';
 
-/** `isAmongSeveral`: other acts run beside this one, so the party is named with its own. */
+/** `isAmongSeveral`: the run has several composites, so the sentence names the party's own, as "pay in C17". */
 export function sentence(observation: Observation, isAmongSeveral = false, words = eventWords(observation)): string {
-  if (isOfAll(observation)) return words;
-  const by = observation.party === 'engine' ? (childOf(observation) ?? 'coordinator') : observation.party;
-  return stepText(isAmongSeveral ? `${by} in ${observation.composite}` : by, words, formOf(observation));
+  const isAboutWholeRun = isOfAll(observation);
+  if (isAboutWholeRun) return words;
+  /** What the engine observes, such as an injected fault, is told of the party that it concerns. */
+  const party = observation.party === 'engine' ? (childOf(observation) ?? 'coordinator') : observation.party;
+  return stepText(isAmongSeveral ? `${party} in ${observation.composite}` : party, words, formOf(observation));
 }
 
-/** One line for each registry step. */
+/** One line for each registry step, which is one party's reaction to one event. */
 export function scheduleOf(trace: readonly Observation[], isAmongSeveral = false): readonly ScheduleStep[] {
   const words = traceWords(trace);
   return registrySteps(trace).map((step) => {
@@ -24,51 +26,51 @@ export function scheduleOf(trace: readonly Observation[], isAmongSeveral = false
   });
 }
 
-/** What a party does within a step, and what a rule may be about. */
-const OUTCOMES: readonly Observation['type'][] = ['posted', 'released', 'dropped'];
+const ENDS_OF_RESERVATION: readonly Observation['type'][] = ['posted', 'released', 'dropped'];
 
-/** Whether the line of the next step says that the log has taken this value. */
-function isToldBy(written: Observation, next: Observation | undefined): boolean {
-  const isWon = next?.type === 'log.answered' && next.operation === 'cas' && next.outcome === 'won';
-  return isWon && written.type === 'log.effective';
-}
+const isWonCas = (observation: Observation | undefined): boolean =>
+  observation?.type === 'log.answered' && observation.operation === 'cas' && observation.outcome === 'won';
 
 /**
- * The same, but each line also has what its step brings about: a post, the end of a reservation, or a decision in the log that no
- * other line tells of. One registry step may hold an access to the log together with the post that follows from it.
+ * Like `scheduleOf`, but each line also tells what its step brings about. "pay writes ABORT: won" becomes
+ * "pay writes ABORT: won; pay RELEASES (reports RELEASED)". A change of the log is added unless a line already tells
+ * it.
  */
 export function scheduleWithOutcomes(trace: readonly Observation[]): readonly ScheduleStep[] {
   const steps = registrySteps(trace);
   const schedule = scheduleOf(trace);
-  const texts = schedule.map(({ text }) => [text]);
+  const lines = schedule.map(({ text }) => [text]);
   for (const [index, observation] of trace.entries()) {
     if (steps.includes(index)) continue;
-    const place = steps.findLastIndex((step) => step < index);
-    const next = trace[steps[place + 1] ?? trace.length];
-    if (observation.type === 'log.effective' && !isToldBy(observation, next)) {
-      const isOfNextStep = next?.type === 'log.answered' || place < 0;
-      texts[isOfNextStep ? place + 1 : place]?.push(`the ${sentence(observation)}`);
+    const line = steps.findLastIndex((step) => step < index);
+    const nextStep = trace[steps[line + 1] ?? trace.length];
+    if (observation.type === 'log.effective' && !isWonCas(nextStep)) {
+      /** The log changes before it answers, so the change belongs to the line of that answer. */
+      const isOfNextStep = nextStep?.type === 'log.answered' || line < 0;
+      lines[isOfNextStep ? line + 1 : line]?.push(`the ${sentence(observation)}`);
     }
-    const isSaidAlready =
-      observation.type === 'dropped' && trace.slice(steps[place], index + 2).some(isReleaseBy(observation.party));
-    if (OUTCOMES.includes(observation.type) && !isSaidAlready) texts[place]?.push(sentence(observation));
+    if (!ENDS_OF_RESERVATION.includes(observation.type)) continue;
+    /** A child's report `released` comes earlier in the step than the real effect `dropped`, or directly after it. */
+    const throughNextObservation = trace.slice(steps[line], index + 2);
+    const repeatsRelease =
+      observation.type === 'dropped' &&
+      throughNextObservation.some(({ type, party }) => type === 'released' && party === observation.party);
+    if (!repeatsRelease) lines[line]?.push(sentence(observation));
   }
-  return schedule.map((step, place) => ({ ...step, text: (texts[place] as string[]).join('; ') }));
+  return schedule.map((step, line) => ({ ...step, text: (lines[line] as string[]).join('; ') }));
 }
 
-const isReleaseBy =
-  (party: string) =>
-  (observation: Observation): boolean =>
-    observation.type === 'released' && observation.party === party;
-
-/** `cut` ends with the observation that completes a violation. `when` says the time of one, if there is a clock. */
+/**
+ * The lines "first: …" and "then: …" of a violation. `trace` ends with the violating observation. `when` gives the time
+ * of an observation in words, if the run has a clock.
+ */
 export function seenIn(
   property: Property,
-  cut: readonly Observation[],
+  trace: readonly Observation[],
   when: (observation: Observation) => string = () => '',
   isAmongSeveral = false,
 ): readonly string[] {
-  return halvesOf(property, cut).map(
-    (each) => `${each === cut.at(-1) ? 'then' : 'first'}${when(each)}: ${sentence(each, isAmongSeveral)}`,
+  return halvesOf(property, trace).map(
+    (each) => `${each === trace.at(-1) ? 'then' : 'first'}${when(each)}: ${sentence(each, isAmongSeveral)}`,
   );
 }

@@ -1,10 +1,10 @@
 /**
- * Makes a timeline of the observations of one composite. Every engine and every recorded trace has observations, so one
- * function serves them all; an engine can add the states of its machines.
+ * Makes the timeline of one composite from its observations. A timeline is what a report draws as a sequence diagram:
+ * the parties, one event for each observation, and how states and verdicts change on the way. `results/timeline.ts`
+ * describes each field. Every engine and every recorded trace has observations, so one function serves them all.
  */
 
-import type { Role } from '../model/names.ts';
-import { childOf, isAddedMessage, type Observation, type ObservationType } from '../model/observation.ts';
+import { isAddedMessage, type Observation, type ObservationType } from '../model/observation.ts';
 import { reasonInTrace } from './composite/reasons.ts';
 import { callEndedBy, isNote, kindOf } from './event-kinds.ts';
 import { formOf, isOfAll, traceWords } from './event-words.ts';
@@ -17,16 +17,17 @@ import type { Timeline, TimelineChart, TimelineEvent } from './results/timeline.
 import { type PropertyVerdict, propertyVerdict } from './results/verdict.ts';
 import { changesAt, type StatesAfter } from './state-changes.ts';
 import { changesInWords } from './states-in-words.ts';
+import { partiesOf } from './timeline-parties.ts';
 
 export interface TimelineOptions {
   readonly properties: readonly Property[];
   readonly judgement: Judgement;
   readonly clock: Timeline['clock'];
-  /** The observations that show the violation together, the last one completes it. */
+  /** The observations that the diagram marks, because they show the violation together. The last one completes it. */
   readonly witnesses: readonly Observation[];
-  /** If an engine knows them. Without machines, the states are those that the observations say. */
+  /** The parties' state machines, if an engine knows them. Otherwise the states are derived from the observations. */
   readonly machines?: Machines;
-  /** What an engine calls the step that begins with an observation, by `seq`. */
+  /** By the `seq` of an observation: what has triggered the step that begins there, in the engine's words. */
   readonly reasons?: ReadonlyMap<number, string>;
 }
 
@@ -35,8 +36,102 @@ export interface Machines {
   readonly chartOf: (party: string) => TimelineChart | undefined;
 }
 
-/** If one of these happens by itself, its words do not say why. */
-const UNEXPLAINED: ReadonlySet<ObservationType> = new Set([
+/** `trace`: the observations of one composite, in order. */
+export function timelineOf(trace: readonly Observation[], options: TimelineOptions): Timeline {
+  const { properties, clock, witnesses, machines, reasons: triggers } = options;
+  const { parties, nameOf, log } = partiesOf(trace);
+  /** The index of a party, or -1. */
+  const partyAt = (name: string): number => parties.findIndex((each) => each.name === name);
+  const newStates = machines === undefined ? changesInWords(trace, log) : changesAt(trace, machines.steps, nameOf);
+  const { newVerdicts, violationReasons } = judgeTrace(trace, options);
+  const chartsByParty = parties.map(({ name }) => machines?.chartOf(name));
+  const charts = [...new Set(chartsByParty)].filter((each) => each !== undefined);
+  const steps = new Set(registrySteps(trace));
+  const words = traceWords(trace);
+  const places = new Map(trace.map(({ seq }, place) => [seq, place]));
+
+  const events = trace.map((observation, place): TimelineEvent => {
+    const form = formOf(observation);
+    const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
+    const origin = cause === undefined ? undefined : trace[cause];
+    const isReaction = origin !== undefined && nameOf(origin) !== nameOf(observation);
+    const remark = remarkOn(observation, triggers?.get(observation.seq), { hasCause: cause !== undefined });
+    /** A short printout has only the registry steps, the harness's notes, and messages that a user's draft adds. */
+    const isDetail = !steps.has(place) && !isNote(observation) && !isAddedMessage(observation);
+    const states = [...(newStates[place] ?? [])].flatMap(([name, state]): readonly [number, string][] =>
+      partyAt(name) < 0 ? [] : [[partyAt(name), state]],
+    );
+    const verdicts = newVerdicts[place] ?? [];
+    return {
+      seq: observation.seq,
+      at: clock === 'steps' ? place : observation.at,
+      party: partyAt(nameOf(observation)),
+      kind: kindOf(observation, { isReaction, next: trace[place + 1] }),
+      text: `${words[place]}${remark === undefined ? '' : ` (${remark})`}`,
+      ...(form === undefined ? {} : { form }),
+      ...(cause === undefined ? {} : { cause }),
+      ...otherPartyOf(observation, partyAt),
+      ...(isOfAll(observation) ? { isOfAll: true } : {}),
+      /** `released` is only what the child says. The real effect is `dropped`. */
+      ...(observation.type === 'released' ? { isClaim: true } : {}),
+      ...callEndedBy(observation),
+      ...(isDetail ? { isDetail: true } : {}),
+      ...(states.length === 0 ? {} : { states }),
+      ...(verdicts.length === 0 ? {} : { verdicts }),
+    };
+  });
+  return {
+    clock,
+    parties: parties.map((party, place) => {
+      const chart = chartsByParty[place] === undefined ? -1 : charts.indexOf(chartsByParty[place]);
+      return { ...party, ...(chart < 0 ? {} : { chart }) };
+    }),
+    properties: properties.map(({ id }) => id),
+    events,
+    omitted: 0,
+    witnesses: witnesses.flatMap(({ seq }) => places.get(seq) ?? []),
+    charts,
+    ...(violationReasons.length === 0 ? {} : { reasons: violationReasons }),
+  };
+}
+
+type VerdictChange = readonly [property: number, verdict: PropertyVerdict];
+
+/** Runs the monitors, and returns the verdicts that change at each observation and the reason for each violation. */
+function judgeTrace(trace: readonly Observation[], { properties, judgement }: TimelineOptions) {
+  const judge = new CompositeJudge(properties, judgement);
+  const latest = new Map<number, PropertyVerdict>();
+  const violationReasons: RuleReason[] = [];
+  const newVerdicts = trace.map((observation, place) => {
+    for (const rule of judge.observe(observation)) {
+      const why = judge.reasonOf(rule) ?? reasonInTrace(rule, trace.slice(0, place + 1));
+      if (why !== undefined) violationReasons.push({ rule, ...why });
+    }
+    return judge.results().flatMap(({ tally }, property): readonly VerdictChange[] => {
+      const verdict = propertyVerdict(tally, 1);
+      if ((latest.get(property) ?? 'not exercised') === verdict) return [];
+      latest.set(property, verdict);
+      return [[property, verdict]];
+    });
+  });
+  return { newVerdicts, violationReasons };
+}
+
+/** The party that the event draws a line to: the log that answers, or the receiver of a message that gets lost. */
+function otherPartyOf(
+  observation: Observation,
+  partyAt: (name: string) => number,
+): Pick<TimelineEvent, 'with' | 'isLost'> {
+  if (observation.type === 'log.answered') {
+    const { to } = arrowOf(observation);
+    return to === null || partyAt(to) < 0 ? {} : { with: partyAt(to) };
+  }
+  const receiver = observation.type === 'stepped' ? partyAt(observation.lostTo ?? '') : -1;
+  return receiver < 0 ? {} : { with: receiver, isLost: true };
+}
+
+/** Without a visible cause, a reader would wonder why one of these happens. */
+const NEED_A_CAUSE: ReadonlySet<ObservationType> = new Set([
   'log.invoked',
   'log.effective',
   'decision.sent',
@@ -44,26 +139,37 @@ const UNEXPLAINED: ReadonlySet<ObservationType> = new Set([
   'moved',
 ]);
 
-/** How a simulated protocol tells an event or a fault that its author has named. */
-const HAPPENING = /^(.+): (?:coordinator|(?:notes of )?participant \d+)$/;
+/** In a user's own protocol, a trigger reads "NAME: PARTY", such as "disk full: participant 2". This captures NAME. */
+const NAMED_TRIGGER = /^(.+): (?:coordinator|(?:notes of )?participant \d+)$/;
 
-/** `trace` ends with the observation that completes a violation of `property`; only the act that it is about is shown. */
+/** The words in brackets after an event's text, which say what has triggered the event. */
+function remarkOn(
+  { type }: Observation,
+  trigger: string | undefined,
+  { hasCause }: { readonly hasCause: boolean },
+): string | undefined {
+  const authorsName = type === 'moved' ? NAMED_TRIGGER.exec(trigger ?? '')?.[1] : undefined;
+  return authorsName ?? (!hasCause && NEED_A_CAUSE.has(type) ? trigger : undefined);
+}
+
+/** The timeline of a counterexample. `trace` ends with the violation of `property`, whose composite alone is shown. */
 export function violationTimeline(
   trace: readonly Observation[],
   { property, ...options }: Omit<TimelineOptions, 'witnesses'> & { readonly property: Property | undefined },
 ): Timeline {
   const shown = trace.filter(({ composite }) => composite === trace.at(-1)?.composite);
   const timeline = timelineOf(shown, { ...options, witnesses: halvesOf(property, shown) });
-  const events = timeline.events.map((event, place) => inContext(event, shown, place));
+  const events = timeline.events.map((event, place) => adjustedForReader(event, shown, place));
+  /** An implied event is not printed, because the next event says the same. So its mark moves to that next event. */
   const witnesses = timeline.witnesses.map((place) => (events[place]?.isImplied === true ? place + 1 : place));
   return { ...timeline, events, witnesses: [...new Set(witnesses)] };
 }
 
 /**
- * A write that wins and a release are two observations each, and one step for a reader. The read that a party acts on is a
- * step too: without it, a child would seem to post on its timer.
+ * A write that wins and a release are two observations each, but one step for a reader, so the first is marked as
+ * implied. A read that a party acts on stops being a detail: without it, a child would seem to post on its timer.
  */
-function inContext(event: TimelineEvent, trace: readonly Observation[], place: number): TimelineEvent {
+function adjustedForReader(event: TimelineEvent, trace: readonly Observation[], place: number): TimelineEvent {
   const [before, own, next] = [trace[place - 1], trace[place], trace[place + 1]];
   if (isRelease(before, own)) return { ...event, text: 'RELEASES its reservation' };
   const isWinningWrite =
@@ -96,113 +202,3 @@ const FOLLOWS_A_READ: ReadonlySet<ObservationType> = new Set([
 
 const isRelease = (first: Observation | undefined, second: Observation | undefined): boolean =>
   first?.type === 'released' && second?.type === 'dropped' && first.party === second.party;
-
-/** `trace`: the observations of one composite, in order. */
-export function timelineOf(trace: readonly Observation[], options: TimelineOptions): Timeline {
-  const { properties, judgement, clock, witnesses, machines, reasons } = options;
-  const { parties, nameOf, log } = partiesOf(trace);
-  const partyAt = (name: string): number => parties.findIndex((each) => each.name === name);
-  const standings = machines === undefined ? changesInWords(trace, log) : changesAt(trace, machines.steps, nameOf);
-  const chartsByParty = parties.map(({ name }) => machines?.chartOf(name));
-  const charts = [...new Set(chartsByParty)].filter((each) => each !== undefined);
-  const steps = new Set(registrySteps(trace));
-  const words = traceWords(trace);
-  const places = new Map(trace.map(({ seq }, place) => [seq, place]));
-  const judge = new CompositeJudge(properties, judgement);
-  const verdicts = new Map<number, PropertyVerdict>();
-  const violatedFor: RuleReason[] = [];
-  const events = trace.map((observation, place): TimelineEvent => {
-    for (const rule of judge.observe(observation)) {
-      const why = judge.reasonOf(rule) ?? reasonInTrace(rule, trace.slice(0, place + 1));
-      if (why !== undefined) violatedFor.push({ rule, ...why });
-    }
-    const changed = judge.results().flatMap(({ tally }, property): readonly [number, PropertyVerdict][] => {
-      const verdict = propertyVerdict(tally, 1);
-      if ((verdicts.get(property) ?? 'not exercised') === verdict) return [];
-      verdicts.set(property, verdict);
-      return [[property, verdict]];
-    });
-    const form = formOf(observation);
-    const { to } = arrowOf(observation);
-    const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
-    const missedBy = observation.type === 'stepped' ? partyAt(observation.lostTo ?? '') : -1;
-    const isAccess = observation.type === 'log.answered';
-    const origin = cause === undefined ? undefined : trace[cause];
-    const isReaction = origin !== undefined && nameOf(origin) !== nameOf(observation);
-    const happensByItself = cause === undefined && UNEXPLAINED.has(observation.type);
-    const stimulus = reasons?.get(observation.seq);
-    const ownName = observation.type === 'moved' ? HAPPENING.exec(stimulus ?? '')?.[1] : undefined;
-    const reason = ownName ?? (happensByItself ? stimulus : undefined);
-    const states = [...(standings[place] ?? [])].flatMap(([name, state]): readonly [number, string][] =>
-      partyAt(name) < 0 ? [] : [[partyAt(name), state]],
-    );
-    return {
-      seq: observation.seq,
-      at: clock === 'steps' ? place : observation.at,
-      party: partyAt(nameOf(observation)),
-      kind: kindOf(observation, { isReaction, next: trace[place + 1] }),
-      text: `${words[place]}${reason === undefined ? '' : ` (${reason})`}`,
-      ...(form === undefined ? {} : { form }),
-      ...(cause === undefined ? {} : { cause }),
-      ...(isAccess && to !== null && partyAt(to) >= 0 ? { with: partyAt(to) } : {}),
-      ...(missedBy < 0 ? {} : { with: missedBy, isLost: true }),
-      ...(isOfAll(observation) ? { isOfAll: true } : {}),
-      ...(observation.type === 'released' ? { isClaim: true } : {}),
-      ...callEndedBy(observation),
-      ...(steps.has(place) || isNote(observation) || isAddedMessage(observation) ? {} : { isDetail: true }),
-      ...(states.length === 0 ? {} : { states }),
-      ...(changed.length === 0 ? {} : { verdicts: changed }),
-    };
-  });
-  return {
-    clock,
-    parties: parties.map((party, place) => {
-      const chart = chartsByParty[place] === undefined ? -1 : charts.indexOf(chartsByParty[place]);
-      return { ...party, ...(chart < 0 ? {} : { chart }) };
-    }),
-    properties: properties.map(({ id }) => id),
-    events,
-    omitted: 0,
-    witnesses: witnesses.flatMap(({ seq }) => places.get(seq) ?? []),
-    charts,
-    ...(violatedFor.length === 0 ? {} : { reasons: violatedFor }),
-  };
-}
-
-interface Parties {
-  readonly parties: readonly Pick<Timeline['parties'][number], 'name' | 'role'>[];
-  /** The party that an observation is drawn at. */
-  readonly nameOf: (observation: Observation) => string;
-  readonly log: string;
-}
-
-/** From the one that asks to those that are asked; the log stands between them. */
-const IN_ORDER: readonly Role[] = [
-  'coordinator',
-  'delegator',
-  'log',
-  'party',
-  'child',
-  'organization',
-  'operator',
-  'world',
-];
-
-function partiesOf(trace: readonly Observation[]): Parties {
-  const begins = trace.find(({ role }) => role === 'coordinator' || role === 'delegator' || role === 'party');
-  const { party: principal, role } = begins ?? { party: 'coordinator', role: 'coordinator' };
-  const log = trace.find((each) => each.role === 'log')?.party ?? 'log';
-  /** An engine's own lines are about the child that they name, or about the party that begins. */
-  const nameOf = (observation: Observation): string =>
-    observation.role === 'engine' ? (childOf(observation) ?? principal) : observation.party;
-  const roles = new Map<string, Role>([[principal, role]]);
-  for (const observation of trace) {
-    if (observation.type === 'composite.issued')
-      for (const { child } of observation.children) roles.set(child, 'child');
-    if (observation.type.startsWith('log.')) roles.set(log, 'log');
-    const name = nameOf(observation);
-    if (!roles.has(name)) roles.set(name, observation.role === 'engine' ? 'child' : observation.role);
-  }
-  const parties = [...roles].map(([name, role]) => ({ name, role }));
-  return { parties: parties.toSorted((a, b) => IN_ORDER.indexOf(a.role) - IN_ORDER.indexOf(b.role)), nameOf, log };
-}
