@@ -1,6 +1,11 @@
 /**
- * A fault plan is a list of plain objects. Each names one fault and its occasion, or one setting of the run. A *language* has the
- * entries that one document allows. The same table is used to read a plan and to draw one, so every drawn plan can be read.
+ * Describes and validates fault plans. A plan is a list of plain objects, its *entries*. Each entry is either a fault
+ * with the place where it happens, or a setting of the run:
+ *
+ *     [{ fault: 'crash', party: 'coordinator', afterStep: 2, forMs: 400 }, { with: 'children', count: 3 }]
+ *
+ * A *language* is the table of the entries that one model allows. The same table serves to validate a plan and to let
+ * fast-check draw one, so every drawn plan is valid.
  */
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
@@ -10,6 +15,7 @@ import type { Faults } from './faults.ts';
 
 type Value = string | number;
 
+/** One field of an entry, such as `party` or `forMs`. */
 export interface Field {
   /** The values that are drawn, the simplest first. */
   readonly drawn: readonly Value[];
@@ -18,15 +24,15 @@ export interface Field {
   readonly expected: string;
 }
 
-/** Entries with the same fields. */
+/** A group of entries that have the same fields. */
 export interface EntryKind {
-  /** The field that names an entry. */
+  /** The field that has the entry's name: `fault` for a fault, and `with` for a setting. */
   readonly key: 'fault' | 'with';
   readonly names: readonly string[];
   readonly fields: Readonly<Record<string, Field>>;
-  /** How many of these a drawn plan may have. */
+  /** How many such entries a drawn plan may have. */
   readonly mostDrawn: number;
-  /** Most drawn plans have one, since the other faults matter only then. */
+  /** Most drawn plans get such an entry. The cancel of a task is one: without it, the other faults test little. */
   readonly isUsual?: true;
 }
 
@@ -37,12 +43,14 @@ export interface Verdicts {
 }
 
 export interface FinishedRun {
+  /** The run has come to rest, with nothing but retries under way. It was not cut short. */
   readonly quiet: boolean;
   verdictsOn(properties: readonly Property[]): Verdicts;
 }
 
 /** A simulation that asks for its faults by name, so that a plan can answer. */
 export interface PlannableSimulation extends Simulation {
+  /** What is simulated: a composite, or a delegated task. */
   readonly act: unknown;
   readonly scenario: AnyScenario;
   runUnder(faults: Faults): RunOutcome;
