@@ -34,9 +34,7 @@ export const T1 = defineProperty<Whole, ChildFacts>({
       const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, witness);
       const postsNow = observation.type === 'posted';
       const dropsNow = observation.type === 'dropped';
-      /**
-       * A child that has posted keeps the phase `posted`, so a drop after its own post is no loss. LIFE judges that.
-       */
+      /** A child stays in the phase `posted`, so a drop after its own post is no loss. LIFE judges that. */
       const losesNow = child.phase === 'lost' && (childBefore.phase !== 'lost' || dropsNow);
       const endsReservation = postsNow || dropsNow || losesNow;
 
