@@ -72,7 +72,8 @@ export const NO_SPLIT = defineProperty<Whole, ChildFacts>({
       };
     },
     /** Beside a post, a loss that a recorded trace only suggests leaves the verdict open. */
-    doubt: ({ tally, isExcused }, children) => (tally.posted > 0 && !isExcused ? doubtAboutLosses(children) : undefined),
+    doubt: ({ tally, isExcused }, children) =>
+      tally.posted > 0 && !isExcused ? doubtAboutLosses(children) : undefined,
   }),
   counterpart: (violating, earlier) =>
     violating.type === 'posted'

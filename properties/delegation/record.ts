@@ -118,7 +118,12 @@ export const GATE_SURF = defineProperty<boolean, null>({
       if (observation.type === 'obligation') return { whole: isOpenAfter(isOpen, observation), child };
       const isShownAsPending = observation.type === 'surfaced' && observation.as === 'pending';
       const hasReconciliationAsked = observation.type === 'surfaced' && observation.insteadOf !== 'archived';
-      return { whole: isOpen, child, exercised: isOpen && hasReconciliationAsked, violated: isOpen && !isShownAsPending };
+      return {
+        whole: isOpen,
+        child,
+        exercised: isOpen && hasReconciliationAsked,
+        violated: isOpen && !isShownAsPending,
+      };
     },
   }),
   counterpart: (_violating, earlier) => earlier.type === 'obligation',

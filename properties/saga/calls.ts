@@ -66,7 +66,11 @@ const sharesKey = (facts: Facts, step: StepFacts, holds: (other: StepFacts) => b
 function collides(facts: Facts, step: StepFacts): boolean {
   /** The step was answered as done but never took effect, so it has got the stored response of the other step. */
   const gotStoredResponse = step.provider === null && step.reported === 'done' && facts.closed !== null;
-  return sharesKey(facts, step, ({ provider }) => provider !== null && (gotStoredResponse || provider === step.provider));
+  return sharesKey(
+    facts,
+    step,
+    ({ provider }) => provider !== null && (gotStoredResponse || provider === step.provider),
+  );
 }
 
 /** The rule is violated if there is a `fault`. */
@@ -114,7 +118,8 @@ export const SAGA_KEY = sagaProperty({
         return verdict(faultOfRetry(step, observation, earlier) ?? faultOfSharedKey(), { exercised: known.isCalled });
       }
       case 'inverse.called': {
-        if (observation.key === known.key) return verdict(reason('saga/key-of-its-step', { step }), { exercised: true });
+        if (observation.key === known.key)
+          return verdict(reason('saga/key-of-its-step', { step }), { exercised: true });
         const mayHaveActed = known.inverseCalls.unrefused > 0;
         const earlier = { key: known.inverseKey, times: known.inverseKeyTimes, mayHaveActed };
         const fault = faultOfRetry(`the inverse of ${step}`, observation, earlier) ?? faultOfSharedKey();
@@ -153,7 +158,10 @@ export const SAGA_ORDER = sagaProperty({
     const [stuck] = stepsThat(before, (step, name) => !before.isAccepted && step.hasInverseFailed && name !== inverted);
     if (stuck !== undefined) return verdict(reason('saga/inverse-failed', { step: stuck }), { exercised: true });
     if (inverted === undefined) return { exercised: true };
-    const [dependent] = stepsThat(before, (step) => step.dependsOn.includes(inverted) && hasUnacceptedEffect(before, step));
+    const [dependent] = stepsThat(
+      before,
+      (step) => step.dependsOn.includes(inverted) && hasUnacceptedEffect(before, step),
+    );
     if (dependent === undefined) return { exercised: true };
     return verdict(reason('saga/undone-out-of-order', { step: dependent, base: inverted }), { exercised: true });
   },

@@ -93,7 +93,10 @@ export const SAGA_INVARIANT = sagaProperty({
     const isLateEffect = observation.type === 'step.committed' || observation.type === 'inverse.committed';
     if (!isLateEffect && observation.type !== 'saga.closed') return {};
     /** After the close, the orchestrator may still be repairing a bounced inverse. */
-    const unaccepted = stepsThat(after, (step) => hasUnacceptedEffect(after, step) && !(isLateEffect && step.isBounced));
+    const unaccepted = stepsThat(
+      after,
+      (step) => hasUnacceptedEffect(after, step) && !(isLateEffect && step.isBounced),
+    );
     const applied = stepsThat(after, (step) => remainingPercent(step) > 0);
     /** An invariant forbids some effects without others, such as a charge without an order. */
     const isBroken = after.invariants.some(

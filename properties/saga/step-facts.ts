@@ -4,7 +4,7 @@
  * saga fails, it does the same for the step's inverse. Meanwhile an oracle reports what has really taken effect.
  */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { type Closure as Proof, isBounce, outcomeOf } from '../../model/saga/observations.ts';
+import { isBounce, outcomeOf, type Closure as Proof } from '../../model/saga/observations.ts';
 import { isExpired, type KeyTimes, NEW_KEY, timesAfterAnswer, timesAfterCall } from './repeats.ts';
 
 interface InverseCalls {
@@ -217,7 +217,11 @@ function answered(step: StepFacts, answer: ObservationOf<'step.answered'>): Step
   const isOnlyCall = step.possibleEffect !== 'possible';
   switch (outcomeOf(answer)) {
     case 'failed':
-      return stepWith(step, { isUnknown: false, reported: 'not done', possibleEffect: isOnlyCall ? 'none' : 'possible' });
+      return stepWith(step, {
+        isUnknown: false,
+        reported: 'not done',
+        possibleEffect: isOnlyCall ? 'none' : 'possible',
+      });
     case 'throttled':
       return isOnlyCall ? stepWith(step, { reported: 'not done', possibleEffect: 'none' }) : step;
     case 'error':
@@ -239,7 +243,8 @@ const WITHOUT_INVERSE_KEY: Partial<StepFacts> = {
 
 function inverseAnswered(step: StepFacts, answer: ObservationOf<'inverse.answered'>): StepFacts {
   /** A bounce undoes the reversal for good. The effect is back, and the next inverse is a new call with a new key. */
-  if (isBounce(answer)) return stepWith(step, { ...WITHOUT_INVERSE_KEY, isBounced: true, reversedPercent: 0, givenProofs: [] });
+  if (isBounce(answer))
+    return stepWith(step, { ...WITHOUT_INVERSE_KEY, isBounced: true, reversedPercent: 0, givenProofs: [] });
   const outcome = outcomeOf(answer);
   return stepWith(step, {
     inverseKeyTimes: timesAfterAnswer(step.inverseKeyTimes, answer),
