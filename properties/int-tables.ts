@@ -1,10 +1,14 @@
-/** Hash tables with integers as keys, over typed arrays: a look-up builds no string and follows no pointer. */
+/**
+ * This file has three hash tables whose keys are integers. They live in typed arrays, so unlike a `Map` with string keys, a lookup allocates
+ * nothing. The engines use them to number states and to cache transitions.
+ */
 
+/** `IntMap.get` returns this for a key without a value. */
 export const ABSENT = -1;
-/** Three keys, and the value + 1, which is 0 in a free slot. */
+/** A slot is four integers: the three parts of the key, and the value plus 1. That last integer is 0 in a free slot. */
 const SLOT = 4;
 
-/** From three 32-bit integers to a natural number. */
+/** This maps a key of three 32-bit integers to a natural number, by open addressing. A caller with a shorter key passes zeros. */
 export class IntMap {
   private slots = new Int32Array(SLOT << 8);
   private size = 0;
@@ -25,6 +29,7 @@ export class IntMap {
     return value;
   }
 
+  /** Returns the offset of the slot with this key, or else of the free slot in which the key belongs. */
   private slotOf(a: number, b: number, c: number): number {
     const { slots } = this;
     const mask = slots.length - SLOT;
@@ -47,7 +52,7 @@ export class IntMap {
   }
 }
 
-/** Values by three 32-bit integers, each made once. */
+/** This caches a value of any type under a key of three integers. `make` is called only for a new key. */
 export class Memo<Value> {
   private readonly places = new IntMap();
   private readonly values: Value[] = [];
@@ -61,15 +66,18 @@ export class Memo<Value> {
   }
 }
 
-/** Numbers for lists of 32-bit integers, in the order in which they are met. A list is given by `add`, then `number`. */
+/**
+ * This numbers lists of 32-bit integers in the order in which they are met, so equal lists get the same number. A caller passes the items of
+ * a list to `add`, and then calls `number`.
+ */
 export class IntLists {
-  /** Each list as its number and its items. The list that is being given follows the last one. */
+  /** Each known list is stored here as its number, followed by its items. The list that is being added lies from `start` up to `end`. */
   private data = new Int32Array(256);
   private start = 0;
   private end = 1;
   private hash = 0;
   private size = 0;
-  /** From a hash, a length and a count of earlier lists with both to the start of a list. */
+  /** This finds where a known list starts. Its key is the list's hash, its length, and how many earlier lists have the same two. */
   private readonly starts = new IntMap();
 
   add(item: number): this {
@@ -79,13 +87,14 @@ export class IntLists {
     return this;
   }
 
-  /** With their count, so that they cannot be confused with the items that follow. */
+  /** Adds the length of the items too, so that they cannot be confused with the items that follow. */
   addAll(items: readonly number[]): this {
     this.add(items.length);
     for (let index = 0; index < items.length; index++) this.add(items[index] as number);
     return this;
   }
 
+  /** Ends the list that is being added, and returns its number. A new list stays in `data`, and a repeated one is dropped. */
   number(): number {
     if (this.end > this.data.length) this.grow();
     const { data, start, end, hash } = this;

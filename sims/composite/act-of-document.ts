@@ -17,12 +17,15 @@ export function profileOf(document: CompositeDocument): SwitchValue<'profile'> {
   if (isStrict(document)) return 'strict';
   const { log } = document;
   if (log === undefined || !(log.durable && log.linearizable && log.write_once)) return 'mitigation_nocdl';
-  const parties = [document.coordinator.coordinator_id, ...ofR(document).map(({ child_id }) => child_id)];
+  const parties = [
+    document.coordinator.coordinator_id,
+    ...requiredChildrenOf(document).map(({ child_id }) => child_id),
+  ];
   return parties.every((party) => log.access.includes(party)) ? 'mitigation_cdl' : 'mitigation_nocdl';
 }
 
 /** The children in R: under QUORUM(k) and BEST_EFFORT all of them, because any child may be missing (AMB-11). */
-function ofR(document: CompositeDocument): readonly Child[] {
+function requiredChildrenOf(document: CompositeDocument): readonly Child[] {
   const { kind } = joinRuleOf(document);
   const everybody = kind === 'QUORUM' || kind === 'BEST_EFFORT';
   return document.children.filter(({ required }) => everybody || required);
@@ -31,7 +34,7 @@ function ofR(document: CompositeDocument): readonly Child[] {
 /** The act of a composite. Handles are verified at the document's `issued_at`, when virtual time begins. */
 export function actOfDocument(document: CompositeDocument): Parsed<Act> {
   const { kind } = joinRuleOf(document);
-  const required = ofR(document);
+  const required = requiredChildrenOf(document);
   if (required.length === 0)
     return refused('/children', 'no child is required', 'mark the children that must take effect');
   if (isStrict(document)) {
@@ -59,7 +62,7 @@ export function actOfDocument(document: CompositeDocument): Parsed<Act> {
   const verdicts = new Map(
     verificationOfChildren(document, document.issued_at).map((each) => [each.childId, each.verification]),
   );
-  const listed = (isRequired: boolean) => (child: Child) => ({
+  const childOfAct = (isRequired: boolean) => (child: Child) => ({
     child: child.child_id,
     ...(child.handle === undefined ? {} : { handle: child.handle.handleId }),
     ttlMs: child.ttl_ms,
@@ -72,9 +75,9 @@ export function actOfDocument(document: CompositeDocument): Parsed<Act> {
     compositeId: document.candidate_act_id,
     joinRule: document.join_rule,
     children: [
-      ...preparing.map(listed(true)),
-      ...required.filter(({ sink }) => sink.no_prepare).map(listed(true)),
-      ...optional.map(listed(false)),
+      ...preparing.map(childOfAct(true)),
+      ...required.filter(({ sink }) => sink.no_prepare).map(childOfAct(true)),
+      ...optional.map(childOfAct(false)),
     ],
     deadlineMs: document.deadline_ms,
     compositeHandle: verificationOfCoordinator(document, document.issued_at)?.verification ?? 'EF-041',

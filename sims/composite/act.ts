@@ -1,7 +1,6 @@
 /**
- * What a simulation needs to know about a composite act: its children, their TTLs, the verdicts of the real handle
- * verification, and the deadline. `actOfDocument` derives it from a document; digests and signatures are not part of
- * it.
+ * An *act* is what the engines know about one composite: its children, their TTLs, whether each handle is valid, and the deadline. It has no
+ * digests or signatures. This file defines acts, and makes larger and smaller copies of one.
  */
 import * as z from 'zod';
 import { parseJoinRule } from '../../model/composite/join-rule.ts';
@@ -34,7 +33,7 @@ type ActChild = z.infer<typeof childSchema>;
 export const groupOf = ({ required, noPrepare }: ActChild): Group =>
   !required ? 'optional' : noPrepare === true ? 'unprepared' : 'preparing';
 
-const placeOf = (child: ActChild): number => GROUPS.indexOf(groupOf(child));
+const rankOfGroup = (child: ActChild): number => GROUPS.indexOf(groupOf(child));
 
 export const actSchema = z.strictObject({
   compositeId: id,
@@ -43,12 +42,12 @@ export const actSchema = z.strictObject({
     .array(childSchema)
     .min(1)
     .max(256)
-    .refine((children) => children[0] !== undefined && placeOf(children[0]) === 0, {
+    .refine((children) => children[0] !== undefined && rankOfGroup(children[0]) === 0, {
       error: 'the first child must be required and able to prepare',
     })
     .refine(
       (children) =>
-        children.every((each, index) => index === 0 || placeOf(children[index - 1] ?? each) <= placeOf(each)),
+        children.every((each, index) => index === 0 || rankOfGroup(children[index - 1] ?? each) <= rankOfGroup(each)),
       {
         error: 'required children that can prepare come first, then those that cannot, then optional ones',
       },
@@ -59,7 +58,7 @@ export const actSchema = z.strictObject({
 });
 export type Act = z.infer<typeof actSchema>;
 
-/** Why an act cannot be simulated under a profile: only mitigation allows quorums and sinks that cannot prepare. */
+/** Says why an act cannot be simulated under a profile. Only mitigation allows quorums, and sinks that cannot prepare. */
 export function misfitOf(act: Act, profile: SwitchValue<'profile'>): InputProblem | undefined {
   const rule = parseJoinRule(act.joinRule);
   const remedy = 'use ALL_REQUIRED, ALL_THEN_OPTIONAL, QUORUM(k) or BEST_EFFORT';
@@ -107,7 +106,7 @@ export function compositeName(act: Act, composite: number): string {
   return composite === 0 ? act.compositeId : `${act.compositeId}#${composite + 1}`;
 }
 
-/** Name of the child at a place of an exploration. Two composites have the same children, one after the other. */
+/** Returns the name of the child with this index in the model checker, which lists the children of a second composite after those of the first. */
 export function childAt({ children }: Act, place: number): string {
   return children[place % children.length]?.child ?? '';
 }

@@ -1,6 +1,6 @@
 /**
- * A draft compiled for the engines: the five machine tables with their outputs as integer operations, observations as
- * letters, and the monitors as tables.
+ * This class compiles a draft for the engines, so that a step needs only integers. It has a transition table for each of the five state
+ * machines, translates the outputs of their transitions into operations, numbers observations as letters, and owns the compiled monitors.
  */
 
 import type { EventObject } from 'xstate';
@@ -28,9 +28,12 @@ import { Letters } from '../run/observations/letters.ts';
 import { accessIndex, CAS_ABORT, CAS_COMMIT } from './log-accesses.ts';
 import { MachineProgram, type Operation } from './machine-program.ts';
 
-/** Represents PREPARE on the wire; the child's event depends on the verdict at delivery. */
+/**
+ * Any other message is sent as the number of its receiver's event. A prepare becomes an event only at its delivery, when the handle is
+ * verified, so it travels as this number.
+ */
 export const PREPARE_MESSAGE = -1;
-/** The same, sent again. */
+/** This stands for a prepare that is sent again. */
 export const PREPARE_RETRY = -2;
 
 export class CompiledDraft {
@@ -42,21 +45,19 @@ export class CompiledDraft {
   readonly log: MachineTable;
   readonly operator: MachineTable;
   readonly monitors: readonly CompiledMonitor[];
+  /** This joint monitor steps all `monitors` at once. */
   readonly judge: JointMonitor;
 
   private readonly alphabet = new Letters();
-  /** The observations met so far, and a hash of each. */
+  /** These are the letters that were met so far, and a hash of each, both at the index of the letter's number. */
   readonly letters = this.alphabet.all;
   readonly letterHashes = this.alphabet.hashes;
 
-  /**
-   * Per letter: its variants for the second coordinator, for an optional child, and for a child that cannot prepare;
-   * computed on first use.
-   */
-  private readonly seconds: (number | undefined)[] = [];
-  private readonly optionals: (number | undefined)[] = [];
-  private readonly unprepareds: (number | undefined)[] = [];
-  private readonly foreigns: (number | undefined)[] = [];
+  /** These four lists cache the variants of a letter, by the number of the plain letter. */
+  private readonly lettersBySecond: (number | undefined)[] = [];
+  private readonly lettersAboutOptional: (number | undefined)[] = [];
+  private readonly lettersAboutUnprepared: (number | undefined)[] = [];
+  private readonly foreignLetters: (number | undefined)[] = [];
 
   readonly programs: Readonly<Record<MachineKind, MachineProgram>>;
 
@@ -81,28 +82,29 @@ export class CompiledDraft {
     this.judge = new JointMonitor(this.monitors);
   }
 
+  /** Returns the number of the plain letter for an observation, which is about a required child or about the whole composite. */
   letter(role: Role, body: ObservationBody, aboutChild: boolean): number {
     return this.intern({ role, body, about: aboutChild ? 'required' : 'composite' });
   }
 
-  /** The same observation by the second incarnation of the coordinator. */
+  /** Returns the letter of the same observation by the second coordinator. */
   bySecond(letter: number, party: string): number {
-    return this.variant(this.seconds, letter, (source) => ({ ...source, party }));
+    return this.variant(this.lettersBySecond, letter, (source) => ({ ...source, party }));
   }
 
-  /** The same observation about an optional child. */
+  /** Returns the letter of the same observation about an optional child. */
   aboutOptional(letter: number): number {
-    return this.variant(this.optionals, letter, (source) => ({ ...source, about: 'optional' }));
+    return this.variant(this.lettersAboutOptional, letter, (source) => ({ ...source, about: 'optional' }));
   }
 
-  /** The same observation about a child that cannot prepare. */
+  /** Returns the letter of the same observation about a child that cannot prepare. */
   aboutUnprepared(letter: number): number {
-    return this.variant(this.unprepareds, letter, (source) => ({ ...source, about: 'unprepared' }));
+    return this.variant(this.lettersAboutUnprepared, letter, (source) => ({ ...source, about: 'unprepared' }));
   }
 
-  /** The same change of the register, written for another list of children under the same id. */
+  /** Two composites may wrongly share one register of the log. This returns the letter of a write as the other composite sees it. */
   foreign(letter: number): number {
-    return this.variant(this.foreigns, letter, (source) => ({
+    return this.variant(this.foreignLetters, letter, (source) => ({
       ...source,
       body: { ...source.body, foreign: true } as ObservationBody,
     }));
@@ -120,7 +122,7 @@ export class CompiledDraft {
     return this.alphabet.number(letter);
   }
 
-  /** Operations of a computed row. */
+  /** Translates the outputs of a transition that the machine's table has already computed. */
   operationsOf(kind: MachineKind, row: number): readonly Operation[] {
     const outputs = this[kind].outputs[row];
     if (outputs === undefined) throw new RangeError(`row ${row} of ${kind} is not filled`);
@@ -167,8 +169,8 @@ export class CompiledDraft {
   }
 
   /**
-   * The child's events for a prepare: one per verdict on the documents' own handle, one for a refused act, and one per
-   * wrong presentation.
+   * Returns the child's events for a prepare. `verdicts` has one for each result of verifying the right handle, and `presented` one for each
+   * wrong handle or effect. The provider may also have `refused`, or have posted `atOnce`, and a prepare may come `again`.
    */
   prepareEvents(): {
     readonly verdicts: Readonly<Record<Verification, number>>;
@@ -197,7 +199,7 @@ export class CompiledDraft {
   }
 }
 
-/** The observation of a child that a message reaches as this event, if there is one. */
+/** Returns the observation that a child has received a prepare or a decision as this event. Other messages are not observed. */
 export function receivedBody(event: EventObject): ObservationBody | undefined {
   const { type, value, verification, presented } = event as EventObject & {
     readonly value?: string;

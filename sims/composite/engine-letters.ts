@@ -1,6 +1,6 @@
 /**
- * Observations that the engine itself makes (log, timers, crashes, faults), numbered before the runs, so that the hot
- * loop uses only integers. For an observation of a party, the index is the party's side.
+ * An engine makes some observations itself: accesses to the log, timers, crashes and faults. This class numbers their letters before any run,
+ * so that the hot loops use only integers. A letter names the kind of party that it is of, its *side*, so most have one number for each side.
  */
 import { BOUNDS, type Role } from '../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../model/observation.ts';
@@ -8,17 +8,19 @@ import { LOG_REPLIES } from '../../model/outputs.ts';
 import { type CompiledDraft, receivedBody } from './compiled-draft.ts';
 import { ACCESSES, answerBody, invokedBody, READ } from './log-accesses.ts';
 
-/** Name of the second coordinator, if there is one. */
+/** This is the name of the second coordinator, if a run has one. */
 export const SECOND = 'coordinator-2';
 
 export const SIDE = { coordinator: 0, child: 1, secondCoordinator: 2, operator: 3 } as const;
+const NO_LETTER = -1;
 export const SIDES = 4;
 export type Side = (typeof SIDE)[keyof typeof SIDE];
+/** Each side has its role at its index. */
 const ROLES: readonly Role[] = ['coordinator', 'child', 'coordinator', 'operator'];
 
 const known = new WeakMap<CompiledDraft, EngineLetters>();
 
-/** The simulations of a draft share them. */
+/** All simulations of a draft share one instance. */
 export function engineLettersOf(compiled: CompiledDraft): EngineLetters {
   const letters = known.get(compiled) ?? new EngineLetters(compiled);
   known.set(compiled, letters);
@@ -26,6 +28,7 @@ export function engineLettersOf(compiled: CompiledDraft): EngineLetters {
 }
 
 export class EngineLetters {
+  /** The index of each of these ten lists is the side. */
   readonly crashed: Int32Array;
   readonly restarted: Int32Array;
   readonly logDown: Int32Array;
@@ -40,8 +43,10 @@ export class EngineLetters {
   readonly handleRevoked: number;
   readonly childRevoked: number;
   readonly stopped: number;
+  /** These letters say that a time bound has passed, in the order of `BOUNDS`. */
   readonly bounds: Int32Array;
   private readonly compiled: CompiledDraft;
+  /** These are tables with several dimensions, which the methods below index. */
   private readonly fired: Int32Array;
   private readonly invoked: Int32Array;
   private readonly answered: Int32Array;
@@ -51,16 +56,16 @@ export class EngineLetters {
 
   constructor(compiled: CompiledDraft) {
     this.compiled = compiled;
-    const sides = (body: ObservationBody) =>
+    const forEachSide = (body: ObservationBody) =>
       Int32Array.from(ROLES, (role, side) => {
         const letter = compiled.letter(role, body, role === 'child');
-        return side === 2 ? compiled.bySecond(letter, SECOND) : letter;
+        return side === SIDE.secondCoordinator ? compiled.bySecond(letter, SECOND) : letter;
       });
-    const fault = (name: string) => sides({ type: 'fault', fault: name });
-    this.crashed = sides({ type: 'crashed' });
-    this.restarted = sides({ type: 'restarted' });
-    this.logDown = sides({ type: 'log.down' });
-    this.logUp = sides({ type: 'log.up' });
+    const fault = (name: string) => forEachSide({ type: 'fault', fault: name });
+    this.crashed = forEachSide({ type: 'crashed' });
+    this.restarted = forEachSide({ type: 'restarted' });
+    this.logDown = forEachSide({ type: 'log.down' });
+    this.logUp = forEachSide({ type: 'log.up' });
     this.cutOff = fault('cut off from the other parties');
     this.lost = fault('message lost');
     this.repeated = fault('message repeated');
@@ -74,23 +79,27 @@ export class EngineLetters {
     this.bounds = Int32Array.from(BOUNDS, (bound) =>
       compiled.letter('engine', { type: 'bound.passed', bound }, bound !== 'T_close' && bound !== 'T_collect'),
     );
-    this.fired = Int32Array.from(compiled.timers.flatMap((timer) => [...sides({ type: 'timer.fired', timer })]));
-    this.invoked = Int32Array.from(ACCESSES.flatMap((access) => [...sides(invokedBody(access))]));
+    this.fired = Int32Array.from(compiled.timers.flatMap((timer) => [...forEachSide({ type: 'timer.fired', timer })]));
+    this.invoked = Int32Array.from(ACCESSES.flatMap((access) => [...forEachSide(invokedBody(access))]));
+    /** A read has no reply of a write, and a write none of a read, so those combinations have no letter. */
     this.answered = Int32Array.from(
       ACCESSES.flatMap((access) =>
         LOG_REPLIES.flatMap((reply) =>
-          reply.startsWith('READ') === (access === READ) ? [...sides(answerBody(reply, access))] : [-1, -1, -1, -1],
+          reply.startsWith('READ') === (access === READ)
+            ? [...forEachSide(answerBody(reply, access))]
+            : Array<number>(SIDES).fill(NO_LETTER),
         ),
       ),
     );
     const arrivals = (type: string) =>
       Int32Array.from(compiled.child.events.map(receivedBody), (body) =>
-        body?.type === type ? compiled.letter('child', body, true) : -1,
+        body?.type === type ? compiled.letter('child', body, true) : NO_LETTER,
       );
     this.received = arrivals('decision.received');
     this.presented = arrivals('prepare.received');
   }
 
+  /** Returns the letter of a composite's first observation. */
   issued(children: ObservationOf<'composite.issued'>['children'], joinRule: string): number {
     return this.compiled.letter('engine', { type: 'composite.issued', children: [...children], joinRule }, false);
   }
@@ -107,17 +116,20 @@ export class EngineLetters {
     return this.answered[(access * LOG_REPLIES.length + reply) * SIDES + side] as number;
   }
 
-  /** Letter of a decision that reaches a child, or -1 for any other message. */
+  /** Returns the letter of a decision that reaches a child as this event, or -1 for any other event. */
   decisionReceived(childEvent: number): number {
     return this.received[childEvent] as number;
   }
 
-  /** Letter of a prepare that reaches a child, or -1 for any other message. */
+  /** Returns the letter of a prepare that reaches a child as this event, or -1 for any other event. */
   prepareReceived(childEvent: number): number {
     return this.presented[childEvent] as number;
   }
 
-  /** A5 always holds in the simulator; the other assumptions are determined per run. */
+  /**
+   * Returns the letter of a run's last observation, which says whether the run came to rest, which assumptions have held, and whether a
+   * coordinator is up. The assumption A5, that children restart and timers fire, always holds here.
+   */
   runEnded(end: {
     readonly quiet: boolean;
     readonly A4: boolean;
@@ -125,6 +137,7 @@ export class EngineLetters {
     readonly A7: boolean;
     readonly up: boolean;
   }): number {
+    /** The five flags are the bits of the cache's key. */
     const bits = Number(end.quiet) + 2 * Number(end.A4) + 4 * Number(end.A6) + 8 * Number(end.A7) + 16 * Number(end.up);
     const known = this.ended.get(bits);
     if (known !== undefined) return known;

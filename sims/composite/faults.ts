@@ -1,8 +1,7 @@
 /**
- * What may go wrong around a composite, one row each. `finality sim --faults` and `finality verify --allow` take the
- * same names. The order decides the places in recorded choices, so a new row with a weight goes to the end.
- * `sims/systems/composite/simulated/menus.ts` says what a mishap does in a simulated run, `model-checked/assembly.ts` what it does in an
- * exploration.
+ * This table has one row for each fault that can happen to a composite. `finality sim --faults` and `finality verify --allow` take its names.
+ * A row gives the fault's weight in the simulator and its bound in the model checker, or says why one of the two engines lacks the fault.
+ * Saved choice sequences depend on the order of the rows, so a new row with a weight goes at the end.
  */
 interface Named {
   readonly name: string;
@@ -10,31 +9,28 @@ interface Named {
 }
 
 interface Simulated {
-  /**
-   * Its weight in the scenario with all faults, in 64ths of the choices at its choicePoint; 0 if it breaks an assumption that
-   * properties need.
-   */
+  /** This is the fault's usual probability, in 64ths. It is 0 if the fault breaks an assumption that properties need. */
   readonly weight: number;
-  /** Where it shares the 64 choices with others, which must leave room for the benign choice together. */
+  /** Faults with the same choice point share its 64 choices, and must together leave one choice without a fault. */
   readonly choicePoint?: 'message' | 'log access' | 'prepare';
-  /** What a trace says if it happens at some moment by itself. */
+  /** A fault that comes from outside, at a moment of its own, is a step of the run with this name. */
   readonly stimulus?: string;
 }
 
 interface ModelChecked<Limit = string> {
   readonly bound: {
-    /** The name of its limit in `CompositeBounds`. */
+    /** This is the name of the fault's limit in `CompositeBounds`. */
     readonly limits: Limit;
-    /** `number`: how often, over all parties together. `switch`: as often as it can happen, or never. */
+    /** A `number` limits how often the fault happens in all. A `switch` allows it always or never. `replies` says which replies may be lost. */
     readonly kind: 'number' | 'switch' | 'replies';
-    /** What `finality verify` allows without `--allow`. */
+    /** `finality verify` has this limit without `--allow`. */
     readonly usual?: string;
-    /** A sentence that holds only in an exploration. */
+    /** The help of `finality verify` adds this sentence. */
     readonly note?: string;
   };
 }
 
-/** Of the two, some have only one: the row says why, or what has it instead. */
+/** A row that only one engine has says why the other lacks it, or of which simulated fault it is a part. */
 export type FaultRow = Named &
   (
     | (Simulated & ModelChecked)
@@ -223,7 +219,7 @@ export type ModelCheckedRow = Extract<Row, ModelChecked>;
 type Key<Name extends string> = Name extends `${infer Head}-${infer Rest}` ? `${Head}${Capitalize<Key<Rest>>}` : Name;
 export type FaultKey = Key<SimulatedRow['name']>;
 
-/** Those with a weight. What an exploration limits by itself is here a part of another one. */
+/** These are the rows with a weight. The description of each also covers the rows that are a part of it. */
 export const SIMULATED_FAULTS: readonly (Named & Simulated & { readonly key: FaultKey })[] = FAULTS.flatMap((row) => {
   if (!('weight' in row)) return [];
   const parts = FAULTS.filter((each) => 'partOf' in each && each.partOf === row.name);
@@ -232,11 +228,11 @@ export const SIMULATED_FAULTS: readonly (Named & Simulated & { readonly key: Fau
 export const MODEL_CHECKED_FAULTS: readonly (Named & ModelChecked<ModelCheckedRow['bound']['limits']>)[] =
   FAULTS.flatMap((row) => ('bound' in row ? [row] : []));
 
-/** Why a row has no weight. */
+/** Says why a row has no weight. */
 export const whyNotSimulated = (row: Exclude<Row, Simulated>): string =>
   'partOf' in row ? `part of ${row.partOf}` : row.notSimulated;
 
-/** Faults that happen at some moment, not at an event of a party, with what a trace says of them. */
+/** These faults come from outside, at a moment of their own, and not at an event of a party. */
 export type OutsideFaultClass = Key<Extract<SimulatedRow, { readonly stimulus: string }>['name']>;
 export const OUTSIDE_FAULT_STIMULI = Object.fromEntries(
   SIMULATED_FAULTS.flatMap(({ key, stimulus }) => (stimulus === undefined ? [] : [[key, stimulus]])),

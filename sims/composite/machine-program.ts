@@ -1,4 +1,7 @@
-/** A machine's table with its outputs translated once, so that a step of the simulator is one lookup. */
+/**
+ * A machine program caches the transitions of one state machine, with their outputs translated into operations. A step of the simulator is
+ * then one lookup in an array.
+ */
 import type { MachineTable } from '../../model/machine/table.ts';
 
 /**
@@ -10,15 +13,16 @@ export interface Operation {
   readonly argument: number;
 }
 
+/** A reaction has the machine's next state, and the operations that the engine must carry out. */
 export interface Reaction {
   readonly next: number;
   readonly operations: readonly Operation[];
 }
 
 export class MachineProgram {
-  /** Is given the row of every step. */
+  /** If this is set, it is called with the row of every step, so that a caller can measure which transitions are covered. */
   onStep: ((row: number) => void) | undefined;
-  /** By row, as far as runs have come to them. */
+  /** The index of a reaction is its row. Only the rows that runs have reached are filled. */
   private readonly reactions: (Reaction | undefined)[] = [];
   private readonly events: number;
   private readonly table: MachineTable;
@@ -37,6 +41,7 @@ export class MachineProgram {
   }
 
   private compile(state: number, event: number): Reaction {
+    /** `heard` has the table compute the transition, notes that a run has taken it, and returns its row. */
     const row = this.table.heard(state, event);
     const reaction = { operations: this.operationsOf(row), next: this.table.next[row] as number };
     /** An array with large gaps would become a hash table. */

@@ -1,7 +1,7 @@
 /**
- * A scenario: which faults an environment may inject, how often, and for how long. Plain data with a published JSON
- * Schema. Weights are in 64ths: of 64 equally likely choices at a site, so many are this fault, and the rest are
- * benign. Durations are in thousandths of the act's smallest TTL, so that one scenario fits acts of every time scale.
+ * A scenario says which faults the simulator may inject into a composite, how often, and for how long. This file has its schema, which is
+ * published, and reads a user's scenario file. A weight is a probability in 64ths. A duration is in thousandths of the act's smallest TTL, so
+ * that one scenario fits acts of every time scale.
  */
 
 import * as z from 'zod';
@@ -71,12 +71,12 @@ export type Scenario = z.infer<typeof scenarioSchema> & {
 
 export const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;
 
-/** The faults that share the choices of a place. */
+/** Each of these lists has the faults that share the 64 choices of one choice point. */
 const SHARING = (['message', 'log access', 'prepare'] as const).map((point) =>
   SIMULATED_FAULTS.filter((each) => each.choicePoint === point).map(({ key }) => key),
 );
 
-/** Checks a scenario from outside. The weights that share a place must leave room for the benign choice. */
+/** Reads a user's scenario. The faults of each choice point must leave at least one choice without a fault. */
 export function readScenario(value: unknown): Parsed<Scenario> {
   const content = withoutVersion(value, 'scenario');
   if (!content.ok) return content;

@@ -51,7 +51,7 @@ export class PlannedFaults implements Faults {
   }
 }
 
-/** Answers by a function for each point, which draws from a seed or reads a saved tape. */
+/** Answers by a function for each point, which draws from a seed or reads a saved choice sequence. */
 export abstract class DrawnFaults implements Faults {
   private readonly draws: (() => unknown)[] = [];
 

@@ -116,10 +116,10 @@ class Composition {
     this.added = new AddedRoles(draft.open, { head: this.heads, child: children }, callers);
     const timing = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
     this.durations = timing.durations.flat();
-    this.sweepsAfter = timing.heal + timing.longest;
+    this.sweepsAfter = timing.faultsEndAt + timing.longestTtl;
     const least = leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
     const isEnough: Condition = ({ child = [] }) => child.slice(0, preparing).filter(hasVoted).length >= least;
-    this.happenings = new Happenings(this.assembly, { soon: timing.base, outage: 3 * timing.retry }, isEnough);
+    this.happenings = new Happenings(this.assembly, { soon: timing.latency, outage: 3 * timing.retry }, isEnough);
   }
 
   model(keepsOrder = this.draft.open?.ordered === true): Model {

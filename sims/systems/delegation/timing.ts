@@ -28,7 +28,7 @@ export const QUIET = 30_000;
  * No party sends these events: they are the effects of calls, the end of the work, and the answers of people. Each row has the
  * party, the event, and its delay from the moment at which that party's machine is ready to handle it.
  */
-export const BY_ITSELF: readonly (readonly [Side, DelegatorEvent | OrganizationEvent, number])[] = [
+export const AUTOMATIC_EVENTS: readonly (readonly [Side, DelegatorEvent | OrganizationEvent, number])[] = [
   [ORGANIZATION, { type: 'CALL.lands' }, CALL],
   [ORGANIZATION, { type: 'CALL.lands.unseen' }, CALL],
   // A delegate's call takes longer, because the work is first handed on.

@@ -1,6 +1,6 @@
 /**
- * A call to the decision log, from the request to the reply, with the faults on both ways. A caller always hears something: if its
- * request or the reply is lost, it hears "unknown", as after a timeout, and cannot tell which of the two has happened.
+ * This file simulates a call to the decision log, from the request to the reply, with the faults of both. A caller always gets a reply. If its
+ * request or the log's response is lost, that reply is "unknown", as after a timeout, and the caller cannot tell which of the two has happened.
  */
 import { LOG_REPLIES } from '../../../../model/outputs.ts';
 import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/log-accesses.ts';
@@ -30,14 +30,14 @@ export function callLog(run: Run, caller: Instance, access: number): void {
   if (due?.fault === 'log unreachable') beginOutage(run, party, due.forMs);
   if (due?.fault === 'log down') beginOutageForAll(run, due.forMs);
   if (due?.fault === 'log gone') cutOffForGood(run, party);
-  const latency = due?.fault === 'log request delayed' ? due.delayMs : run.timing.base;
+  const latency = due?.fault === 'log request delayed' ? due.delayMs : run.timing.latency;
   const call: LogCall = { caller, access, fault: due?.fault };
   caller.awaitedCall = call;
   world.schedule(world.now + latency, { kind: 'log request arrives', call });
 }
 
 /**
- * This function and the next two return the reply that the caller hears at this moment, if any. With `atomic` access, the effect and
+ * This function and the next two return the reply that the caller gets at this moment, if any. With `atomic` access, the effect and
  * the reply are one event, which vanishes if the caller has crashed. With `split` access, the request takes effect even then.
  */
 export function requestArrives(run: Run, call: LogCall): Reply | undefined {
@@ -51,7 +51,7 @@ export function requestArrives(run: Run, call: LogCall): Reply | undefined {
   if (call.access !== READ && caller.machine !== 'child') caller.composite.hasCoordinatorWritten = true;
   const outcome = stepLog(run, caller.composite, eventAtLog(run, call));
   if (outcome !== 'writes later') return sendReply(run, call, outcome);
-  world.schedule(world.now + run.timing.base + latencyOfReply(run, call), { kind: 'log writes late', call });
+  world.schedule(world.now + run.timing.latency + latencyOfReply(run, call), { kind: 'log writes late', call });
   return undefined;
 }
 
@@ -123,14 +123,14 @@ function observeRegister(run: Run, letter: number, composite: Composite): void {
 
 function sendReply(run: Run, call: LogCall, outcome: Outcome): Reply | undefined {
   if (call.fault === 'log reply lost' && outcome === WRITE_WON) observeAt(run, call.caller, run.letters.replyLost);
-  const reply = replyAsHeard(call, outcome);
+  const reply = replyAsReceived(call, outcome);
   if (run.scenario.logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
   run.world.schedule(run.world.now + latencyOfReply(run, call), { kind: 'log reply arrives', call, reply });
   return undefined;
 }
 
 /** A lost reply does not undo what the log has done. The caller only fails to learn of it. */
-function replyAsHeard({ access, fault }: LogCall, outcome: Outcome): Reply {
+function replyAsReceived({ access, fault }: LogCall, outcome: Outcome): Reply {
   const hasReplied = typeof outcome === 'number';
   if (!hasReplied || fault === 'log reply lost') return access === READ ? READ_UNKNOWN : WRITE_UNKNOWN;
   const isRefusedWrite = access !== READ && outcome !== WRITE_WON;
@@ -138,7 +138,7 @@ function replyAsHeard({ access, fault }: LogCall, outcome: Outcome): Reply {
 }
 
 const latencyOfReply = ({ world, timing }: Run, { caller }: LogCall): number =>
-  world.faultAt(caller.party.logReplyPoint)?.delayMs ?? timing.base;
+  world.faultAt(caller.party.logReplyPoint)?.delayMs ?? timing.latency;
 
 // ---- outages --------------------------------------------------------------------------------------------------------
 

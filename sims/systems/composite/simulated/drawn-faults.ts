@@ -1,6 +1,7 @@
 /**
- * Answers a run's questions from a seed or a saved tape. A tape has one list of choices for each *site*. Seeds and saved failures depend
- * on the names of the sites, and on which choices are made in which order.
+ * This file answers the question of each fault point from a seed or a saved choice sequence. It gives each fault point a function that makes
+ * choices at a named choice point, and turns them into a fault. Several fault points of a party may share one choice point. Seeds and saved
+ * failures depend on the names of the choice points, and on which choices are made in which order.
  */
 import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import { FAULT_CLASSES } from '../../../composite/scenario.ts';
@@ -8,19 +9,27 @@ import { type Choices, TOTAL_WEIGHT } from '../../../run/choices.ts';
 import { DrawnFaults } from '../../../simulator/faults.ts';
 import type { Link } from '../../../simulator/parties.ts';
 import { ROGUE_ACTS, ROGUE_MESSAGES } from '../plan-entries.ts';
+import {
+  type ClassSet,
+  type Distribution,
+  type Distributions,
+  type DrawnFault,
+  distributionsOf,
+  faultAt,
+} from './distributions.ts';
 import type { OutsideFault } from './fault-points.ts';
-import { type ClassBits, itemAt, type Menu, type MenuItem, type Menus, menusOf } from './menus.ts';
 import type { Composite, Instance, Process } from './parties.ts';
 import type { OutsideSource, Run } from './run.ts';
 
-const siteOfLink = (from: Process, to: Process): string => `message ${from.name}>${to.name}`;
+const choicePointOfLink = (from: Process, to: Process): string => `message ${from.name}>${to.name}`;
 
-function sitesOf({ coordinator, secondCoordinator, sinks, parties, outsideSources }: Run): readonly string[] {
+/** The stored name of the choice point for a class of faults from outside begins with `poke`. */
+function choicePointsOf({ coordinator, secondCoordinator, sinks, parties, outsideSources }: Run): readonly string[] {
   return [
     'swarm',
     ...[coordinator, secondCoordinator].flatMap((each) => [
-      ...sinks.map((sink) => siteOfLink(each, sink)),
-      ...sinks.map((sink) => siteOfLink(sink, each)),
+      ...sinks.map((sink) => choicePointOfLink(each, sink)),
+      ...sinks.map((sink) => choicePointOfLink(sink, each)),
     ]),
     ...['log', 'crash', 'clock'].flatMap((kind) => parties.map(({ name }) => `${kind} ${name}`)),
     ...sinks.map(({ name }) => `prepare ${name}`),
@@ -30,18 +39,19 @@ function sitesOf({ coordinator, secondCoordinator, sinks, parties, outsideSource
 }
 
 export class DrawnCompositeFaults extends DrawnFaults {
+  /** These are the names of the choice points. A choice point is known by its index in this list. */
   readonly sites: readonly string[];
   private readonly run: Run;
-  private readonly menus: Menus;
+  private readonly distributions: Distributions;
   private readonly isSwarm: boolean;
   private choices: Choices = { pick: () => 0 };
-  private classesOn: ClassBits = 0;
+  private classesOn: ClassSet = 0;
 
   constructor(run: Run) {
     super();
     this.run = run;
-    this.sites = sitesOf(run);
-    this.menus = menusOf(run.scenario, run.timing);
+    this.sites = choicePointsOf(run);
+    this.distributions = distributionsOf(run.scenario, run.timing);
     this.isSwarm = run.scenario.swarm && Object.values(run.scenario.faults).some((weight) => weight > 0);
     for (const party of run.parties) this.answerForParty(party);
     for (const sink of run.sinks) this.answerForSink(sink);
@@ -58,41 +68,44 @@ export class DrawnCompositeFaults extends DrawnFaults {
   }
 
   private answerForParty(party: Process): void {
-    const { menus, sites } = this;
+    const { distributions, sites } = this;
     const log = sites.indexOf(`log ${party.name}`);
-    this.answer(party.logCallPoint, () => this.counted(this.draw(menus.logCall, log)));
+    this.answer(party.logCallPoint, () => this.counted(this.draw(distributions.logCall, log)));
+    /** A reply draws from the distribution of calls, and takes only a delay from it. */
     this.answer(party.logReplyPoint, () => {
-      const item = this.draw(menus.logCall, log);
-      if (item?.fault.fault !== 'log request delayed') return undefined;
-      this.counted(item);
-      return item.fault;
+      const drawn = this.draw(distributions.logCall, log);
+      if (drawn?.fault.fault !== 'log request delayed') return undefined;
+      this.counted(drawn);
+      return drawn.fault;
     });
     const crash = sites.indexOf(`crash ${party.name}`);
-    const crashes = party.role === 'sink' ? menus.childCrash : menus.coordinatorCrash;
+    const crashes = party.role === 'sink' ? distributions.childCrash : distributions.coordinatorCrash;
     this.answer(party.crashPoint, () => this.counted(this.draw(crashes, crash)));
     const clock = sites.indexOf(`clock ${party.name}`);
-    for (const point of party.timerPoints) this.answer(point, () => this.counted(this.draw(menus.timer, clock)));
+    for (const point of party.timerPoints)
+      this.answer(point, () => this.counted(this.draw(distributions.timer, clock)));
     /** The links of all composites between two parties have one point. */
     const first = party.instances[0] as Instance;
     for (const link of [first, ...first.legs].flatMap(({ links }) => links)) this.answerForLink(link);
   }
 
   private answerForLink(link: Link<Instance>): void {
-    const site = this.sites.indexOf(siteOfLink(link.from.party, link.to.party));
+    const choicePoint = this.sites.indexOf(choicePointOfLink(link.from.party, link.to.party));
     this.answer(link.point, () => {
-      const due = this.counted(this.draw(this.menus.message, site));
+      const due = this.counted(this.draw(this.distributions.message, choicePoint));
       if (due?.fault !== 'message duplicated' || this.run.world.isCut(link)) return due;
-      return { fault: due.fault, delayMs: this.drawDelay(site) };
+      return { fault: due.fault, delayMs: this.drawDelay(choicePoint) };
     });
   }
 
   private answerForSink(sink: Process): void {
-    const site = this.sites.indexOf(`prepare ${sink.name}`);
-    this.answer(sink.preparePoint, () => this.counted(this.draw(this.menus.prepare, site)));
+    const choicePoint = this.sites.indexOf(`prepare ${sink.name}`);
+    this.answer(sink.preparePoint, () => this.counted(this.draw(this.distributions.prepare, choicePoint)));
+    /** A post draws from the distribution of prepares, and takes only a refusal from it. */
     this.answer(sink.postPoint, () => {
-      const item = this.draw(this.menus.prepare, site);
-      if (item?.fault.fault !== 'prepare refused') return undefined;
-      this.counted(item);
+      const drawn = this.draw(this.distributions.prepare, choicePoint);
+      if (drawn?.fault.fault !== 'prepare refused') return undefined;
+      this.counted(drawn);
       return { fault: 'post refused' };
     });
   }
@@ -100,10 +113,10 @@ export class DrawnCompositeFaults extends DrawnFaults {
   /** The run counts these faults itself, since only it knows whether one has had an effect. */
   private answerForOutside({ faultClass, waitPoint, point }: OutsideSource): void {
     const { composites } = this.run;
-    const site = this.sites.indexOf(`poke ${faultClass}`);
-    const waits = this.menus.waitFor(faultClass);
-    const pick = (count: number): number => this.choices.pick(site, count);
-    this.answer(waitPoint, () => this.draw(waits, site)?.fault);
+    const choicePoint = this.sites.indexOf(`poke ${faultClass}`);
+    const waits = this.distributions.waitFor(faultClass);
+    const pick = (count: number): number => this.choices.pick(choicePoint, count);
+    this.answer(waitPoint, () => this.draw(waits, choicePoint)?.fault);
     this.answer(point, () => {
       const composite = composites.length === 1 ? 0 : pick(composites.length);
       const { fault, child } = drawOutsideFault(this.run, faultClass, composites[composite] as Composite, pick);
@@ -111,23 +124,24 @@ export class DrawnCompositeFaults extends DrawnFaults {
     });
   }
 
-  private draw<Fault>(menu: Menu<Fault>, site: number): MenuItem<Fault> | undefined {
-    if ((menu.classes & this.classesOn) === 0) return undefined;
-    return itemAt(menu, this.choices.pick(site, TOTAL_WEIGHT), this.classesOn);
+  private draw<Fault>(distribution: Distribution<Fault>, choicePoint: number): DrawnFault<Fault> | undefined {
+    if ((distribution.classes & this.classesOn) === 0) return undefined;
+    return faultAt(distribution, this.choices.pick(choicePoint, TOTAL_WEIGHT), this.classesOn);
   }
 
-  /** Counts the item's fault as injected, for the report of a campaign. */
-  private counted<Fault>(item: MenuItem<Fault> | undefined): Fault | undefined {
-    if (item !== undefined) this.run.listeners.counters.strike(item.faultClass);
-    return item?.fault;
+  /** Counts the fault as injected, for the report of a campaign. */
+  private counted<Fault>(drawn: DrawnFault<Fault> | undefined): Fault | undefined {
+    if (drawn !== undefined) this.run.listeners.counters.strike(drawn.faultClass);
+    return drawn?.fault;
   }
 
-  private drawDelay(site: number): number {
+  private drawDelay(choicePoint: number): number {
     const { delays } = this.run.timing;
-    return delays[this.choices.pick(site, TOTAL_WEIGHT) % delays.length] as number;
+    return delays[this.choices.pick(choicePoint, TOTAL_WEIGHT) % delays.length] as number;
   }
 }
 
+/** Draws which fault of a class happens, and at which child. `pick(n)` makes one choice among `n`. */
 function drawOutsideFault(
   run: Run,
   faultClass: OutsideFaultClass,
@@ -135,9 +149,9 @@ function drawOutsideFault(
   pick: (count: number) => number,
 ): OutsideFault {
   const children = run.sinks.length;
-  const atChild = (fault: OutsideFault['fault'], place: number): OutsideFault => ({
+  const atChild = (fault: OutsideFault['fault'], index: number): OutsideFault => ({
     fault,
-    child: run.sinks[place]?.name,
+    child: run.sinks[index]?.name,
   });
   switch (faultClass) {
     case 'attack': {

@@ -1,4 +1,7 @@
-/** Where a run of a composite asks for faults, besides the world's messages and steps, and what the answers may be. */
+/**
+ * This file names the points at which a run of composites asks for a fault, and defines the faults that may be due at each. The points for
+ * messages and crashes belong to the world.
+ */
 import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import type { AT_LOG_CALL, AT_SINK, TimedFault } from '../plan-entries.ts';
 

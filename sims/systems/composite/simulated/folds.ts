@@ -11,7 +11,7 @@ import type { MachineEvent } from '../../../simulator/parties.ts';
 type TagBits = number;
 type Legs = readonly { readonly state: number }[];
 
-/** The fields of `Fold`, for an act with a known number of children. */
+/** This is a `Fold` for an act with a known number of children. The required children come first among the legs. */
 interface CompiledFold {
   readonly event: MachineEvent;
   /** So many of the first legs are counted, and between `from` and `to` of them must carry one of `tags`. */
@@ -19,9 +19,12 @@ interface CompiledFold {
   readonly tags: TagBits;
   readonly from: number;
   readonly to: number;
+  /** Each of these tags must be carried by some counted leg. */
   readonly needs: TagBits;
+  /** At least `leastCount` of the counted legs must carry one of these tags. */
   readonly leastTags: TagBits;
   readonly leastCount: number;
+  /** Unless this is empty, the leg of every optional child must carry one of these tags. */
   readonly optionalTags: TagBits;
 }
 
@@ -54,9 +57,9 @@ export class Folds {
     });
   }
 
-  /** The event of the first fold that holds, and that a head in this state handles. */
+  /** Returns the event of the first fold that holds, and that a head in this state handles. */
   next(headState: number, legs: Legs): MachineEvent | undefined {
-    for (const fold of this.foldsByHeadState[headState] ?? this.learnFolds(headState)) {
+    for (const fold of this.foldsByHeadState[headState] ?? this.computeHandledFolds(headState)) {
       if (this.holds(fold, legs)) return fold.event;
     }
     return undefined;
@@ -66,8 +69,8 @@ export class Folds {
     let missing = fold.needs;
     let carrying = 0;
     let carryingLeast = 0;
-    for (let place = 0; place < fold.counted; place++) {
-      const tags = this.tagsOf(legs[place] as Legs[number]);
+    for (let index = 0; index < fold.counted; index++) {
+      const tags = this.tagsOf(legs[index] as Legs[number]);
       if ((tags & fold.tags) !== 0) carrying++;
       if ((tags & fold.leastTags) !== 0) carryingLeast++;
       missing &= ~tags;
@@ -81,16 +84,16 @@ export class Folds {
   }
 
   private tagsOf({ state }: Legs[number]): TagBits {
-    return this.tagsByLegState[state] ?? this.learnTags(state);
+    return this.tagsByLegState[state] ?? this.computeTags(state);
   }
 
-  private learnTags(state: number): TagBits {
+  private computeTags(state: number): TagBits {
     const tags = this.bitsOf([...(this.compiled.leg.tags[state] ?? [])].filter((tag) => this.bits.has(tag)));
     this.tagsByLegState[state] = tags;
     return tags;
   }
 
-  private learnFolds(state: number): readonly CompiledFold[] {
+  private computeHandledFolds(state: number): readonly CompiledFold[] {
     const { head } = this.compiled;
     const handled = this.all.filter(({ event }) => {
       const row = head.row(state, event);
@@ -100,6 +103,7 @@ export class Folds {
     return handled;
   }
 
+  /** A tag gets its bit when a fold first names it. */
   private bitsOf(tags: readonly string[] = []): TagBits {
     for (const tag of tags) {
       if (!this.bits.has(tag)) this.bits.set(tag, 1 << this.bits.size);

@@ -1,13 +1,16 @@
-/** A message arrives. For a sink, this is also where its handle is checked and where its provider may refuse. */
+/**
+ * This file delivers a message to a coordinator's leg or to a child. The child's machine has no cryptography and no provider. So for a
+ * prepare or a post, the simulator first decides whether the handle is valid and whether the provider refuses, and puts that into the event.
+ */
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import type { Verification } from '../../../../model/names.ts';
 import { PREPARE_MESSAGE, PREPARE_RETRY } from '../../../composite/compiled-draft.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
-import { startBound } from './bounds.ts';
 import { observe } from './observations.ts';
 import type { Instance } from './parties.ts';
 import { react, step } from './reactions.ts';
 import type { Run } from './run.ts';
+import { startBound } from './time-bounds.ts';
 
 export function deliverToLeg(run: Run, leg: Instance, message: MachineEvent): void {
   const sender = leg.composite.children[leg.child];

@@ -1,6 +1,6 @@
 /**
- * Faults that happen at some moment, whatever the parties are doing: revocations, operators, attackers, and faults of the log's storage.
- * A correct machine ignores or survives them.
+ * This file schedules and injects the faults that come from outside, whatever the parties are doing: revocations, operators, attackers, and
+ * faults of the log's storage. A correct machine ignores or survives them.
  */
 import { OUTSIDE_FAULT_STIMULI } from '../../../composite/faults.ts';
 import { FAULT_CLASSES } from '../../../composite/scenario.ts';
@@ -17,7 +17,7 @@ export function scheduleOutsideFault({ world, timing }: Run, source: OutsideSour
   const wait = world.faultAt(source.waitPoint);
   if (wait === undefined) return;
   const dueAt = world.now + wait.delayMs;
-  if (dueAt < timing.heal) world.schedule(dueAt, { kind: 'outside fault', source }, NO_CAUSE);
+  if (dueAt < timing.faultsEndAt) world.schedule(dueAt, { kind: 'outside fault', source }, NO_CAUSE);
 }
 
 export function injectOutsideFault(run: Run, source: OutsideSource): void {
@@ -70,6 +70,7 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     case 'log collects old decisions':
       stepLog(run, composite, events.log.collect);
       return true;
+    /** The remaining faults are the acts of a rogue coordinator, which follows no rule. */
     default: {
       const head = composite.at(run.coordinator);
       const actor = due.child === undefined ? head : (head.legs[child.child] as Instance);

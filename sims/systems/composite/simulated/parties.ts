@@ -1,6 +1,6 @@
 /**
- * Who takes part in a run of composites, and what each remembers. A *process* is a coordinator, a sink or the operator. It hosts one
- * *instance* of its machine for each composite, so a crash affects all of them.
+ * This file defines who takes part in a run of composites, and what each remembers. A *process* is a coordinator, a sink or the operator. It
+ * hosts one *instance* of its state machine for each composite, so a crash affects all of them.
  */
 import type { BOUNDS } from '../../../../model/names.ts';
 import type { Group } from '../../../../model/outputs.ts';
@@ -29,7 +29,7 @@ export class Process implements Party {
   readonly restarts: boolean;
   /** How long each timer of the draft lasts here, in ms. */
   readonly durations: readonly number[];
-  /** One for each composite. Those of a coordinator are its heads. */
+  /** A process has one instance for each composite. Those of a coordinator are its heads. */
   readonly instances: Instance[] = [];
 
   readonly crashPoint: FaultPoint<Crash>;
@@ -41,9 +41,10 @@ export class Process implements Party {
 
   isDown = false;
   crashes = 0;
+  /** Until these two moments, the process reaches no other party, and does not reach the log. */
   cutOffUntil = 0;
   noLogUntil = 0;
-  /** The last event that excuses a delay: a restart, the return of the log, or a reply of the log. */
+  /** This is when the process last restarted, regained the log or got its reply. A time bound allows for that. */
   lastExcuseAt = 0;
 
   constructor({ name, role, side, restarts, durations, timers, point }: ProcessOptions) {
@@ -75,7 +76,7 @@ export class Process implements Party {
 /** A read or a write of the decision log that is under way. */
 export interface LogCall {
   readonly caller: Instance;
-  /** One of `ACCESSES`. */
+  /** This is a read or one of the writes, as `log-accesses.ts` numbers them. */
   readonly access: number;
   readonly fault: LogFault['fault'] | undefined;
 }
@@ -98,12 +99,13 @@ export class Instance implements Actor {
   readonly legs: Instance[] = [];
 
   state = 0;
-  /** The call whose reply it would still hear. */
+  /** The instance still waits for the reply to this call. */
   awaitedCall: LogCall | undefined;
+  /** The end of each of these time bounds is scheduled. */
   watchedBounds: BoundBits = 0;
-  /** Of a head: no condition on its legs moves it, and nothing has changed since that was checked. */
+  /** This is true of a head if no fold holds that it handles, and nothing has changed since that was checked. */
   isAtRest = false;
-  /** Of a child: its own handle is revoked. */
+  /** This is true of a child whose own handle is revoked. */
   isRevoked = false;
 
   constructor({ machine, program, party, composite, child, firstState }: InstanceOptions) {
@@ -139,7 +141,7 @@ export class Composite {
   /** The required children that can prepare. */
   readonly preparing: Instance[] = [];
 
-  /** The state of the log's machine for this composite. */
+  /** This is the state of the log's machine for this composite. */
   register = 0;
   hasCoordinatorWritten = false;
   isHandleRevoked = false;
@@ -156,7 +158,7 @@ export class Composite {
     if (group === 'preparing') this.preparing.push(child);
   }
 
-  /** Its head at a coordinator, or its child at a sink. */
+  /** Returns this composite's head at a coordinator, or its child at a sink. */
   at(party: Process): Instance {
     return party.instances[this.index] as Instance;
   }

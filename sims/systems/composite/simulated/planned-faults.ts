@@ -1,4 +1,7 @@
-/** A fault plan for a composite: its settings choose the simulator, and each of its faults waits at one point. */
+/**
+ * This file prepares a run from a fault plan, which is a list of settings and faults. The settings choose the simulator, and each fault is put
+ * at its fault point, to be injected when the run passes that point for the `nth` time.
+ */
 import type { Act } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { OutsideFaultClass } from '../../../composite/faults.ts';

@@ -88,11 +88,12 @@ function setTimer(run: Run, timer: Timer<Instance>, mode: 'start' | 'resume'): v
   const { world } = run;
   const duration = timer.owner.party.durations[timer.index] as number;
   if (duration === Number.POSITIVE_INFINITY) return;
-  const dueAt = mode === 'resume' ? Math.max(world.now, timer.dueAt) : world.now + onOwnClock(run, timer, duration);
+  const dueAt =
+    mode === 'resume' ? Math.max(world.now, timer.dueAt) : world.now + durationOnOwnClock(run, timer, duration);
   world.startTimer(timer, dueAt);
 }
 
-function onOwnClock(run: Run, { owner, index }: Timer<Instance>, duration: number): number {
+function durationOnOwnClock(run: Run, { owner, index }: Timer<Instance>, duration: number): number {
   const skew = run.world.faultAt(owner.party.timerPoints[index] as FaultPoint<ClockSkew>);
   if (skew === undefined) return duration;
   if (skew.factor > 1) run.hasSlowClock = true;

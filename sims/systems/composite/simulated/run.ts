@@ -1,4 +1,7 @@
-/** The parties of an act, set up in a world, and what they share during a run. */
+/**
+ * A `Run` sets the parties of an act up in a world, and holds all that the steps of a run share. The other files of this folder are functions
+ * that take it. It is built once for an act and a scenario, and `reset` prepares it for the next run.
+ */
 import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { startOfChild } from '../../../../model/composite/machines.ts';
@@ -14,20 +17,20 @@ import { type Protocol, World } from '../../../simulator/world.ts';
 import type { Simulation } from '../../../system.ts';
 import { type OutsideFault, POINT } from './fault-points.ts';
 import { Folds } from './folds.ts';
+import { type Meanings, meaningsOf } from './letter-meanings.ts';
 import { type MachineEvents, machineEventsOf } from './machine-events.ts';
-import { type Meanings, meaningsOf } from './meanings.ts';
-import { Observed } from './observed.ts';
+import { ObservationBuffer } from './observation-buffer.ts';
 import { type Bound, Composite, Instance, type LogCall, NO_CHILD, Process } from './parties.ts';
 import { type Timing, timingOf } from './timing.ts';
 
-/** One class of faults from outside, such as revocations. */
+/** A source injects one class of faults from outside, such as revocations. The run asks `waitPoint` when the next comes, and `point` what it is. */
 export interface OutsideSource {
   readonly faultClass: OutsideFaultClass;
   readonly waitPoint: FaultPoint<Delay>;
   readonly point: FaultPoint<OutsideFault>;
 }
 
-/** What happens besides the world's messages, timers and restarts. */
+/** These events happen besides the world's messages, timers and restarts. */
 export type CompositeEvent = Readonly<
   | { kind: 'start'; head: Instance }
   | { kind: 'log request arrives' | 'log writes late'; call: LogCall }
@@ -48,35 +51,39 @@ export class Run {
   readonly timing: Timing;
   readonly world: World<Instance, CompositeEvent>;
   readonly listeners: Listeners;
+  /** These are the numbers of the events that the simulator gives to the machines. */
   readonly events: MachineEvents;
+  /** These are the numbers of the observations that the simulator makes itself. */
   readonly letters: EngineLetters;
   readonly meanings: Meanings;
   readonly folds: Folds;
-  readonly observed: Observed;
+  readonly observed: ObservationBuffer;
 
   /** Whether the scenario has made the last child optional. It does so only if no child is dispensable by rule. */
   readonly isLastOptional: boolean;
-  /** The group of each child. */
+  /** Each child has its group at its index. */
   readonly groups: readonly Group[];
-  /** For each order of a head, as an event of a leg: the places of the children whose legs get it. */
+  /** A head gives an order to several legs at once. By the order's event number, this has the indexes of the children whose legs get it. */
   readonly addressees: readonly (readonly number[])[];
-  /** The coordinator, the sinks, the second coordinator and the operator. */
+  /** The parties are the coordinator, the sinks, the second coordinator and the operator, in this order. */
   readonly parties: Process[] = [];
   readonly coordinator: Process;
   readonly sinks: readonly Process[];
   readonly secondCoordinator: Process;
   readonly operator: Process;
-  /** The one or two coordinators that take part in this scenario. */
+  /** These are the one or two coordinators that take part in this scenario. */
   readonly coordinators: readonly Process[];
   readonly composites: readonly Composite[];
+  /** The run asks here how much later a second composite or a second coordinator starts. */
   readonly laterStartPoint: FaultPoint<Delay>;
   readonly outsideSources: readonly OutsideSource[];
   private readonly promisesNeeded: number;
 
   /** Some party will never reach the log again. */
   isLogGone = false;
+  /** Some timer has run slow, so no time bound is checked in this run. */
   hasSlowClock = false;
-  /** The place of the child that the operator's act is about. */
+  /** This is the index of the child that the operator's current intervention is about. */
   operatorTarget = 0;
 
   constructor(
@@ -90,12 +97,12 @@ export class Run {
     this.act = act;
     this.scenario = scenario;
     this.timing = timingOf(act, scenario, compiled.draft.written?.timers);
-    const { base, heal, quietWindow } = this.timing;
+    const { latency, faultsEndAt, quietWindow } = this.timing;
     this.world = new World(
       {
-        latency: base,
-        faultsEndAt: heal,
-        outagesEndAt: heal,
+        latency,
+        faultsEndAt,
+        outagesEndAt: faultsEndAt,
         quietAfter: quietWindow,
         maximumSteps: scenario.maximumEvents,
       },
@@ -105,7 +112,7 @@ export class Run {
     this.events = machineEventsOf(compiled);
     this.letters = engineLettersOf(compiled);
     this.meanings = meaningsOf(compiled);
-    this.observed = new Observed(compiled, scenario.composites, act.children.length);
+    this.observed = new ObservationBuffer(compiled, scenario.composites, act.children.length);
 
     const declaredGroups = act.children.map(groupOf);
     this.isLastOptional = scenario.optional && act.joinRule === 'ALL_REQUIRED' && act.children.length > 1;

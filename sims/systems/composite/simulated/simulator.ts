@@ -1,6 +1,6 @@
 /**
- * Composites in the simulated world: what each event does to the coordinator, the children and the log. A run is a function of the
- * draft, the act, the scenario and the faults, and of nothing else.
+ * This class simulates composites. The world calls its `on…` methods for each event, crash and restart, and they hand the work to the other
+ * files of this folder. A run is a function of the draft, the act, the scenario and the faults, and of nothing else.
  */
 import { BOUNDS } from '../../../../model/names.ts';
 import { type Act, misfitOf } from '../../../composite/act.ts';
@@ -13,7 +13,6 @@ import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
 import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/world.ts';
 import { Counters, type RunOutcome, type Simulation } from '../../../system.ts';
-import { hasBoundPassed, startBound } from './bounds.ts';
 import { endOutage, ownerOfRegister, type Reply, replyArrives, requestArrives, writeLate } from './decision-log.ts';
 import { DrawnCompositeFaults } from './drawn-faults.ts';
 import { deliverToChild, deliverToLeg } from './messages.ts';
@@ -22,7 +21,8 @@ import { injectOutsideFault } from './outside-faults.ts';
 import { type Bound, type Composite, type Instance, type LogCall, NO_CHILD, type Process } from './parties.ts';
 import { react, step } from './reactions.ts';
 import { type CompositeEvent, Run } from './run.ts';
-import { beginRun, endRun, issuedLetterOf } from './run-ends.ts';
+import { beginRun, endRun, issuedLetterOf } from './start-and-end.ts';
+import { hasBoundPassed, startBound } from './time-bounds.ts';
 
 const LETTERS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'message duplicated': 'repeated' } as const;
 
@@ -36,7 +36,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   narrator: Simulation['narrator'];
   private readonly current: Run;
   private readonly issuedLetter: number;
-  private adapter: DrawnCompositeFaults | undefined;
+  private knownDrawnFaults: DrawnCompositeFaults | undefined;
 
   constructor(compiled: CompiledDraft, act: Act, scenario: Scenario) {
     const misfit = misfitOf(act, compiled.draft.rules.profile);
@@ -50,7 +50,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     this.violatedAt = this.current.observed.violatedAt;
   }
 
-  /** Runs until only retries are left, or until the limit of steps, and returns whether it was the first. */
+  /** Runs until only retries are left, or until the limit of steps, and returns true if it has come to rest. */
   private runToEnd(faults: Faults): boolean {
     const run = this.current;
     run.reset(faults);
@@ -60,17 +60,19 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     return quiet;
   }
 
+  /** Makes a run, and leaves it to the caller which properties are checked. */
   finishUnder(faults: Faults): FinishedRun {
     const { observed, world } = this.current;
     const quiet = this.runToEnd(faults);
-    return { quiet, verdictsOn: observed.judgeLater(world.observations) };
+    return { quiet, verdictsOn: observed.checkLater(world.observations) };
   }
 
+  /** Makes a run, and checks all properties. */
   runUnder(faults: Faults): RunOutcome {
     const run = this.current;
     const quiet = this.runToEnd(faults);
     /** No party depends on the monitors, so they run over all observations at the end. */
-    const violated = run.observed.judge(run.world.observations, this.counters);
+    const violated = run.observed.check(run.world.observations, this.counters);
     return { violated, events: run.world.steps, quiet, hash: run.observed.hash };
   }
 
@@ -103,13 +105,13 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
         this.start(event.head);
         break;
       case 'log request arrives':
-        this.hearReply(event.call, requestArrives(run, event.call));
+        this.deliverReply(event.call, requestArrives(run, event.call));
         break;
       case 'log writes late':
-        this.hearReply(event.call, writeLate(run, event.call));
+        this.deliverReply(event.call, writeLate(run, event.call));
         break;
       case 'log reply arrives':
-        this.hearReply(event.call, replyArrives(run, event.call, event.reply));
+        this.deliverReply(event.call, replyArrives(run, event.call, event.reply));
         break;
       case 'log outage ends':
         endOutage(run, event.party);
@@ -136,7 +138,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const { world, events } = run;
     const { party, composite } = head;
     if (party.isDown) {
-      if (party.restarts) world.schedule(world.now + run.timing.base, { kind: 'start', head }, NO_CAUSE);
+      if (party.restarts) world.schedule(world.now + run.timing.latency, { kind: 'start', head }, NO_CAUSE);
       return;
     }
     const isFirstCoordinator = party === run.coordinator;
@@ -149,7 +151,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   /** The caller's machine gets the reply as an event. That includes "unknown", after which the draft decides whether it asks again. */
-  private hearReply({ caller, access }: LogCall, reply: Reply | undefined): void {
+  private deliverReply({ caller, access }: LogCall, reply: Reply | undefined): void {
     if (reply === undefined) return;
     const run = this.current;
     const { party } = caller;
@@ -182,7 +184,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     if (mayCrash) this.current.world.crashIfDue(party);
   }
 
-  /** The party loses its timers, and will not hear the reply to an open call. Its machine decides which of its state was durable. */
+  /** The party loses its timers, and will not get the reply to an open call. Its machine decides which of its state was durable. */
   onCrash(party: Process): void {
     const run = this.current;
     party.crashes++;
@@ -214,33 +216,35 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     this.crashIfDue(party);
   }
 
-  // ---- seeds, tapes and reports -------------------------------------------------------------------------------------
+  // ---- seeds and reports --------------------------------------------------------------------------------------------
 
   run(choices: Choices): RunOutcome {
     this.drawnFaults.begin(choices);
     return this.runUnder(this.drawnFaults);
   }
 
+  /** These are the names of the choice points. */
   get sites(): readonly string[] {
     return this.drawnFaults.sites;
   }
 
   private get drawnFaults(): DrawnCompositeFaults {
-    this.adapter ??= new DrawnCompositeFaults(this.current);
-    return this.adapter;
+    this.knownDrawnFaults ??= new DrawnCompositeFaults(this.current);
+    return this.knownDrawnFaults;
   }
 
+  /** Returns the current state of each party in the composite with this index. */
   standing(index: number): readonly PartyState[] {
     const run = this.current;
     const composite = run.composites[index] as Composite;
-    const standingOf = (party: Process): PartyState => {
+    const stateOf = (party: Process): PartyState => {
       const { machine, state } = composite.at(party);
       return { party: party.name, table: this.compiled[machine], state };
     };
     return [
-      ...[run.coordinator, run.secondCoordinator, ...run.sinks].map(standingOf),
+      ...[run.coordinator, run.secondCoordinator, ...run.sinks].map(stateOf),
       { party: 'log', table: this.compiled.log, state: ownerOfRegister(run, composite).register },
-      standingOf(run.operator),
+      stateOf(run.operator),
     ];
   }
 }

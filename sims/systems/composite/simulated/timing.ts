@@ -1,72 +1,73 @@
-/** The durations of a run in ms, from the act's TTLs and the scenario's thousandths of the smallest TTL. */
+/**
+ * This file computes all durations of a run, in ms. A scenario gives its durations in thousandths of the act's smallest reservation TTL, so
+ * that one scenario fits acts of any time scale.
+ */
 import type { Duration } from '../../../../model/composite/draft.ts';
 import { TIMERS, type Timer } from '../../../../model/names.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Scenario } from '../../../composite/scenario.ts';
 
 export interface Timing {
-  /** Latency of a message or log access without any fault. */
-  readonly base: number;
+  /** A message or an access to the log takes this long without a fault. */
+  readonly latency: number;
+  /** A delayed message takes one of the `delays`, and a crash or a partition lasts for one of the `outages`. */
   readonly delays: readonly number[];
   readonly outages: readonly number[];
-  /** No faults happen after this moment. */
-  readonly heal: number;
-  /** The run is quiet after this much time with only retries: longer than any timer or message can take. */
+  readonly faultsEndAt: number;
+  /** A run ends after this much time with nothing but retries. It is longer than any timer or message can take. */
   readonly quietWindow: number;
-  /**
-   * The longest time in which a party must answer, without excused delays (CEF-BND, including delta_read and
-   * delta_cas).
-   */
-  readonly delta: number;
+  /** A party that is up and reaches the log must respond within this time. The specification calls it delta (CEF-BND). */
+  readonly responseTime: number;
+  /** A child in HOLD asks the log again at this interval. */
   readonly retry: number;
-  readonly longest: number;
-  /** By party and timer. The parties are the coordinator, the children, the second coordinator and the operator. */
+  readonly longestTtl: number;
+  /** `durations[party][timer]` is how long a timer lasts. The parties are the coordinator, the children, the second coordinator and the operator. */
   readonly durations: readonly (readonly number[])[];
 }
 
-/** `added`: the timers of the draft's file, which come after the others. */
+/** `added` has the timers that a user's draft file adds. They are numbered after the built-in timers. */
 export function timingOf(act: Act, scenario: Scenario, added: Readonly<Record<string, Duration>> = {}): Timing {
   const ttls = act.children.map((child) => child.ttlMs);
-  const shortest = Math.min(...ttls);
-  const longest = Math.max(...ttls);
-  const part = (thousandths: number) => Math.max(1, Math.round((shortest * thousandths) / 1000));
-  const retry = part(100);
-  const deadline = scenario.deadline === null ? act.deadlineMs : part(scenario.deadline);
-  const isSaid = act.children.some(({ providerExpiryMs }) => providerExpiryMs !== undefined);
+  const shortestTtl = Math.min(...ttls);
+  const longestTtl = Math.max(...ttls);
+  const inMs = (thousandths: number) => Math.max(1, Math.round((shortestTtl * thousandths) / 1000));
+  const retry = inMs(100);
+  const deadline = scenario.deadline === null ? act.deadlineMs : inMs(scenario.deadline);
+  const namesProviderExpiry = act.children.some(({ providerExpiryMs }) => providerExpiryMs !== undefined);
   const durationsOf = (reservation: number, expiry?: number): Readonly<Record<Timer, number>> => ({
     reservation,
     retry,
-    reserve: part(20),
+    reserve: inMs(20),
     deadline,
     resend: Math.max(1, Math.round(deadline / 3)),
-    redrive: part(80),
-    hold_limit: part(400),
-    post: part(10),
-    record: part(10),
+    redrive: inMs(80),
+    hold_limit: inMs(400),
+    post: inMs(10),
+    record: inMs(10),
     /**
      * The provider's own expiry (AMB-25). If an act names it for some children, the others have none. If it names none,
      * every child has one shortly after its TTL.
      */
-    provider: expiry ?? (isSaid ? Number.POSITIVE_INFINITY : Math.round(reservation * 1.2)),
+    provider: expiry ?? (namesProviderExpiry ? Number.POSITIVE_INFINITY : Math.round(reservation * 1.2)),
   });
   const addedFor = (ttl: number): readonly number[] =>
     Object.values(added).map((each) => (typeof each === 'number' ? each : Math.max(1, Math.round(each.ttls * ttl))));
   /** One added timer may start the next. */
-  const allAdded = addedFor(longest).reduce((sum, each) => sum + each, 0);
+  const allAddedTimers = addedFor(longestTtl).reduce((sum, each) => sum + each, 0);
   return {
-    base: part(1),
-    delta: 6 * part(1) + part(20),
+    latency: inMs(1),
+    responseTime: 6 * inMs(1) + inMs(20),
     retry,
-    longest,
-    delays: scenario.delays.map(part),
-    outages: scenario.outages.map(part),
-    heal: part(scenario.faultWindow),
-    quietWindow: 2 * (Math.max(longest, deadline, ...scenario.delays.map(part)) + retry) + allAdded,
+    longestTtl,
+    delays: scenario.delays.map(inMs),
+    outages: scenario.outages.map(inMs),
+    faultsEndAt: inMs(scenario.faultWindow),
+    quietWindow: 2 * (Math.max(longestTtl, deadline, ...scenario.delays.map(inMs)) + retry) + allAddedTimers,
     durations: [
-      durationsOf(shortest),
+      durationsOf(shortestTtl),
       ...act.children.map(({ ttlMs, providerExpiryMs }) => durationsOf(ttlMs, providerExpiryMs)),
-      durationsOf(shortest),
-      durationsOf(shortest),
+      durationsOf(shortestTtl),
+      durationsOf(shortestTtl),
     ].map((durations) => [...TIMERS.map((timer) => durations[timer]), ...addedFor(durations.reservation)]),
   };
 }

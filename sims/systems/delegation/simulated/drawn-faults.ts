@@ -1,6 +1,7 @@
 /**
- * Answers the questions of a run of tasks from a seed or a saved tape. A tape has one list of choices for each *site*. Seeds and saved
- * failures depend on the names of the sites, and on which choices are made in which order.
+ * This file answers the question of each fault point of a delegated task from a seed or a saved choice sequence. It gives each fault point a
+ * function that makes choices at a named choice point. Seeds and saved failures depend on the names of the choice points, and on which choices
+ * are made in which order.
  */
 import { type Choices, TOTAL_WEIGHT } from '../../../run/choices.ts';
 import { drawDuration } from '../../../run/clock/timers.ts';
@@ -9,8 +10,8 @@ import type { Simulation } from '../../../system.ts';
 import type { Departure } from '../plan-entries.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationFaults, type DelegationScenario } from '../scenario.ts';
 import { CALL, DELEGATOR, LATENCY, ROLES } from '../timing.ts';
+import type { OutsideEvent } from './outside-events.ts';
 import type { Task, TaskParty } from './parties.ts';
-import type { Planned } from './planned.ts';
 
 type FaultClass = keyof DelegationFaults;
 
@@ -18,16 +19,17 @@ interface TaskSimulation extends Pick<Simulation, 'counters'> {
   readonly scenario: DelegationScenario;
   readonly parties: readonly TaskParty[];
   readonly tasks: readonly Task[];
-  readonly planned: readonly Planned[];
+  readonly outsideEvents: readonly OutsideEvent[];
   readonly departurePoint: FaultPoint<Departure>;
 }
 
 /** A moment is drawn as one of so many equal steps. */
 const MOMENTS = 8;
 const bitOf = (faultClass: FaultClass): number => 1 << DELEGATION_FAULT_CLASSES.indexOf(faultClass);
-const siteName = (kind: string, { index }: Task): string => `${kind} ${index + 1}`;
+const choicePointName = (kind: string, { index }: Task): string => `${kind} ${index + 1}`;
 
 export class DrawnTaskFaults extends DrawnFaults {
+  /** These are the names of the choice points. A choice point is known by its index in this list. */
   readonly sites: readonly string[];
   private readonly simulation: TaskSimulation;
   private readonly scenario: DelegationScenario;
@@ -44,9 +46,9 @@ export class DrawnTaskFaults extends DrawnFaults {
       'swarm',
       ...ROLES,
       ...tasks.flatMap((task) =>
-        ['to delegator', 'to organization', 'work', 'people'].map((kind) => siteName(kind, task)),
+        ['to delegator', 'to organization', 'work', 'people'].map((kind) => choicePointName(kind, task)),
       ),
-      ...tasks.map((task) => siteName('late answer', task)),
+      ...tasks.map((task) => choicePointName('late answer', task)),
     ];
     for (const party of parties) this.answerForParty(party);
     for (const task of tasks) this.answerForTask(task);
@@ -68,26 +70,28 @@ export class DrawnTaskFaults extends DrawnFaults {
   }
 
   private answerForParty({ name, side, crashPoint }: TaskParty): void {
-    const site = this.sites.indexOf(name);
+    const choicePoint = this.sites.indexOf(name);
     const faultClass = side === DELEGATOR ? 'delegatorCrash' : 'organizationCrash';
     this.answer(crashPoint, () =>
-      this.injects(faultClass, site) ? { fault: 'crash', forMs: this.oneOf(this.scenario.outages, site) } : undefined,
+      this.injects(faultClass, choicePoint)
+        ? { fault: 'crash', forMs: this.oneOf(this.scenario.outages, choicePoint) }
+        : undefined,
     );
   }
 
   private answerForTask(task: Task): void {
     const { points } = task;
-    const siteOf = (kind: string): number => this.sites.indexOf(siteName(kind, task));
+    const choicePointOf = (kind: string): number => this.sites.indexOf(choicePointName(kind, task));
     for (const { to, point } of task.links) {
-      const site = siteOf(`to ${to.party.name}`);
-      this.answer(point, () => this.drawForMessage(site));
+      const choicePoint = choicePointOf(`to ${to.party.name}`);
+      this.answer(point, () => this.drawForMessage(choicePoint));
     }
-    const toDelegator = siteOf('to delegator');
+    const toDelegator = choicePointOf('to delegator');
     this.answer(points.evidence, () =>
       this.injects('forgery', toDelegator) ? { delayMs: this.drawDelay(toDelegator) ?? LATENCY } : undefined,
     );
 
-    const work = siteOf('work');
+    const work = choicePointOf('work');
     this.answer(points.work, () => ({ delayMs: this.drawDelay(work) ?? 0 }));
     this.answer(points.call, () => (this.injects('idleCall', work) ? { fault: 'call has no effect' } : undefined));
     this.answer(points.delegateMessage, () =>
@@ -99,43 +103,43 @@ export class DrawnTaskFaults extends DrawnFaults {
       return { fault: isInPart ? 'undo refused in part' : 'undo refused' };
     });
 
-    const lateAnswer = siteOf('late answer');
+    const lateAnswer = choicePointOf('late answer');
     this.answer(points.end, () =>
       this.isOn('lateAnswer') && this.choices.pick(lateAnswer, 2) === 1
         ? { fault: 'answer follows the end' }
         : undefined,
     );
 
-    const people = siteOf('people');
+    const people = choicePointOf('people');
     this.answer(points.timer, () => ({ delayMs: drawDuration(this.choices, people) }));
     for (const [slot, point] of points.outside.entries()) {
-      const { fault, events, spread } = this.simulation.planned[slot] as Planned;
+      const { fault, events, timeStepMs } = this.simulation.outsideEvents[slot] as OutsideEvent;
       /** The run counts such a fault when its party takes the event. None comes before the first call usually ends. */
       this.answer(point, () => {
         if (!this.isDrawn(fault, people)) return undefined;
-        const atMs = CALL + this.oneOf(this.scenario.delays, people) + this.choices.pick(people, MOMENTS) * spread;
+        const atMs = CALL + this.oneOf(this.scenario.delays, people) + this.choices.pick(people, MOMENTS) * timeStepMs;
         const event = events.length === 1 ? events[0] : this.oneOf(events, people);
         return event && { atMs, event };
       });
     }
   }
 
-  private drawForMessage(site: number): NetworkFault | undefined {
+  private drawForMessage(choicePoint: number): NetworkFault | undefined {
     const { delays, outages } = this.scenario;
-    if (this.injects('partition', site)) return { fault: 'partition', forMs: this.oneOf(outages, site) };
-    if (this.injects('loss', site)) return { fault: 'message lost' };
-    const delayMs = this.drawDelay(site);
-    if (this.injects('duplication', site))
-      return { fault: 'message duplicated', delayMs: this.oneOf(delays, site), firstDelayMs: delayMs };
+    if (this.injects('partition', choicePoint)) return { fault: 'partition', forMs: this.oneOf(outages, choicePoint) };
+    if (this.injects('loss', choicePoint)) return { fault: 'message lost' };
+    const delayMs = this.drawDelay(choicePoint);
+    if (this.injects('duplication', choicePoint))
+      return { fault: 'message duplicated', delayMs: this.oneOf(delays, choicePoint), firstDelayMs: delayMs };
     return delayMs === undefined ? undefined : { fault: 'message delayed', delayMs };
   }
 
-  private drawDelay(site: number): number | undefined {
-    return this.injects('delay', site) ? this.oneOf(this.scenario.delays, site) : undefined;
+  private drawDelay(choicePoint: number): number | undefined {
+    return this.injects('delay', choicePoint) ? this.oneOf(this.scenario.delays, choicePoint) : undefined;
   }
 
-  private oneOf<Value>(values: readonly Value[], site: number): Value {
-    return values[this.choices.pick(site, values.length)] as Value;
+  private oneOf<Value>(values: readonly Value[], choicePoint: number): Value {
+    return values[this.choices.pick(choicePoint, values.length)] as Value;
   }
 
   private isOn(faultClass: FaultClass): boolean {
@@ -143,15 +147,16 @@ export class DrawnTaskFaults extends DrawnFaults {
   }
 
   /** A fault has the highest choices, so that a smaller choice is a milder one. */
-  private isDrawn(faultClass: FaultClass, site: number): boolean {
+  private isDrawn(faultClass: FaultClass, choicePoint: number): boolean {
     return (
-      this.isOn(faultClass) && this.choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - this.scenario.faults[faultClass]
+      this.isOn(faultClass) &&
+      this.choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - this.scenario.faults[faultClass]
     );
   }
 
   /** Draws a fault that takes effect at once, and counts it for the report of a campaign. */
-  private injects(faultClass: FaultClass, site: number): boolean {
-    const isDrawn = this.isDrawn(faultClass, site);
+  private injects(faultClass: FaultClass, choicePoint: number): boolean {
+    const isDrawn = this.isDrawn(faultClass, choicePoint);
     if (isDrawn) this.simulation.counters.strike(DELEGATION_FAULT_CLASSES.indexOf(faultClass));
     return isDrawn;
   }

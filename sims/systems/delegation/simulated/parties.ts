@@ -1,4 +1,7 @@
-/** Who takes part in a run of delegated tasks, and where that run asks for faults. Both parties run one machine for each task. */
+/**
+ * This file defines who takes part in a run of delegated tasks, and the points at which that run asks for faults. Both parties run one state
+ * machine for each task.
+ */
 import type { MachineTable } from '../../../../model/machine/table.ts';
 import { type Delay, type FaultPoint, messageOn, stepOf } from '../../../simulator/faults.ts';
 import { type Actor, type Link, type MachineEvent, type Party, Timer } from '../../../simulator/parties.ts';
@@ -6,9 +9,9 @@ import type { World } from '../../../simulator/world.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import { taskName } from '../delegation.ts';
 import { DELEGATOR, ORGANIZATION, ROLES, type Side } from '../timing.ts';
-import type { Planned } from './planned.ts';
+import type { OutsideEvent } from './outside-events.ts';
 
-/** An event that is no message: the end of a call, or what a person or a job does. */
+/** A stimulus is an event that is no message, so it is an automatic event or an outside event. */
 export interface Stimulus {
   readonly to: TaskMachine;
   readonly event: MachineEvent;
@@ -20,7 +23,7 @@ export interface TaskParty extends Party {
   readonly side: Side;
 }
 
-/** The names of the points. `pointOfTask` makes one for each task of them, except of `departure`. */
+/** These are the names of the fault points. Each task has its own, which `pointOfTask` names, but there is only one `departure`. */
 export const POINT = {
   departure: 'departure of the organization',
   work: 'work',
@@ -29,6 +32,7 @@ export const POINT = {
   undo: 'undo',
   end: 'end of the task',
   evidence: 'evidence',
+  /** The run asks here for the duration of a timer whose draft gives none. */
   timer: 'timer without a duration',
   outside: (slot: number): string => `outside event ${slot}`,
 } as const;
@@ -45,8 +49,8 @@ interface TaskPoints {
   /** Evidence of this task may also reach the record of its neighbour, after this delay. */
   readonly evidence: FaultPoint<Delay>;
   readonly timer: FaultPoint<Delay>;
-  /** One for each entry of `plannedFor`. */
-  readonly outside: readonly FaultPoint<{ readonly atMs: number; readonly event: Planned['events'][number] }>[];
+  /** One for each entry of `outsideEventsFor`. */
+  readonly outside: readonly FaultPoint<{ readonly atMs: number; readonly event: OutsideEvent['events'][number] }>[];
 }
 
 export function partyOf(world: TaskWorld, side: Side): TaskParty {
@@ -66,6 +70,7 @@ export class TaskMachine implements Actor {
     this.table = table;
   }
 
+  /** Whether the machine has a transition for this event in its current state. */
   takes(event: MachineEvent): boolean {
     const row = this.table.row(this.state, event);
     return this.table.ignored[row] === 0;
@@ -80,8 +85,8 @@ export class Task {
   readonly links: readonly [Link<TaskMachine>, Link<TaskMachine>];
   readonly timers: readonly Timer<TaskMachine>[];
   readonly points: TaskPoints;
-  /** The places in `BY_ITSELF` of the events that are on their way. */
-  readonly coming = new Set<number>();
+  /** These are the indexes in `AUTOMATIC_EVENTS` of the events that are scheduled and have not come yet. */
+  readonly scheduledAutomaticEvents = new Set<number>();
   /** Whether the undo that the organization is trying could be refused in part. */
   isUndoDivisible = false;
 
@@ -90,7 +95,7 @@ export class Task {
     world: TaskWorld,
     parties: readonly [TaskParty, TaskParty],
     compiled: CompiledDelegation,
-    planned: readonly Planned[],
+    outsideEvents: readonly OutsideEvent[],
   ) {
     const point = <Fault>(name: string): FaultPoint<Fault> => world.point(pointOfTask(name, index));
     const link = (from: TaskMachine, to: TaskMachine): Link<TaskMachine> => ({
@@ -113,12 +118,12 @@ export class Task {
       end: point(POINT.end),
       evidence: point(POINT.evidence),
       timer: point(POINT.timer),
-      outside: planned.map((_, slot) => point(POINT.outside(slot))),
+      outside: outsideEvents.map((_, slot) => point(POINT.outside(slot))),
     };
   }
 
   reset(): void {
     for (const machine of this.machines) machine.state = 0;
-    this.coming.clear();
+    this.scheduledAutomaticEvents.clear();
   }
 }

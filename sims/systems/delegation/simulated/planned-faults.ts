@@ -1,15 +1,18 @@
-/** A fault plan for a delegated task: each of its faults waits at one point. */
+/**
+ * This file prepares a run of one delegated task from a fault plan, which is a list of faults. Each fault is put at its fault point, to be
+ * injected when the run passes that point for the `nth` time. A fault with a time (`atMs`) becomes an outside event.
+ */
 import { eventKey } from '../../../../model/machine/setup.ts';
 import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import { LONGEST_MS, TASK_ENTRY_KINDS, type TaskPlanEntry, type TimedTaskFault } from '../plan-entries.ts';
 import { type DelegationScenario, NO_FAULTS } from '../scenario.ts';
+import type { OutsideEvent } from './outside-events.ts';
 import { POINT, pointOfTask } from './parties.ts';
-import type { Planned } from './planned.ts';
 import { DelegationSimulator } from './simulator.ts';
 
-/** Nothing is drawn in it, so only its limits matter. */
+/** A run under a plan draws nothing, so only the limits of this scenario matter. */
 const SCENARIO: DelegationScenario = {
   name: 'plan',
   about: 'the faults of one plan',
@@ -47,11 +50,14 @@ const EVENT_TYPES = {
 
 export function taskPlanLanguage(compiled: CompiledDelegation): PlanLanguage<TaskPlanEntry> {
   const simulation = new DelegationSimulator(compiled, SCENARIO);
-  const slots = simulation.planned.map(({ events }) => new Set(events.map((event) => eventKey(event))));
+  const slots = simulation.outsideEvents.map(({ events }) => new Set(events.map((event) => eventKey(event))));
   return { kinds: TASK_ENTRY_KINDS, scriptOf: (plan) => ({ simulation, faults: faultsOf(plan, slots) }) };
 }
 
-/** `slots` has the events from outside for which a run asks. There are one or two for each kind, and an entry beyond those never applies. */
+/**
+ * A run has one *slot* for each entry of `outsideEventsFor`, and `slots` has the keys of the events that each can deliver. An entry of the
+ * plan takes the first free slot that fits it. If there is none, the entry is never injected.
+ */
 function faultsOf(plan: readonly TaskPlanEntry[], slots: readonly ReadonlySet<string>[]): PlannedFaults {
   const faults = new PlannedFaults();
   const usedSlots = new Set<number>();
@@ -74,7 +80,7 @@ function faultsOf(plan: readonly TaskPlanEntry[], slots: readonly ReadonlySet<st
   return faults;
 }
 
-function eventOf(entry: TimedTaskFault): Planned['events'][number] {
+function eventOf(entry: TimedTaskFault): OutsideEvent['events'][number] {
   switch (entry.fault) {
     case 'forged acknowledgement':
       return { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw: entry.flaw };

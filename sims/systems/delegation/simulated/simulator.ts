@@ -1,6 +1,6 @@
 /**
- * Delegated tasks in the simulated world: what each event does to the delegator and to the organization. A run is a function of the
- * draft, the task, the scenario and the faults, and of nothing else.
+ * This class simulates delegated tasks. The world calls its `on…` methods for each event, crash and restart. They step the machine of the
+ * delegator or of the organization, and carry out its outputs. A run is a function of the draft, the task, the scenario and the faults.
  */
 import type { DelegationMessage } from '../../../../model/delegation/messages.ts';
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
@@ -10,6 +10,7 @@ import type { Output } from '../../../../model/outputs.ts';
 import type { Choices } from '../../../run/choices.ts';
 import { USUAL_DURATION } from '../../../run/clock/timers.ts';
 import { OnlineMonitors } from '../../../run/observations/online-monitors.ts';
+import { NO_CHILD } from '../../../run/observations/recorder.ts';
 import { violationsOf } from '../../../run/run.ts';
 import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { FaultPoint, Faults } from '../../../simulator/faults.ts';
@@ -22,11 +23,17 @@ import type { Delegation } from '../delegation.ts';
 import type { Departure } from '../plan-entries.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationScenario } from '../scenario.ts';
 import { DELEGATOR, LATENCY, ORGANIZATION, QUIET, ROLES, STANDING_STILL } from '../timing.ts';
-import { resisted, withoutEffect } from './bad-luck.ts';
-import { type Arrival, type Arrivals, arrivalsIn, type ByItself, byItselfIn } from './by-itself.ts';
+import {
+  type AutomaticEvent,
+  automaticEventsOf,
+  type EventTraits,
+  eventTraitsOf,
+  type TraitsBySide,
+} from './automatic-events.ts';
 import { DrawnTaskFaults } from './drawn-faults.ts';
+import { refusalsOf, withoutEffect } from './event-faults.ts';
+import { type OutsideEvent, outsideEventsFor } from './outside-events.ts';
 import { POINT, partyOf, type Stimulus, Task, type TaskMachine, type TaskParty, type TaskWorld } from './parties.ts';
-import { type Planned, plannedFor } from './planned.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -36,10 +43,10 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   readonly scenario: DelegationScenario;
   readonly parties: readonly [TaskParty, TaskParty];
   readonly tasks: readonly Task[];
-  readonly planned: readonly Planned[];
+  readonly outsideEvents: readonly OutsideEvent[];
   readonly departurePoint: FaultPoint<Departure>;
   readonly sites: readonly string[];
-  readonly listener: OnlineMonitors;
+  readonly monitors: OnlineMonitors;
   readonly violatedAt: ArrayLike<number>;
   recorder: Simulation['recorder'];
   narrator: Simulation['narrator'];
@@ -47,10 +54,10 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   private readonly world: TaskWorld;
   private readonly drawnFaults: DrawnTaskFaults;
-  private readonly byItself: readonly ByItself[];
-  private readonly arrivals: Arrivals;
+  private readonly automaticEvents: readonly AutomaticEvent[];
+  private readonly eventTraits: TraitsBySide;
   private readonly letters = new Map<ObservationBody, number>();
-  /** From then on neither side hears of the other, until the organization returns. */
+  /** From this moment on, no message passes between the two sides, until the organization returns. */
   private goneFrom = NEVER;
 
   constructor(compiled: CompiledDelegation, scenario: DelegationScenario) {
@@ -69,17 +76,17 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       },
       this,
     );
-    this.planned = plannedFor(this.act.effects);
-    this.byItself = byItselfIn(tables);
-    this.arrivals = arrivalsIn(tables, this.planned);
+    this.outsideEvents = outsideEventsFor(this.act.effects);
+    this.automaticEvents = automaticEventsOf(tables);
+    this.eventTraits = eventTraitsOf(tables, this.outsideEvents);
     this.parties = [partyOf(this.world, DELEGATOR), partyOf(this.world, ORGANIZATION)];
     this.tasks = Array.from(
       { length: scenario.tasks },
-      (_, index) => new Task(index, this.world, this.parties, compiled, this.planned),
+      (_, index) => new Task(index, this.world, this.parties, compiled, this.outsideEvents),
     );
     this.departurePoint = this.world.point(POINT.departure);
-    this.listener = new OnlineMonitors(compiled.judge, compiled.letters, scenario.tasks);
-    this.violatedAt = this.listener.violatedAt;
+    this.monitors = new OnlineMonitors(compiled.judge, compiled.letters, scenario.tasks);
+    this.violatedAt = this.monitors.violatedAt;
     this.counters = new Counters(compiled.judge.monitors.length);
     this.drawnFaults = new DrawnTaskFaults(this);
     this.sites = this.drawnFaults.sites;
@@ -91,9 +98,9 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   }
 
   runUnder(faults: Faults): RunOutcome {
-    const { world, listener } = this;
+    const { world, monitors } = this;
     world.reset(faults);
-    listener.reset(this.recorder, this.counters);
+    monitors.reset(this.recorder, this.counters);
     for (const party of this.parties) {
       party.isDown = false;
       party.cutOffUntil = 0;
@@ -108,7 +115,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     world.cause = NO_CAUSE;
     this.narrator?.stimulus(world.now, 'end of run');
     for (const task of this.tasks) this.observe(this.letterOfEnd(quiet), task);
-    return { violated: listener.violated, events: world.steps, quiet, hash: listener.hash };
+    return { violated: monitors.violated, events: world.steps, quiet, hash: monitors.hash };
   }
 
   /** All monitors run at once here, since the return of the organization depends on them. */
@@ -116,7 +123,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     const outcome = this.runUnder(faults);
     const all = this.compiled.judge.monitors.map(({ property }) => property);
     const violations = violationsOf({ properties: all }, this, outcome);
-    const unjudged = this.listener.unjudged.map((place) => all[place]?.id);
+    const unjudged = this.monitors.unjudged.map((place) => all[place]?.id);
     return {
       quiet: outcome.quiet,
       verdictsOn: (properties) => ({
@@ -126,16 +133,19 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     };
   }
 
+  /** Returns the current states of both parties in the task with this index. */
   standing(task: number): readonly PartyState[] {
     return (this.tasks[task] as Task).machines.map(({ party, table, state }) => ({ party: party.name, table, state }));
   }
 
+  /** Schedules the start of a task, and those of its outside events that are due in this run. */
   private delegate(task: Task): void {
     this.observe(this.compiled.delegated(), task);
     this.scheduleIn(LATENCY * task.index, task.machines[DELEGATOR], { type: 'DELEGATE' });
     for (const [slot, point] of task.points.outside.entries()) {
       const due = this.world.faultAt(point);
-      if (due !== undefined) this.scheduleIn(due.atMs, task.machines[(this.planned[slot] as Planned).side], due.event);
+      if (due !== undefined)
+        this.scheduleIn(due.atMs, task.machines[(this.outsideEvents[slot] as OutsideEvent).side], due.event);
     }
   }
 
@@ -147,7 +157,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   /** A party may crash after each message that it has taken. */
   onMessage(to: TaskMachine, message: MachineEvent): void {
-    const event = this.outcomeOf(to, message);
+    const event = this.eventAfterFaults(to, message);
     /** An ignored message is narrated too, so that a replay under a draft that reacts to it differs at this step. */
     this.narrateEvent(to, event, 'reaches the');
     if (!to.takes(event)) return;
@@ -156,19 +166,21 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   }
 
   /** A party that is down misses a stimulus, except the end of a call, which happens outside of it. */
-  onEvent({ to, event: meant }: Stimulus): void {
+  onEvent({ to, event: intended }: Stimulus): void {
     const { party, task, table } = to;
-    const { own, isOfTheWorld, canGetLost, fault } = this.arrivals[party.side][meant] as Arrival;
-    task.coming.delete(own);
-    if (party.isDown && !isOfTheWorld) {
-      this.scheduleWhatComesByItself(to);
+    const { automaticIndex, happensOutsideParty, canGetLost, fault } = this.eventTraits[party.side][
+      intended
+    ] as EventTraits;
+    task.scheduledAutomaticEvents.delete(automaticIndex);
+    if (party.isDown && !happensOutsideParty) {
+      this.scheduleAutomaticEvents(to);
       return;
     }
     if (canGetLost && this.world.faultAt(task.points.delegateMessage) !== undefined) {
-      this.observeFault(`${table.events[meant]?.type} lost`, task);
+      this.observeFault(`${table.events[intended]?.type} lost`, task);
       return;
     }
-    const event = this.outcomeOf(to, meant);
+    const event = this.eventAfterFaults(to, intended);
     if (!to.takes(event)) return;
     if (fault !== undefined) this.counters.strike(DELEGATION_FAULT_CLASSES.indexOf(fault));
     this.narrateEvent(to, event, 'at the');
@@ -210,7 +222,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
    */
   goesOnAtStandstill(): boolean {
     if (!this.isOrganizationGone) return false;
-    const verdicts = this.listener.effectsIfObserved(this.letterOfEnd(true));
+    const verdicts = this.monitors.effectsIfObserved(this.letterOfEnd(true));
     const isViolated = verdicts.some(({ violated }) => violated.length > 0);
     const isDecided = verdicts.every(({ unjudged }) => unjudged.length === 0);
     if (isViolated || isDecided) return false;
@@ -226,12 +238,12 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   }
 
   /** At the organization, a call may have no effect, and an effect may turn out to be irreversible when its undo is tried. */
-  private outcomeOf({ party, task, table }: TaskMachine, event: MachineEvent): MachineEvent {
+  private eventAfterFaults({ party, task, table }: TaskMachine, event: MachineEvent): MachineEvent {
     if (party.side !== ORGANIZATION) return event;
-    const meant = table.events[event] as OrganizationEvent;
-    const idle = withoutEffect(meant);
+    const intended = table.events[event] as OrganizationEvent;
+    const idle = withoutEffect(intended);
     if (idle !== undefined) return this.world.faultAt(task.points.call) === undefined ? event : table.event(idle);
-    const refusals = resisted(meant);
+    const refusals = refusalsOf(intended);
     if (refusals.length === 0) return event;
     task.isUndoDivisible = refusals.length > 1;
     const due = this.world.faultAt(task.points.undo);
@@ -253,9 +265,10 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       else if (output.type === 'disarm') this.timerOf(machine, output.timer).stop();
       else throw new TypeError(`no party of a delegation has the output ${output.type}`);
     }
-    this.scheduleWhatComesByItself(machine);
+    this.scheduleAutomaticEvents(machine);
   }
 
+  /** Records an observation that a machine has made. Repeated questions and the like (`STANDING_STILL`) are no progress of the run. */
   private report({ party, task }: TaskMachine, body: ObservationBody): void {
     const { world } = this;
     if (!this.letters.has(body)) this.letters.set(body, this.compiled.letter(ROLES[party.side], body));
@@ -284,14 +297,14 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   }
 
   /** The end of a call or an approval is on its way as soon as the machine would take it. */
-  private scheduleWhatComesByItself(to: TaskMachine): void {
+  private scheduleAutomaticEvents(to: TaskMachine): void {
     const { world } = this;
-    const { coming, points } = to.task;
-    for (const [place, { of, event, after, first }] of this.byItself.entries()) {
-      if (of !== to.party.side || coming.has(place) || !to.takes(event)) continue;
-      if (first >= 0 && to.takes(first)) continue;
-      coming.add(place);
-      world.schedule(world.now + after + (world.faultAt(points.work)?.delayMs ?? 0), { to, event });
+    const { scheduledAutomaticEvents, points } = to.task;
+    for (const [index, { side, event, delayMs, yieldsTo }] of this.automaticEvents.entries()) {
+      if (side !== to.party.side || scheduledAutomaticEvents.has(index) || !to.takes(event)) continue;
+      if (yieldsTo !== undefined && to.takes(yieldsTo)) continue;
+      scheduledAutomaticEvents.add(index);
+      world.schedule(world.now + delayMs + (world.faultAt(points.work)?.delayMs ?? 0), { to, event });
     }
   }
 
@@ -317,7 +330,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   // ---- observations -------------------------------------------------------------------------------------------------
 
   private observe(letter: number, task: Task): void {
-    this.listener.observe(letter, task.index, -1, this.world.now, this.world.cause);
+    this.monitors.observe(letter, task.index, NO_CHILD, this.world.now, this.world.cause);
     this.world.countObservation();
   }
 

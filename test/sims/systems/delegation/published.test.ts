@@ -57,7 +57,7 @@ describe('runs of delegated tasks', () => {
         judges.set(composite, judge);
         for (const id of judge.observe(observation)) if (!at.has(id)) at.set(id, seq);
       }
-      expect(DELEGATION_PROPERTIES.map(({ id }) => at.get(id) ?? -1)).toEqual([...simulator.listener.violatedAt]);
+      expect(DELEGATION_PROPERTIES.map(({ id }) => at.get(id) ?? -1)).toEqual([...simulator.monitors.violatedAt]);
     }
   });
 });

@@ -74,7 +74,7 @@ describe('the end of a run', () => {
 
   test('If only retries are left, the run goes on for the quiet window after faults have ended.', () => {
     const run = retrying(CALM.faultWindow);
-    const left = TIMING.heal + TIMING.quietWindow - endOf(run);
+    const left = TIMING.faultsEndAt + TIMING.quietWindow - endOf(run);
     expect([run.quiet, left >= 0, left < TIMING.retry]).toEqual([true, true, true]);
   });
 
@@ -86,7 +86,7 @@ describe('the end of a run', () => {
 
   test('An event at the last moment of the quiet window still happens.', () => {
     const last = endOf(retrying(CALM.faultWindow));
-    expect(endOf(retrying((last - TIMING.quietWindow) / TIMING.base))).toBe(last);
+    expect(endOf(retrying((last - TIMING.quietWindow) / TIMING.latency))).toBe(last);
   });
 
   test('The monitors judge the run, and name the observation that completes a violation.', () => {
@@ -132,7 +132,7 @@ describe('the start of a composite', () => {
   test('A coordinator that is gone begins nothing, and the run does not wait for it.', () => {
     const run = twoComposites(false);
     expect(stimuliOf(run, 'start')).toEqual(['start of C17']);
-    expect(endOf(run)).toBeLessThan(TIMING.heal);
+    expect(endOf(run)).toBeLessThan(TIMING.faultsEndAt);
   });
 
   test('A second coordinator begins the same composite under its own name.', () => {
@@ -195,7 +195,9 @@ describe('the log', () => {
 
   test('AMB-07: The sweeper tries to write ABORT after the last reservation, and is done once it is answered.', () => {
     const run = runOf(CALM, {}, SWEEPER);
-    expect(stepsOf(run, 'sweep')).toMatchObject([{ stimulus: 'sweep of C17', at: TIMING.heal + TIMING.longest }]);
+    expect(stepsOf(run, 'sweep')).toMatchObject([
+      { stimulus: 'sweep of C17', at: TIMING.faultsEndAt + TIMING.longestTtl },
+    ]);
     expect(run.trace.filter(({ party }) => party === 'operator')).toMatchObject([
       { type: 'operator.act', value: 'CAS ABORT' },
       { type: 'log.invoked' },
@@ -219,7 +221,7 @@ describe('time bounds', () => {
 
   test('The first coordinator must have decided one answer and one retry after its deadline.', () => {
     expect(stepsOf(runOf({ ...CALM, coordinators: 2 }), 'bound T_collect')).toMatchObject([
-      { stimulus: 'bound T_collect of coordinator', at: ACT.deadlineMs + TIMING.delta + TIMING.retry },
+      { stimulus: 'bound T_collect of coordinator', at: ACT.deadlineMs + TIMING.responseTime + TIMING.retry },
     ]);
   });
 

@@ -1,4 +1,13 @@
-/** The draft's time bounds (CEF-BND). The simulator tells the monitors when one has passed, since they have no clock. */
+/**
+ * The specification limits how long a party may take (CEF-BND). Monitors have no clock, so the simulator schedules an event for the end of
+ * each time bound, and makes an observation when the bound has passed. The monitors then check that the party has done its work.
+ *
+ * - `T_prepare`: a child answers a prepare.
+ * - `T_abort`: a child that has promised ends its reservation after its TTL, unless it cannot reach the log.
+ * - `T_hold`: a child leaves HOLD once it reaches the log again.
+ * - `T_collect`: the coordinator decides by its deadline.
+ * - `T_close`: all children have posted after a COMMIT.
+ */
 import { TIMERS } from '../../../../model/names.ts';
 import type { Bound, BoundBits, Composite, Instance } from './parties.ts';
 import type { Run } from './run.ts';
@@ -6,7 +15,7 @@ import type { Run } from './run.ts';
 const RESERVATION = TIMERS.indexOf('reservation');
 const DEADLINE = TIMERS.indexOf('deadline');
 
-/** A switch is faster here than a lookup by the name. */
+/** Returns the bound's bit in `Instance.watchedBounds`. A switch is faster here than a lookup by the name. */
 function bitOf(bound: Bound): BoundBits {
   switch (bound) {
     case 'T_prepare':
@@ -40,18 +49,18 @@ export function startBound(run: Run, bound: Bound, composite: Composite, child: 
 export const hasEverPromised = (child: Instance): boolean => isWatched(child, 'T_abort');
 
 function endOf({ world: { now }, timing }: Run, bound: Bound, { party }: Instance): number {
-  const { delta, retry, heal, longest } = timing;
+  const { responseTime, retry, faultsEndAt, longestTtl } = timing;
   switch (bound) {
     case 'T_prepare':
-      return now + delta;
+      return now + responseTime;
     case 'T_hold':
-      return now + delta + retry;
+      return now + responseTime + retry;
     case 'T_abort':
-      return now + (party.durations[RESERVATION] as number) + delta + retry;
+      return now + (party.durations[RESERVATION] as number) + responseTime + retry;
     case 'T_collect':
-      return now + (party.durations[DEADLINE] as number) + delta + retry;
+      return now + (party.durations[DEADLINE] as number) + responseTime + retry;
     case 'T_close':
-      return Math.max(now, heal) + longest + 2 * retry + delta;
+      return Math.max(now, faultsEndAt) + longestTtl + 2 * retry + responseTime;
   }
 }
 
@@ -74,13 +83,15 @@ export function hasBoundPassed(run: Run, instance: Instance, bound: Bound): bool
 function isExcused(run: Run, instance: Instance, bound: Bound): boolean {
   /** Answering a prepare does not need the log, so an outage is no excuse. */
   if (bound === 'T_prepare') return isBlocked(instance);
-  if (bound === 'T_close') return instance.composite.preparing.some((child) => isHindered(run, child));
-  return isHindered(run, instance);
+  if (bound === 'T_close') return instance.composite.preparing.some((child) => isOrWasHindered(run, child));
+  return isOrWasHindered(run, instance);
 }
 
+/** A party can do nothing while it is down or waits for the log. */
 const isBlocked = ({ party, awaitedCall }: Instance): boolean => party.isDown || awaitedCall !== undefined;
 
-function isHindered({ world: { now }, timing }: Run, instance: Instance): boolean {
+/** A party is also excused while it cannot reach the log, and for one response time and one retry after its last excuse has ended. */
+function isOrWasHindered({ world: { now }, timing }: Run, instance: Instance): boolean {
   const { noLogUntil, lastExcuseAt } = instance.party;
-  return isBlocked(instance) || now < noLogUntil || now - lastExcuseAt < timing.delta + timing.retry;
+  return isBlocked(instance) || now < noLogUntil || now - lastExcuseAt < timing.responseTime + timing.retry;
 }

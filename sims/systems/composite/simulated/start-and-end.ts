@@ -1,11 +1,14 @@
-/** The two ends of a run: what is issued and scheduled at its start, and which assumptions have held at its end. */
+/**
+ * This file begins and ends a run. At the start it issues the composites and schedules their first events. At the end it tells the monitors
+ * which assumptions of the specification have held in the run.
+ */
 import { NO_CAUSE } from '../../../simulator/world.ts';
-import { hasEverPromised } from './bounds.ts';
 import { observe } from './observations.ts';
 import { scheduleOutsideFault } from './outside-faults.ts';
 import type { Run } from './run.ts';
+import { hasEverPromised } from './time-bounds.ts';
 
-/** The first observation of each composite, which names its children and its join rule. */
+/** Returns the letter of each composite's first observation, which names its children and its join rule. */
 export function issuedLetterOf({ act, groups, letters, isLastOptional }: Run): number {
   const children = act.children.map(({ child }, place) => ({
     child,
@@ -26,12 +29,15 @@ export function beginRun(run: Run, issuedLetter: number): void {
       world.schedule(wait?.delayMs ?? 0, { kind: 'start', head: composite.at(coordinator) }, NO_CAUSE);
     }
     if (run.rules.abortWriters === 'and_sweeper')
-      world.schedule(timing.heal + timing.longest, { kind: 'sweep', composite }, NO_CAUSE);
+      world.schedule(timing.faultsEndAt + timing.longestTtl, { kind: 'sweep', composite }, NO_CAUSE);
   }
   for (const source of run.outsideSources) scheduleOutsideFault(run, source);
 }
 
-/** Tells the monitors which of the draft's assumptions have held, since closure is owed only under those. */
+/**
+ * A composite has to close only under three assumptions: no promise is broken by force (A4), the decision stays reachable (A6), and the
+ * composite gets far enough for somebody to decide it (A7). `quiet` says that the run has come to rest by itself.
+ */
 export function endRun(run: Run, quiet: boolean): void {
   const { rules, switches } = run.compiled.draft;
   run.narrate?.('end of run');

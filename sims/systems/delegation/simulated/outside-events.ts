@@ -1,4 +1,7 @@
-/** What people, jobs and accidents do to a delegated task, each at some moment of the fault window or not at all. */
+/**
+ * An *outside event* is what a person, a job or an attacker does to a delegated task, at some moment or not at all. This file lists the
+ * outside events that one run may have. Saved failures depend on the order of the list.
+ */
 import type { Effects } from '../../../../model/delegation/calls.ts';
 import type { DelegatorEvent } from '../../../../model/delegation/delegator-events.ts';
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
@@ -6,19 +9,21 @@ import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/words.ts';
 import type { DelegationFaults } from '../scenario.ts';
 import { DELEGATOR, ORGANIZATION, type Side } from '../timing.ts';
 
-export interface Planned {
+export interface OutsideEvent {
+  /** The scenario's weight for this class of faults says how likely the event is. */
   readonly fault: keyof DelegationFaults;
   readonly side: Side;
-  /** One of them. */
+  /** The run chooses one of these events. */
   readonly events: readonly (DelegatorEvent | OrganizationEvent)[];
-  /** Eighths of the time within which it comes, in ms. */
-  readonly spread: number;
+  /** The event is delayed by 0 to 7 of these steps. */
+  readonly timeStepMs: number;
 }
 
-/** While the task runs, or while compensation is waited for. */
+/** With these time steps, an event comes while the task runs, or while the delegator waits for compensation. */
 const SOON = 20;
 const LATER = 400;
 
+/** A person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
 const VISITS: readonly DelegatorEvent[] = [{ type: 'RELEASE' }, { type: 'ARCHIVE' }, { type: 'RECONCILE' }];
 const FORGERIES: readonly DelegatorEvent[] = FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
   { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw },
@@ -26,21 +31,27 @@ const FORGERIES: readonly DelegatorEvent[] = FLAWS.flatMap((flaw): readonly Dele
 ]);
 const WRONG_APPROVALS: readonly OrganizationEvent[] = APPROVAL_FLAWS.map((flaw) => ({ type: 'APPROVAL', flaw }));
 
-const at = (side: Side, fault: keyof DelegationFaults, events: Planned['events'], spread = SOON): Planned => ({
+const at = (
+  side: Side,
+  fault: keyof DelegationFaults,
+  events: OutsideEvent['events'],
+  timeStepMs = SOON,
+): OutsideEvent => ({
   fault,
   side,
   events,
-  spread,
+  timeStepMs,
 });
 
-export const plannedFor = ({ approved }: Effects): readonly Planned[] => [
+/** Some events are listed twice, so that they can happen twice. A task that needs approvals may also get a wrong one. */
+export const outsideEventsFor = ({ approved }: Effects): readonly OutsideEvent[] => [
   at(DELEGATOR, 'revocation', [{ type: 'REVOKE' }]),
   at(ORGANIZATION, 'failure', [{ type: 'FAIL' }, { type: 'REJECT' }]),
   at(DELEGATOR, 'identityRevocation', [{ type: 'IDENTITY.revoked' }], LATER),
   at(DELEGATOR, 'writeOff', [{ type: 'WRITE_OFF.unasked' }], LATER),
   at(ORGANIZATION, 'lateAnswer', [{ type: 'ANSWER.late' }]),
-  ...[0, LATER].flatMap((spread) => [
-    at(DELEGATOR, 'visit', VISITS, spread),
+  ...[0, LATER].flatMap((timeStepMs) => [
+    at(DELEGATOR, 'visit', VISITS, timeStepMs),
     at(DELEGATOR, 'forgery', FORGERIES),
     at(ORGANIZATION, 'repeatedRun', [{ type: 'RUN.repeats' }]),
     ...(approved > 0 ? [at(ORGANIZATION, 'forgery', WRONG_APPROVALS)] : []),

@@ -1,9 +1,12 @@
-/** What an observation means to the simulator itself: it may keep the run going, or start one of the draft's time bounds. */
+/**
+ * Some observations matter to the simulator itself. One that shows progress keeps the run from ending, and some start a time bound. This
+ * file computes those two facts once for each letter, so that a run need not inspect its observations.
+ */
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Bound } from './parties.ts';
 
-/** Observations that show that a run still makes progress. Retries, repeated reads and repeated decisions do not. */
+/** These observations show that a run still makes progress. Retries, repeated reads and repeated decisions do not. */
 const PROGRESS: ReadonlySet<string> = new Set([
   'rejected',
   'tombstone',
@@ -43,7 +46,7 @@ function boundStartedBy(body: ObservationBody): Bound | undefined {
   return body.type === 'held' ? 'T_hold' : undefined;
 }
 
-/** The meaning of each letter of a draft, computed when it is first needed. */
+/** A draft gets new letters while runs are made, so this class computes their meanings when they are first needed. */
 export class Meanings {
   private readonly letters: CompiledDraft['letters'];
   private readonly known: Meaning[] = [];

@@ -1,13 +1,16 @@
-/** What the world may make of an event at the organization: calls that come to nothing, effects that resist, answers that get lost. */
+/**
+ * A fault can turn an event at the organization into another one: a call ends without its effect, or an effect cannot be undone. This file
+ * says which events can be changed or lost in that way, and what they become.
+ */
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
 
-/** Whatever happens in the world happens whether the organization is up or not. */
-export const isOfTheWorld = (type: string): boolean => /^(CALL|DELEGATES)\./.test(type);
+/** A call ends, and a delegate acts, even while the organization is down. */
+export const happensOutsideParty = (type: string): boolean => /^(CALL|DELEGATES)\./.test(type);
 
-/** Between the organization and its own delegates. */
+/** These two events are messages between the organization and its own delegates. */
 export const canGetLost = (type: string): boolean => type === 'DELEGATES.reverse' || type === 'DELEGATES.report';
 
-/** The same call without an effect; undefined for what is no call. */
+/** For an event in which a call takes effect (`lands`), this returns the event in which the call ends without one. */
 export function withoutEffect({ type }: OrganizationEvent): OrganizationEvent | undefined {
   switch (type) {
     case 'CALL.lands':
@@ -21,8 +24,8 @@ export function withoutEffect({ type }: OrganizationEvent): OrganizationEvent | 
   }
 }
 
-/** What cannot be undone, or stopped, wholly or in part, the mildest first; empty for what nothing resists. */
-export function resisted(asked: OrganizationEvent): readonly OrganizationEvent[] {
+/** For a request to undo or to cancel, this returns the events in which that fails, with a partial failure first. Other events have none. */
+export function refusalsOf(asked: OrganizationEvent): readonly OrganizationEvent[] {
   switch (asked.type) {
     case 'COMPENSATE':
       return [

@@ -1,0 +1,126 @@
+/**
+ * This class keeps the observations of one run, and checks them after the run has ended. No party depends on the monitors, and one tight loop
+ * over all observations is faster than a call for each. `observation-records.ts` of the compiled monitors describes the records and the slots.
+ */
+
+import type { Effect } from '../../../../properties/compiled/effects.ts';
+import {
+  EFFECT,
+  GLOBAL_SLOT,
+  LETTER,
+  LOCAL_SLOT,
+  NO_CHILD_SLOT,
+  RECORD_SIZE,
+} from '../../../../properties/compiled/observation-records.ts';
+import { NO_PROPERTIES, type PropertySet } from '../../../../properties/property-set.ts';
+import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
+import type { FinishedRun } from '../../../simulator/plan-language.ts';
+import type { Counters } from '../../../system.ts';
+import { verdictsOn } from './chosen-monitors.ts';
+import { NO_CHILD } from './parties.ts';
+
+/** Fault plans use hundreds of simulators, so none keeps the room that its longest run has needed. */
+const MAX_KEPT_SIZE = RECORD_SIZE * 1_024;
+
+/** These primes give the same letter another hash in each composite and at each child. */
+const COMPOSITE_HASH_FACTOR = 8191;
+const CHILD_HASH_FACTOR = 31;
+
+export class ObservationBuffer {
+  /** For each monitor, this has the index of the observation that completed its first violation in the last run, or -1. */
+  readonly violatedAt: Int32Array;
+  /** This is a 53-bit hash of the order of the last run's observations, by which a campaign counts distinct runs. */
+  hash = 0;
+  private records = new Int32Array(RECORD_SIZE * 256);
+  private violated = NO_PROPERTIES;
+  private readonly compiled: CompiledDraft;
+  /** After `NO_CHILD_SLOT`, each composite has one slot for its global state, and then one for the local state of each child. */
+  private readonly monitorStates: Int32Array;
+  /** Each slot adds this much to the hash of an observation that uses it. */
+  private readonly hashOffsets: Int32Array;
+  private readonly slotsPerComposite: number;
+
+  constructor(compiled: CompiledDraft, composites: number, children: number) {
+    this.compiled = compiled;
+    this.violatedAt = new Int32Array(compiled.monitors.length).fill(-1);
+    this.slotsPerComposite = 1 + children;
+    this.monitorStates = new Int32Array(1 + composites * this.slotsPerComposite);
+    this.hashOffsets = this.monitorStates.map((_, slot) => {
+      if (slot === NO_CHILD_SLOT) return NO_CHILD * CHILD_HASH_FACTOR;
+      const composite = Math.floor((slot - 1) / this.slotsPerComposite);
+      const isGlobalSlot = (slot - 1) % this.slotsPerComposite === 0;
+      const child = ((slot - 1) % this.slotsPerComposite) - 1;
+      return isGlobalSlot ? composite * COMPOSITE_HASH_FACTOR : child * CHILD_HASH_FACTOR;
+    });
+  }
+
+  /** Stores the observation with the index `seq`. `composite` and `child` are indexes, and `child` may be `NO_CHILD`. */
+  add(seq: number, letter: number, composite: number, child: number): void {
+    const at = RECORD_SIZE * seq;
+    if (at === this.records.length) this.grow();
+    const { records } = this;
+    const globalSlot = 1 + composite * this.slotsPerComposite;
+    records[at + LETTER] = letter;
+    records[at + GLOBAL_SLOT] = globalSlot;
+    records[at + LOCAL_SLOT] = child === NO_CHILD ? NO_CHILD_SLOT : globalSlot + 1 + child;
+  }
+
+  /** Checks the first `count` observations, and returns the violated properties. It also hashes them, and adds them to the campaign's counters. */
+  check(count: number, counters: Counters): PropertySet {
+    const { judge: monitor, letters, letterHashes } = this.compiled;
+    const { records, monitorStates, hashOffsets } = this;
+    monitor.trim();
+    for (let slot = 0; slot < monitorStates.length; slot++) monitorStates[slot] = 0;
+    monitor.hearAll(records, count, monitorStates, letters);
+    const { violating } = monitor;
+    const letterCounts = counters.forLetters(letters.length);
+    const effectCounts = counters.forEffects(monitor.effects);
+    let highHash = 0x811c9dc5 | 0;
+    let lowHash = 0x1b873593;
+    let violations = 0;
+    for (let at = 0; at < RECORD_SIZE * count; at += RECORD_SIZE) {
+      const letter = records[at + LETTER] as number;
+      const effect = records[at + EFFECT] as number;
+      const offset =
+        (hashOffsets[records[at + GLOBAL_SLOT] as number] as number) +
+        (hashOffsets[records[at + LOCAL_SLOT] as number] as number);
+      const hash = ((letterHashes[letter] as number) + offset) | 0;
+      highHash = Math.imul(highHash ^ hash, 0x01000193);
+      lowHash = (Math.imul(lowHash ^ hash, 0x85ebca6b) + 1) | 0;
+      (letterCounts[letter] as number)++;
+      (effectCounts[effect] as number)++;
+      violations += violating[effect] as number;
+    }
+    this.hash = (highHash >>> 0) * 2 ** 21 + (lowHash >>> 11);
+    if (this.violated !== NO_PROPERTIES) this.violatedAt.fill(-1);
+    this.violated = violations === 0 ? NO_PROPERTIES : this.findViolations(count);
+    return this.violated;
+  }
+
+  /** Copies the first `count` observations, so that they can be judged after further runs. */
+  checkLater(count: number): FinishedRun['verdictsOn'] {
+    const copy = this.records.slice(0, RECORD_SIZE * count);
+    if (this.records.length > MAX_KEPT_SIZE) this.records = new Int32Array(MAX_KEPT_SIZE);
+    return (properties) => verdictsOn(properties, this.compiled, copy, this.monitorStates);
+  }
+
+  /** Fills `violatedAt`. The loop goes backwards, so that the first violation of each property is written last. */
+  private findViolations(count: number): PropertySet {
+    const { effects, violating } = this.compiled.judge;
+    let all = NO_PROPERTIES;
+    for (let seq = count - 1; seq >= 0; seq--) {
+      const number = this.records[RECORD_SIZE * seq + EFFECT] as number;
+      if (violating[number] === 0) continue;
+      const { violated, sets } = effects[number] as Effect;
+      for (const monitor of violated) this.violatedAt[monitor] = seq;
+      all |= sets.violated;
+    }
+    return all;
+  }
+
+  private grow(): void {
+    const records = new Int32Array(this.records.length * 2);
+    records.set(this.records);
+    this.records = records;
+  }
+}
