@@ -1,14 +1,20 @@
-/** Proves as much of some problems as views can. A property that fails is taken out, and the rest are tried again. */
+/**
+ * This file proves as many properties as it can. For each problem it searches for an invariant, and has the checker confirm it. If the
+ * search fails for some properties, it removes them from the problem and starts again with the others.
+ */
 import type { Tables } from '../../model/composite/changed-transitions.ts';
 import { counting, type Slices } from '../model-checker/slices.ts';
-import { checking } from './checker.ts';
-import { Fixpoint } from './fixpoint.ts';
-import { BeyondViews, Moves } from './moves.ts';
-import type { Claim, Obstacle, Problem, Situation, View } from './problem.ts';
-import { rankingsOf } from './ranking.ts';
-import { viewText } from './view-words.ts';
+import { checking } from './checker/invariant.ts';
+import { type Claim, type Problem, propertyIdsOf, type Situation } from './problem.ts';
+import { Fixpoint } from './search/fixpoint.ts';
+import { rankingsOf } from './search/ranking.ts';
+import { BeyondViews, Moves } from './views/moves.ts';
+import { viewInSituation } from './views/situations.ts';
+import { monitorsIn, type Obstacle, type View } from './views/view.ts';
+import type { ViewStates } from './views/view-states.ts';
+import { viewText } from './views/view-words.ts';
 
-/** One set of faults. Its properties are shared out among several problems, because monitors multiply each other's states. */
+/** A setting is one set of faults. Its properties are divided among several problems, because monitors multiply each other's states. */
 export interface ProofSetting {
   readonly name: string;
   readonly problems: readonly Problem[];
@@ -16,124 +22,134 @@ export interface ProofSetting {
 
 export interface Unproved {
   readonly why: string;
+  /** This is the view in which the proof has failed, in words. */
   readonly view: string | null;
 }
 
-/** Where a view stands in the summary of the invariant: `[given, state]`. */
-export type Summary = (moves: Moves, view: View) => readonly [string, string];
+/** A report sums an invariant up as the states that a child can have under each circumstance, such as "log ABORT". */
+export type Summary = (states: ViewStates, view: View) => readonly [circumstance: string, childState: string];
 
-export const idsOf = ({ monitors, claims, exclusions = [], goal }: Problem): readonly string[] =>
-  [...claims, ...exclusions, ...monitors, ...(goal === undefined ? [] : [goal])].map(({ id }) => id);
-
-/** A view with which the situation may arise. Undefined if it never does. */
-function arisingIn(moves: Moves, { wholes }: Fixpoint, situation: Situation): View | undefined {
-  return wholes.map((members) => moves.witnessAmong(members, situation)).find((view) => view !== undefined);
+export interface Attempt {
+  /** Every wanted property of the problems that is not in this map is proved. */
+  readonly unproved: Map<string, Unproved>;
+  /** These properties could have failed in some view, so their proofs are not vacuous. */
+  readonly exercised: Set<string>;
+  /** This is the number of confirmed views, by the name of the setting. */
+  readonly viewCounts: Map<string, number>;
+  /** These are the child's states by circumstance, from the first problem of each setting. */
+  readonly summary: Map<string, Set<string>>;
+  /** These are the machines' tables of each confirmed invariant. A table records which of its transitions were taken. */
+  readonly tables: Tables[];
 }
 
-/** The properties of a problem that have an occasion to fail in some view. */
+/** Tries to prove the properties whose ids are `wanted`. A caller that sends `true` back interrupts it, and the rest stays unproved. */
+export function* attempting(
+  settings: readonly ProofSetting[],
+  wanted: readonly string[],
+  maxViews: number,
+  summarize?: Summary,
+): Slices<Attempt> {
+  const attempt: Attempt = {
+    unproved: new Map(),
+    exercised: new Set(),
+    viewCounts: new Map(),
+    summary: new Map(),
+    tables: [],
+  };
+  const isOpen = ({ id }: { readonly id: string }): boolean => wanted.includes(id) && !attempt.unproved.has(id);
+  let isInterrupted = false;
+  for (const { name, problems } of settings)
+    for (const [index, problem] of problems.entries())
+      for (let open = restricted(problem, isOpen); propertyIdsOf(open).length > 0; open = restricted(problem, isOpen)) {
+        const moves = new Moves(open);
+        const outcome: Outcome = isInterrupted ? 'interrupted' : yield* counting(name, solving(moves, maxViews));
+        if (outcome instanceof Fixpoint) {
+          attempt.viewCounts.set(name, (attempt.viewCounts.get(name) ?? 0) + outcome.views.length);
+          attempt.tables.push(moves.states.machines);
+          for (const id of exercisedIn(moves, outcome)) attempt.exercised.add(id);
+          if (index === 0 && summarize !== undefined)
+            addToSummary(attempt.summary, moves.states, outcome.views, summarize);
+          break;
+        }
+        isInterrupted = outcome === 'interrupted';
+        const { ids, view, why }: Obstacle =
+          outcome === 'interrupted' ? { ids: propertyIdsOf(open), why: 'the proof was interrupted' } : outcome;
+        const unproved = {
+          why: `with ${name}, ${why}`,
+          view: view === undefined ? null : viewText(moves.states, view),
+        };
+        for (const id of ids) attempt.unproved.set(id, unproved);
+      }
+  return attempt;
+}
+
+function restricted(problem: Problem, isKept: (property: { readonly id: string }) => boolean): Problem {
+  const { monitors, claims, exclusions = [], goal, ...model } = problem;
+  return {
+    ...model,
+    monitors: monitors.filter(isKept),
+    claims: claims.filter(isKept),
+    exclusions: exclusions.filter(isKept),
+    ...(goal !== undefined && isKept(goal) && { goal }),
+  };
+}
+
+type Outcome = Fixpoint | Obstacle | 'interrupted';
+
+/** Solves one problem. It returns an invariant only after the checker has confirmed it. */
+function* solving(moves: Moves, maxViews: number): Slices<Outcome, number> {
+  const ids = propertyIdsOf(moves.problem);
+  const { exclusions = [], goal } = moves.problem;
+  if ((yield 0) === true) return 'interrupted';
+  try {
+    const fixpoint = new Fixpoint(moves);
+    const end = yield* fixpoint.growing(maxViews);
+    if (end === 'too many')
+      return { ids, why: `there are more than ${maxViews} views: give prove a higher --max-views, or fewer faults` };
+    if (end !== 'closed') return end;
+    for (const { id, excluded } of exclusions) {
+      const view = viewWhereArising(excluded, moves, fixpoint);
+      if (view !== undefined) return { ids: [id], view, why: 'what it excludes may arise with this view' };
+    }
+    const rankings = goal === undefined ? undefined : rankingsOf(moves, fixpoint, goal);
+    if (rankings !== undefined && 'why' in rankings) return rankings;
+    for (const checked of checking(moves, fixpoint.views, rankings)) if ((yield checked) === true) return 'interrupted';
+    return fixpoint;
+  } catch (error) {
+    if (error instanceof BeyondViews) return { ids, why: error.message };
+    throw error;
+  }
+}
+
+function viewWhereArising(situation: Situation, moves: Moves, { viewsByGlobalState }: Fixpoint): View | undefined {
+  return viewsByGlobalState.map((views) => viewInSituation(moves, views, situation)).find((view) => view !== undefined);
+}
+
 function exercisedIn(moves: Moves, fixpoint: Fixpoint): readonly string[] {
   const { monitors, claims, exclusions = [], goal } = moves.problem;
-  const comesUp = (claim: Claim): boolean =>
-    fixpoint.views.some((view) => claim.comesUp?.(...moves.remembered(view)) !== false);
+  const isExercised = (claim: Claim): boolean =>
+    fixpoint.views.some((view) => claim.isExercised?.(...moves.states.ghostStateOf(view)) !== false);
   return [
-    ...monitors.filter((_, bit) => ((fixpoint.exercised >> bit) & 1) === 1),
-    ...[...claims, ...(goal === undefined ? [] : [goal])].filter(comesUp),
-    ...exclusions.filter(({ occasion }) => arisingIn(moves, fixpoint, occasion) !== undefined),
+    ...monitorsIn(fixpoint.exercised, monitors),
+    ...[...claims, ...(goal === undefined ? [] : [goal])].filter(isExercised),
+    ...exclusions.filter(({ occasion }) => viewWhereArising(occasion, moves, fixpoint) !== undefined),
   ].map(({ id }) => id);
 }
 
-export class Attempt {
-  readonly unproved = new Map<string, Unproved>();
-  /** The properties that had an occasion to fail. */
-  readonly exercised = new Set<string>();
-  /** By setting: the size of the confirmed invariants. */
-  readonly views = new Map<string, number>();
-  /** From the first problem of each setting. */
-  readonly summary = new Map<string, Set<string>>();
-  /** The machines' tables of the confirmed invariants. They record the transitions that came up. */
-  readonly tables: Tables[] = [];
-  private interrupted = false;
-  private readonly wanted: readonly string[];
-  private readonly mostViews: number;
-  private readonly summarize: Summary | undefined;
-
-  constructor(wanted: readonly string[], mostViews: number, summarize?: Summary) {
-    this.wanted = wanted;
-    this.mostViews = mostViews;
-    this.summarize = summarize;
-  }
-
-  *trying(settings: readonly ProofSetting[]): Slices<void> {
-    for (const { name, problems } of settings)
-      for (const [index, whole] of problems.entries())
-        for (let problem = this.restOf(whole); idsOf(problem).length > 0; problem = this.restOf(whole)) {
-          const moves = new Moves(problem);
-          const found = yield* counting(name, this.solving(moves));
-          if (found instanceof Fixpoint) {
-            this.note(name, moves, found, index === 0);
-            break;
-          }
-          const view = found.view === undefined ? null : viewText(moves, found.view);
-          for (const id of found.ids) this.unproved.set(id, { why: `with ${name}, ${found.why}`, view });
-        }
-  }
-
-  private restOf({ monitors, claims, exclusions = [], goal, ...rest }: Problem): Problem {
-    const isLeft = ({ id }: { readonly id: string }): boolean => this.wanted.includes(id) && !this.unproved.has(id);
-    return {
-      ...rest,
-      monitors: monitors.filter(isLeft),
-      claims: claims.filter(isLeft),
-      exclusions: exclusions.filter(isLeft),
-      ...(goal !== undefined && isLeft(goal) && { goal }),
-    };
-  }
-
-  /** The invariant, only once the checker has confirmed it. */
-  private *solving(moves: Moves): Slices<Fixpoint | Obstacle, number> {
-    const ids = idsOf(moves.problem);
-    const stop = (): Obstacle => {
-      this.interrupted = true;
-      return { ids, why: 'the proof was interrupted' };
-    };
-    if (this.interrupted || (yield 0) === true) return stop();
-    try {
-      const fixpoint = new Fixpoint(moves);
-      const end = yield* fixpoint.growing(this.mostViews);
-      if (end === 'interrupted') return stop();
-      if (end === 'too many')
-        return {
-          ids,
-          why: `there are more than ${this.mostViews} views: give prove a higher --max-views, or fewer faults`,
-        };
-      if (end !== 'closed') return end;
-      const { exclusions = [], goal } = moves.problem;
-      for (const { id, excluded } of exclusions) {
-        const view = arisingIn(moves, fixpoint, excluded);
-        if (view !== undefined) return { ids: [id], view, why: 'what it excludes may arise with this view' };
-      }
-      const rankings = goal === undefined ? undefined : rankingsOf(moves, fixpoint, goal);
-      if (rankings !== undefined && 'why' in rankings) return rankings;
-      for (const checked of checking(moves, fixpoint.views, rankings)) if ((yield checked) === true) return stop();
-      return fixpoint;
-    } catch (error) {
-      if (error instanceof BeyondViews) return { ids, why: error.message };
-      throw error;
-    }
-  }
-
-  private note(setting: string, moves: Moves, fixpoint: Fixpoint, isSummed: boolean): void {
-    const { views } = fixpoint;
-    this.views.set(setting, (this.views.get(setting) ?? 0) + views.length);
-    this.tables.push(moves.machines);
-    for (const id of exercisedIn(moves, fixpoint)) this.exercised.add(id);
-    if (!isSummed || this.summarize === undefined) return;
-    /** Without a log, the head says what has been decided. */
-    const wholeOf = ({ heads, shared }: View): number => (moves.problem.ghost === undefined ? heads : shared);
-    const pairs = new Map(views.map((view) => [wholeOf(view) * moves.locals.values.length + view.local, view]));
-    for (const view of pairs.values()) {
-      const [given, state] = this.summarize(moves, view);
-      this.summary.set(given, (this.summary.get(given) ?? new Set<string>()).add(state));
-    }
+/**
+ * A summary reads the local state, and also the ghost in the shared state, or the heads if there is no ghost. So only one view is put into
+ * words for each pair of those.
+ */
+function addToSummary(
+  summary: Attempt['summary'],
+  states: ViewStates,
+  views: readonly View[],
+  summarize: Summary,
+): void {
+  const pairOf = ({ heads, shared, local }: View): number =>
+    (states.problem.ghost === undefined ? heads : shared) * states.locals.values.length + local;
+  for (const view of new Map(views.map((each) => [pairOf(each), each])).values()) {
+    const [circumstance, childState] = summarize(states, view);
+    summary.set(circumstance, (summary.get(circumstance) ?? new Set<string>()).add(childState));
   }
 }

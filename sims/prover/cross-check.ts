@@ -1,6 +1,6 @@
 /**
- * Seeded runs under the faults of a proof. The checker shares the prover's steps, so it cannot notice a mistake in them. The
- * simulator has steps of its own.
+ * This file cross-checks a proof with seeded runs under the same faults. The checker shares its moves with the search, so it cannot notice a
+ * mistake in those moves. The simulator computes its steps with code of its own, so it can.
  */
 import { counting, type Slices } from '../model-checker/slices.ts';
 import type { CampaignPlan } from '../run/campaign/campaign.ts';
@@ -11,15 +11,18 @@ import type { Refutation } from './refutation.ts';
 
 export interface CrossChecked {
   readonly runs: number;
+  /** Each violated property has a counterexample under its id. */
   readonly violated: ReadonlyMap<string, Refutation>;
 }
 
-/** Shares out so many runs among the proof's sets of faults. */
+/** A cross-check makes about so many runs, divided evenly among its plans. */
 export type CrossCheck = (runs: number) => Slices<CrossChecked>;
 
+/** A plan has an act and its scenarios. `unclaimed` lists the properties that need not hold for that act. */
 type CrossCheckPlan<Act, Scenario extends AnyScenario> = Omit<CampaignPlan<Act, Scenario>, 'seed'> &
   Pick<SamplePart<Act, Scenario>, 'unclaimed'>;
 
+/** `report` turns a failing run into the form in which the prover reports it. */
 export function crossCheckOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   plans: readonly CrossCheckPlan<Act, Scenario>[],

@@ -1,103 +1,83 @@
-/** What a proof is asked for, and what it consists of. docs/explanation/proof.md gives the argument for soundness. */
+/**
+ * A problem is the input of one proof: a model, and the properties to prove of it for any number of children. A property is given in one
+ * of four forms, which are a monitor, a claim, an exclusion or a goal.
+ */
 import type { Group } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Assembly } from '../model-checker/assembly.ts';
 
-/** A child of these groups that carries one of the tags, on itself or on its leg; with `lacks`, one that carries none. */
-export interface Carrier {
-  readonly over: readonly Group[];
-  readonly tags: readonly string[];
-  readonly lacks?: true;
-}
-
-/** What follows from a fact about all children, whatever their number. */
-export interface Condition {
-  /** No child is one of these. */
-  readonly none: readonly Carrier[];
-  /** For each of these there is such a child. */
-  readonly some: readonly Carrier[];
-  /** The fact also follows from the condition. One that counts children does not. */
-  readonly isExact: boolean;
-}
-
-/** What the ghost remembers of the whole and of one child, and that child's group. */
-export type Remembered = readonly [whole: unknown, child: unknown, group: Group];
-
-/** A property that holds if every view fulfils `holds`. */
-export interface Claim {
-  readonly id: string;
-  readonly holds: (...remembered: Remembered) => boolean;
-  /** Whether the property has an occasion to fail in this view. Absent: it always has. */
-  readonly comesUp?: (...remembered: Remembered) => boolean;
-}
-
-/** A situation of the head and several children. */
-export interface Situation extends Pick<Condition, 'none' | 'some'> {
-  /** The head carries all of these tags. */
-  readonly head: readonly string[];
-}
-
-/** A property that holds if a situation never arises, not even in the middle of a step. */
-export interface Exclusion {
-  readonly id: string;
-  readonly excluded: Situation;
-  /** The property has an occasion to fail once this arises. */
-  readonly occasion: Situation;
-}
-
 export interface Problem {
-  /** Its children stand for kinds, and a budget above 0 for any number of such faults. */
+  /**
+   * Builds the model, with these monitors attached. Each child of the model stands for any number of children of its kind, and a fault
+   * whose budget is above 0 may happen any number of times.
+   */
   readonly assembly: (monitors: readonly Property[]) => Assembly;
-  /** One for each fact of the assembly. */
+  /** Each fact of the assembly has its condition at the same index. */
   readonly conditions: readonly Condition[];
-  /** There is one child and no other. */
-  readonly isAlone: boolean;
-  /** No step may violate them. They must not count children. */
+  /** The model has exactly one child, as a delegated task has. No other child can then interfere. */
+  readonly hasOneChild: boolean;
+  /** No step may violate these monitors. They must not count children, since the prover would meet ever new states. */
   readonly monitors: readonly Property[];
-  /** A monitor that only remembers, for `claims` and `goal`. */
+  /** The ghost is a monitor that checks nothing. It remembers the history that the claims and the goal are about. */
   readonly ghost?: Property;
   readonly claims: readonly Claim[];
   readonly exclusions?: readonly Exclusion[];
   readonly goal?: Goal;
 }
 
-/** It must come to hold for good once faults have ended. It does not hold while the log is empty. */
+/** A child matches if it is in one of the groups, and if its state or its leg's state has one of the tags. */
+export interface ChildPattern {
+  readonly groups: readonly Group[];
+  readonly tags: readonly string[];
+  /** The child must have none of the tags instead. */
+  readonly lacksTags?: true;
+}
+
+/** A condition is what a fact about all children implies, whatever their number. "All have voted" implies that none lacks the tag `voted`. */
+export interface Condition {
+  /** No child matches any of these patterns. */
+  readonly none: readonly ChildPattern[];
+  /** Each of these patterns is matched by at least one child. */
+  readonly some: readonly ChildPattern[];
+  /** The condition also implies the fact. That is not so if the fact counts children, as "at least two have voted" does. */
+  readonly isExact: boolean;
+}
+
+/** These are the ghost's global state, its local state for a view's child, and that child's group. */
+export type GhostState = readonly [global: unknown, local: unknown, group: Group];
+
+/** A claim is a safety property that holds if `holds` is true in every view. */
+export interface Claim {
+  readonly id: string;
+  readonly holds: (...ghost: GhostState) => boolean;
+  /** Whether the property could fail in this view, as opposed to holding vacuously. By default every view exercises it. */
+  readonly isExercised?: (...ghost: GhostState) => boolean;
+}
+
+/** A situation is a state of the head together with children that exist, and children that do not. */
+export interface Situation extends Pick<Condition, 'none' | 'some'> {
+  /** The head's state has all of these tags. */
+  readonly head: readonly string[];
+}
+
+/** An exclusion is a safety property that holds if a situation never arises, not even in the middle of a step. */
+export interface Exclusion {
+  readonly id: string;
+  readonly excluded: Situation;
+  /** The property counts as exercised if this situation arises. */
+  readonly occasion: Situation;
+}
+
+/** A goal is a liveness property: once faults have ended, `holds` must become true of every child, and stay true. */
 export interface Goal extends Claim {
-  /** A7: until this holds, a coordinator owes its start and its restart. Absent: it never owes them. */
+  /**
+   * Whether the transaction has started, which means that a child has promised or that the log has held a decision. Until then, the
+   * coordinator is assumed to start and to restart (the assumption A7). Without this function, that is never assumed.
+   */
   readonly isStarted?: Claim['holds'];
-  /** A6 for each party: in the end no fault keeps an answer of the log from its caller. */
+  /** Every party is assumed to reach the log in the end (the assumption A6), so an unanswered access counts as a fault. */
   readonly owesAnswers: boolean;
 }
 
-/** The whole with one child, in the numbers of `Moves`. */
-export interface View {
-  readonly heads: number;
-  /** The whole without its heads. */
-  readonly shared: number;
-  /** The child and its legs. */
-  readonly local: number;
-  /** One bit for each message that may be under way. The view stands for every subset of them. */
-  readonly toChild: number;
-  readonly toLeg: number;
-}
-
-/** No move raises the rank of a view once faults have ended, and a helpful action lowers it. */
-export interface Ranking {
-  /** For each view, in the order of the invariant. */
-  readonly ranks: Int32Array;
-  /** By rank: an action that is owed in all its views. */
-  readonly helpful: ReadonlyMap<number, string>;
-}
-
-/** A coordinator owes its start and its restart only while no child has promised and the log is empty (A7). */
-export interface Rankings {
-  readonly unstarted: Ranking;
-  readonly always: Ranking;
-}
-
-/** Why some properties are not proved. */
-export interface Obstacle {
-  readonly ids: readonly string[];
-  readonly view?: View;
-  readonly why: string;
-}
+export const propertyIdsOf = ({ monitors, claims, exclusions = [], goal }: Problem): readonly string[] =>
+  [...claims, ...exclusions, ...monitors, ...(goal === undefined ? [] : [goal])].map(({ id }) => id);

@@ -1,4 +1,7 @@
-/** Looks for counterexamples to what is not proved. A view may be unreachable, so only the concrete search shows a violation. */
+/**
+ * This file looks for real counterexamples to the properties that are not proved. The view in which a proof has failed may be unreachable, so
+ * only the model checker can show a violation. It searches with a few children and faults, in rounds of growing size.
+ */
 import type { Property } from '../../properties/property.ts';
 import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Searchable } from '../model-checker/assembly.ts';
@@ -12,16 +15,17 @@ import { failuresOfClosure } from '../model-checker/verification-result.ts';
 import type { Failure } from '../run/failures/failure.ts';
 
 export interface BoundedSearch {
-  /** Its bounds, as options of `finality verify`. */
+  /** The name gives the search's bounds as options of `finality verify`. */
   readonly name: string;
+  /** This is the model within those bounds. */
   readonly searched: Searchable;
-  /** Absent if closure is not claimed within these bounds. */
+  /** Liveness is checked under these assumptions. Without them, it is not checked in this search. */
   readonly fairness?: Fairness;
-  /** The command that finds a violation again, if `check` cannot judge its trace. */
+  /** This command finds a violation again. It is given if `finality check` cannot read the traces of this model. */
   readonly replay?: string;
 }
 
-/** A schedule that violates a property, with the file that shows it again: a trace for `check`, or a failure for `replay`. */
+/** A refutation is a counterexample, with the file that shows it again: a trace for `finality check`, or a failure for `finality replay`. */
 export interface Refutation {
   readonly summary: FailureSummary;
   readonly trace?: FoundTrace;
@@ -29,9 +33,9 @@ export interface Refutation {
 }
 
 const OPTIONS = { ...PLAIN_SEARCH, symmetry: true, deadMessages: true, mostStates: 60_000 };
-const MOST_GRAPH_STATES = 20_000;
+const MAX_LIVENESS_STATES = 20_000;
 
-/** For each property, the shortest counterexample of the first round of searches that has one. */
+/** Returns, for each property, the shortest counterexample of the first round that has one. A caller that sends `true` back interrupts it. */
 export function* refuting(
   system: Parameters<typeof failureOf>[0],
   properties: readonly Property[],
@@ -43,23 +47,27 @@ export function* refuting(
     const safety = properties.filter(({ id, kind }) => kind === 'safety' && !found.has(id));
     for (const { name, searched, fairness, replay } of round) {
       if ((yield { phase: name, states: 0, waiting: 0, depth: 0, bytes: 0 }) === true) return found;
-      const ways = yield* findingShortestPaths(
+      const paths = yield* findingShortestPaths(
         searched,
         safety,
         safety.map(({ id }) => id),
         OPTIONS,
       );
-      const failures = ways.map(({ property, path }) => failureOf(system, searched.setting, property, path, []));
-      for (const end of properties.filter(
-        ({ id, kind }) => kind === 'liveness' && fairness !== undefined && !found.has(id),
-      ))
+      const failures = paths.map(({ property, path }) => failureOf(system, searched.setting, property, path, []));
+      const openLiveness = properties.filter(({ id, kind }) => kind === 'liveness' && !found.has(id));
+      for (const liveness of fairness === undefined ? [] : openLiveness)
         failures.push(
-          ...failuresOfClosure(system, end, yield* checkingClosure([searched], end, MOST_GRAPH_STATES, fairness)),
+          ...failuresOfClosure(
+            system,
+            liveness,
+            yield* checkingClosure([searched], liveness, MAX_LIVENESS_STATES, fairness),
+          ),
         );
-      for (const { summary: own, trace } of failures) {
-        if (own.steps >= (found.get(own.property)?.summary.steps ?? Infinity)) continue;
-        const summary = { ...own, scenario: `every schedule with ${name}` };
-        found.set(own.property, replay === undefined ? { summary, trace } : { summary: { ...summary, replay } });
+      for (const { summary: ofSearch, trace } of failures) {
+        const fewestStepsSoFar = found.get(ofSearch.property)?.summary.steps ?? Infinity;
+        if (ofSearch.steps >= fewestStepsSoFar) continue;
+        const summary = { ...ofSearch, scenario: `every schedule with ${name}` };
+        found.set(ofSearch.property, replay === undefined ? { summary, trace } : { summary: { ...summary, replay } });
       }
     }
   }

@@ -4,10 +4,10 @@ import { draftWord } from '../../../model/shell-word.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Summary } from '../../../sims/prover/attempt.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
-import type { Carrier, Exclusion, Problem, Situation } from '../../../sims/prover/problem.ts';
+import type { ChildPattern, Exclusion, Problem, Situation } from '../../../sims/prover/problem.ts';
 import { type Provable, type Proved, proving } from '../../../sims/prover/proving.ts';
 import type { BoundedSearch } from '../../../sims/prover/refutation.ts';
-import { statePaths } from '../../../sims/prover/view-words.ts';
+import { childStatePaths, headStatePaths } from '../../../sims/prover/views/view-words.ts';
 import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
 import { OPEN_SCENARIOS } from '../engine/scenario.ts';
 import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
@@ -18,7 +18,7 @@ import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
 
 const SETTING = 'all its faults';
 
-const carrying = (tag: string): Carrier => ({ over: ['preparing'], tags: [tag] });
+const carrying = (tag: string): ChildPattern => ({ groups: ['preparing'], tags: [tag] });
 
 /** A count of two or more is known only to need one such participant. */
 function situationOf(conditions: readonly Asked[]): Situation {
@@ -31,7 +31,7 @@ function situationOf(conditions: readonly Asked[]): Situation {
     some: tagsOf(needsOne).map(carrying),
     none: [
       ...tagsOf(({ of }) => of === 'no').map(carrying),
-      ...tagsOf(({ of }) => of === 'every').map((tag): Carrier => ({ ...carrying(tag), lacks: true })),
+      ...tagsOf(({ of }) => of === 'every').map((tag): ChildPattern => ({ ...carrying(tag), lacksTags: true })),
     ],
   };
 }
@@ -54,16 +54,16 @@ function problemOf(protocol: ClosedProtocol): Problem {
       partyNames: { child: 'participant', leg: 'its memory' },
     }),
     conditions: [...conditionsIn(protocol).values()].map(conditionOf),
-    isAlone: false,
+    hasOneChild: false,
     monitors: [],
     claims: [],
     exclusions: exclusionsOf(protocol),
   };
 }
 
-const summarize: Summary = ({ machines, heads, locals }, view) => [
-  `coordinator ${statePaths(machines.head, heads.get(view.heads)[0]?.state as number).join(' and ')}, a participant`,
-  statePaths(machines.child, locals.get(view.local).child).join(' and '),
+const summarize: Summary = (states, view) => [
+  `coordinator ${headStatePaths(states, view).join(' and ')}, a participant`,
+  childStatePaths(states, view).join(' and '),
 ];
 
 function searchWith(system: ProtocolSystem, participants: number): BoundedSearch {

@@ -23,6 +23,10 @@ const factOfGuard = (guard: Guard): number => (Math.abs(guard) - 1) & FACT_MASK;
 const compositeOfGuard = (guard: Guard): number => (Math.abs(guard) - 1) >> FACT_BITS;
 const isPositive = (guard: Guard): boolean => guard > 0;
 
+/** Returns the fact that must hold under this guard. It is undefined if there is no guard, or if its fact must not hold. */
+export const factRequiredBy = (guard: Guard): number | undefined =>
+  isPositive(guard) ? factOfGuard(guard) : undefined;
+
 /** `factsByComposite` has the facts that hold in the current state, for each composite. */
 export function guardHolds(guard: Guard, factsByComposite: Int32Array): boolean {
   if (guard === NO_GUARD) return true;

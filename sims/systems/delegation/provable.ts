@@ -1,9 +1,12 @@
-/** The gate's rule of release, for any number of crashes and retries. A task has one record, so a view is a whole state. */
+/**
+ * This file describes the delegation gate to the prover, which shows its rules of release for any number of crashes and retries. A task is
+ * modelled as one child with its leg, so a view is a whole state.
+ */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import type { Summary } from '../../prover/attempt.ts';
 import { crossCheckOf } from '../../prover/cross-check.ts';
 import type { Provable } from '../../prover/proving.ts';
-import { statePaths } from '../../prover/view-words.ts';
+import { childStatePaths } from '../../prover/views/view-words.ts';
 import { replayableFailure } from '../../run/failures/replayable-failure.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_BOUNDS } from './model-checked/bounds.ts';
@@ -13,8 +16,8 @@ import { DelegationSystem } from './system.ts';
 
 const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
 
-const summarize: Summary = (moves, { local }) => {
-  const paths = statePaths(moves.machines.child, moves.locals.get(local).child).map((path) => path.split('.'));
+const summarize: Summary = (states, view) => {
+  const paths = childStatePaths(states, view).map((path) => path.split('.'));
   const stateOf = (region: string): string => paths.find(([name]) => name === region)?.at(-1) ?? 'absent';
   return [`budget ${stateOf('budget')}, the obligation`, stateOf('obligation')];
 };
@@ -36,7 +39,7 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
     ],
     settings: searches.map(({ name, searched: { assembly } }) => ({
       name,
-      problems: [{ assembly, conditions: [], isAlone: true, monitors: RELEASE, claims: [] }],
+      problems: [{ assembly, conditions: [], hasOneChild: true, monitors: RELEASE, claims: [] }],
     })),
     unclaimed: () => null,
     own: [],

@@ -1,25 +1,31 @@
 /** The checker accepts what the fixpoint finds, and rejects it after any damage. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { property } from '../../../properties/registry.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
-import { checking } from '../../../sims/prover/checker.ts';
-import { Fixpoint } from '../../../sims/prover/fixpoint.ts';
-import { Moves } from '../../../sims/prover/moves.ts';
-import type { Claim, Problem, Ranking, Rankings, View } from '../../../sims/prover/problem.ts';
-import { rankingsOf } from '../../../sims/prover/ranking.ts';
+import { checking } from '../../../sims/prover/checker/invariant.ts';
+import type { Claim, Problem } from '../../../sims/prover/problem.ts';
+import { Fixpoint } from '../../../sims/prover/search/fixpoint.ts';
+import { rankingsOf } from '../../../sims/prover/search/ranking.ts';
+import { Moves } from '../../../sims/prover/views/moves.ts';
+import type { Ranking, Rankings, View } from '../../../sims/prover/views/view.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { problemsOf } from '../../../sims/systems/composite/proved/provable.ts';
+import { problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { allowing, invariantOf, named } from './proofs.ts';
 
 const problems = (draft: string, faults: string) => problemsOf(named(draft), plainAct(1, 1), allowing(faults));
 const safety = invariantOf(problems('reference', 'refusal')[0] as Problem);
 const check = (views: readonly View[]) => () => finished(checking(safety.moves, views));
 
-test('it runs no code of ours but the model that it is given', () => {
-  const source = readFileSync(new URL('../../../sims/prover/checker.ts', import.meta.url), 'utf8');
-  expect(source.match(/^import (?!type ).*/gm)).toBeNull();
+test('it runs no code of ours but its own and that of the views', () => {
+  const folder = new URL('../../../sims/prover/checker/', import.meta.url);
+  const source = readdirSync(folder)
+    .map((file) => readFileSync(new URL(file, folder), 'utf8'))
+    .join('');
+  const imported = [...source.matchAll(/^import (?!type )[^;]* from '(.*)';/gm)].map(([, path]) => path as string);
+  expect(imported).toContain('./ranks.ts');
+  expect(imported.filter((path) => !/^\.(\.\/views)?\/[\w-]+\.ts$/.test(path))).toEqual([]);
 });
 
 test('it accepts the invariant in any order, and rejects it without any one view', () => {
@@ -68,15 +74,15 @@ test('it accepts the ranks of closure, and asks for them', () => {
 
 const replaced =
   (from: RegExp, to: string) =>
-  ({ helpful }: Ranking) => ({
-    helpful: new Map([...helpful].map(([rank, action]) => [rank, from.test(action) ? to : action])),
+  ({ helpfulActions }: Ranking) => ({
+    helpfulActions: new Map([...helpfulActions].map(([rank, action]) => [rank, from.test(action) ? to : action])),
   });
 
 test.each<[string, keyof Rankings, (ranking: Ranking) => Partial<Ranking>]>([
-  ['a move raises a rank', 'always', ({ ranks }) => ({ ranks: ranks.map((rank) => -rank) })],
-  ['an open view has no helpful action', 'always', () => ({ helpful: new Map() })],
-  ['an open view has no helpful action', 'unstarted', () => ({ helpful: new Map() })],
-  ['a helpful action is not owed', 'always', replaced(/./, 'the coordinator restarts')],
+  ['a move raises a rank', 'started', ({ ranks }) => ({ ranks: ranks.map((rank) => -rank) })],
+  ['an open view has no helpful action', 'started', () => ({ helpfulActions: new Map() })],
+  ['an open view has no helpful action', 'unstarted', () => ({ helpfulActions: new Map() })],
+  ['a helpful action is not owed', 'started', replaced(/./, 'the coordinator restarts')],
   ['a helpful action keeps the rank', 'unstarted', replaced(/^deadline/, 'resend fires at the coordinator')],
 ])('it notices that %s (%s)', (flaw, which, damage) => {
   const damaged = { ...rankings, [which]: { ...rankings[which], ...damage(rankings[which]) } };

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Fold, foldHolds } from '../../../model/composite/coordinator.ts';
-import type { Carrier } from '../../../sims/prover/problem.ts';
+import type { ChildPattern } from '../../../sims/prover/problem.ts';
 import { conditionOf } from '../../../sims/systems/composite/proved/conditions.ts';
 
 const tags = fc.subarray(['voted', 'cannot', 'ended'] as const as ['voted', 'cannot', 'ended']);
@@ -31,8 +31,8 @@ test('a fold implies its condition for any number of children, and an exact cond
       folds,
       fc.record({ preparing: legs(1, 6), unprepared: legs(0, 2), optional: legs(0, 1) }),
       (fold, children) => {
-        const exists = ({ over, tags: wanted, lacks }: Carrier) =>
-          over.flatMap((group) => children[group]).some((own) => wanted.some((tag) => own.has(tag)) === !lacks);
+        const exists = ({ groups, tags: wanted, lacksTags }: ChildPattern) =>
+          groups.flatMap((group) => children[group]).some((own) => wanted.some((tag) => own.has(tag)) === !lacksTags);
         const { none, some, isExact } = conditionOf(fold);
         const holds = foldHolds(fold, children);
         if (holds || isExact) expect(!none.some(exists) && some.every(exists)).toBe(holds);

@@ -13,7 +13,7 @@ import type { Problem } from '../../../sims/prover/problem.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo } from '../../../sims/systems/composite/proved/faults.ts';
-import { everyKindOf, problemsOf } from '../../../sims/systems/composite/proved/provable.ts';
+import { everyKindOf, problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { delegationAssembly } from '../../../sims/systems/delegation/model-checked/assembly.ts';
 import { DELEGATION_BOUNDS } from '../../../sims/systems/delegation/model-checked/bounds.ts';
 import { provableGate } from '../../../sims/systems/delegation/provable.ts';
@@ -25,7 +25,7 @@ import { allowing, invariantOf, named } from './proofs.ts';
 /** How many views of concrete states the invariant lacks. Both sides number their states themselves, so names translate. */
 function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): number {
   const { moves, views } = invariantOf({ ...problem, claims: [] });
-  const ours = moves.machines;
+  const ours = moves.states.machines;
   const rows = new StateSpace(
     { ...concrete, ...(ours.assembly.observer && { observer: ours.assembly.observer }) },
     { deadMessages },
@@ -49,7 +49,7 @@ function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): n
   const byKey = new Map(views.map((view) => [`${view.heads} ${view.shared} ${view.local}`, view]));
   return [...pairs].filter((pair) => {
     const [whole, tuple] = [rows.globals.get(Math.floor(pair / 2 ** 24)), rows.locals.get(pair % 2 ** 24)];
-    const { heads, shared, local } = moves.viewOf(
+    const { heads, shared, local } = moves.states.viewOf(
       {
         ...whole,
         heads: whole.heads.map((head) => ({
@@ -141,7 +141,7 @@ test('the gate, with every message kept and more faults than its search has', ()
 });
 
 test.each([
-  ['other children', (problem: Problem): Problem => ({ ...problem, isAlone: true })],
+  ['other children', (problem: Problem): Problem => ({ ...problem, hasOneChild: true })],
   [
     'counts',
     (problem: Problem): Problem => ({

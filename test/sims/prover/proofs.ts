@@ -3,10 +3,10 @@ import { expect } from 'vitest';
 import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
-import { Fixpoint } from '../../../sims/prover/fixpoint.ts';
-import { Moves } from '../../../sims/prover/moves.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
+import { Fixpoint } from '../../../sims/prover/search/fixpoint.ts';
+import { Moves } from '../../../sims/prover/views/moves.ts';
 import { allowedFrom } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 

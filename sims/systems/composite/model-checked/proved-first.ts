@@ -7,9 +7,9 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
 import type { Slices } from '../../../model-checker/slices.ts';
-import { Attempt } from '../../../prover/attempt.ts';
+import { attempting } from '../../../prover/attempt.ts';
 import { eachUpTo } from '../proved/faults.ts';
-import { problemsOf } from '../proved/provable.ts';
+import { problemsOf } from '../proved/problems.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { countSpecialChildren, faultsOfSmallSettings, smaller } from './small-closure.ts';
 
@@ -28,9 +28,8 @@ function* provedAmong(
   acts: readonly Act[],
   faults: CompositeBounds,
 ): Slices<readonly PropertyId[]> {
-  const attempt = new Attempt(ids, MAX_VIEWS);
   const problems = acts.flatMap((act) => problemsOf(draft, act, eachUpTo(faults, 1)));
-  yield* attempt.trying([{ name: 'proof', problems }]);
+  const attempt = yield* attempting([{ name: 'proof', problems }], ids, MAX_VIEWS);
   return ids.filter((id) => attempt.exercised.has(id) && !attempt.unproved.has(id));
 }
 

@@ -1,48 +1,63 @@
-/** The facts of a composite for any number of children, from the quantifiers of its folds. A count may be reached or not. */
+/**
+ * The coordinator reacts to *folds*, which are facts about all children, such as "all have voted yes". This file says what each fold implies
+ * for any number of children: which children cannot exist, and which must. A proof is sound as long as a fold implies its condition. A count
+ * of two or more implies only that there is one such child.
+ */
 import { type Fold, foldsIn } from '../../../../model/composite/coordinator.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type JoinRule, leastOf } from '../../../../model/composite/join-rule.ts';
 import type { Group } from '../../../../model/outputs.ts';
-import type { Carrier, Condition } from '../../../prover/problem.ts';
+import type { ChildPattern, Condition } from '../../../prover/problem.ts';
 import { promiseTags, REQUIRED } from '../model-checked/assembly.ts';
 
+/** This count stands for all children, however many there are. */
 const ALL = Number.MAX_SAFE_INTEGER;
 const PREPARING: readonly Group[] = ['preparing'];
-const UNKNOWN: Condition = { none: [], some: [], isExact: false };
+/** A fold with this condition may hold anywhere. */
+const IMPLIES_NOTHING: Condition = { none: [], some: [], isExact: false };
 
-const every = (carrier: Carrier): Condition => ({ none: [{ ...carrier, lacks: true }], some: [], isExact: true });
-const some = (carrier: Carrier, isExact = true): Condition => ({ none: [], some: [carrier], isExact });
+/** Every child matches a pattern if none matches its opposite. */
+const every = (pattern: ChildPattern): Condition => ({
+  none: [{ ...pattern, lacksTags: true }],
+  some: [],
+  isExact: true,
+});
+const some = (pattern: ChildPattern, isExact = true): Condition => ({ none: [], some: [pattern], isExact });
 
-/** Every act has a required child that prepares. */
-const ANY_ACT = some({ over: PREPARING, tags: [], lacks: true });
+/** Every act has a required child that prepares. This pattern matches any such child, since it has no tags to lack. */
+const HAS_PREPARING_CHILD = some({ groups: PREPARING, tags: [], lacksTags: true });
 
-function atLeast(count: number, carrier: Carrier): Condition {
-  if (count === ALL) return every(carrier);
-  return count < 1 ? UNKNOWN : some(carrier, count === 1);
+function atLeast(count: number, pattern: ChildPattern): Condition {
+  if (count === ALL) return every(pattern);
+  return count < 1 ? IMPLIES_NOTHING : some(pattern, count === 1);
 }
 
-function quantified({ quantifier }: Fold, carrier: Carrier): Condition {
+function quantified({ quantifier }: Fold, pattern: ChildPattern): Condition {
   switch (quantifier.kind) {
     case 'all':
-      return quantifier.except === 0 ? every(carrier) : UNKNOWN;
+      return quantifier.except === 0 ? every(pattern) : IMPLIES_NOTHING;
     case 'some':
-      return some(carrier);
+      return some(pattern);
     case 'at_least':
-      return atLeast(quantifier.count, carrier);
+      return atLeast(quantifier.count, pattern);
     case 'fewer_than':
-      return some({ ...carrier, lacks: true }, quantifier.count === ALL);
+      return some({ ...pattern, lacksTags: true }, quantifier.count === ALL);
   }
 }
 
+/**
+ * A fold is a conjunction. Besides its quantifier, some child must have each tag in `needs`, `least.count` children must have one of
+ * `least.tags`, and every optional child must have one of `optionalTags`.
+ */
 export function conditionOf(fold: Fold): Condition {
   const { tags, needs = [], least, optionalTags } = fold;
-  const over = fold.over === 'preparing' ? PREPARING : REQUIRED;
+  const groups = fold.over === 'preparing' ? PREPARING : REQUIRED;
   const parts = [
-    ANY_ACT,
-    quantified(fold, { over, tags }),
-    ...needs.map((tag) => some({ over, tags: [tag] })),
-    ...(least === undefined ? [] : [atLeast(least.count, { over, tags: least.tags })]),
-    ...(optionalTags === undefined ? [] : [every({ over: ['optional'], tags: optionalTags })]),
+    HAS_PREPARING_CHILD,
+    quantified(fold, { groups, tags }),
+    ...needs.map((tag) => some({ groups, tags: [tag] })),
+    ...(least === undefined ? [] : [atLeast(least.count, { groups, tags: least.tags })]),
+    ...(optionalTags === undefined ? [] : [every({ groups: ['optional'], tags: optionalTags })]),
   ];
   return {
     none: parts.flatMap((part) => part.none),
@@ -51,8 +66,8 @@ export function conditionOf(fold: Fold): Condition {
   };
 }
 
-/** In the order of the assembly's facts: the folds, then that enough children have promised. */
+/** The conditions are in the order of the model's facts. The folds come first, and the last fact is that enough children have promised. */
 export const conditionsOf = (draft: Draft, joinRule: JoinRule): readonly Condition[] => [
   ...foldsIn(draft, joinRule).map(conditionOf),
-  atLeast(leastOf(joinRule, ALL), { over: PREPARING, tags: promiseTags(draft) }),
+  atLeast(leastOf(joinRule, ALL), { groups: PREPARING, tags: promiseTags(draft) }),
 ];

@@ -1,21 +1,23 @@
-/** The faults of a proof. They are bounds in which every budget is 0 or 1, and 1 stands for any number. */
+/**
+ * This file chooses the faults of a proof, and names them for the report. They have the form of the model checker's bounds, in which the
+ * prover reads any budget above 0 as any number of such faults.
+ */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines } from '../../../../model/composite/machines.ts';
 import { MODEL_CHECKED_FAULTS } from '../../../composite/faults.ts';
 import { allowedFrom, allowedText, boundFrom } from '../model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
 
-export const BUDGETS = MODEL_CHECKED_FAULTS.filter(({ bound }) => bound.kind === 'number').map(
-  ({ bound }) => bound.limits,
-);
+/** These are the names of the bounds that count faults, as opposed to switching them on. */
+const BUDGETS = MODEL_CHECKED_FAULTS.filter(({ bound }) => bound.kind === 'number').map(({ bound }) => bound.limits);
 
-/** The same faults, each with this budget. */
+/** Returns bounds with the same faults, each of which has this budget. */
 export const eachUpTo = (bounds: CompositeBounds, most: number): CompositeBounds => ({
   ...bounds,
   ...Object.fromEntries(BUDGETS.filter((name) => bounds[name] !== 0).map((name) => [name, most])),
 });
 
-/** A second coordinator squares the number of views, so it is no part of this. */
+/** A second coordinator would square the number of views, so it is not among these faults. */
 const EVERY_FAULT: CompositeBounds = Object.assign(
   { ...FAULT_FREE },
   ...MODEL_CHECKED_FAULTS.map((row) => boundFrom(row, undefined)),
@@ -25,8 +27,10 @@ const EVERY_FAULT: CompositeBounds = Object.assign(
 );
 
 const usual = allowedFrom('usual');
+/** These are the faults of `--allow usual`. */
 export const USUAL: CompositeBounds = { ...FAULT_FREE, ...(usual.ok && usual.value) };
 
+/** Without `--allow`, a property must be proved under three sets of faults, or under one if the user has chosen `--log-access`. */
 export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['logAccess']): readonly CompositeBounds[] {
   const all: readonly CompositeBounds[] =
     logAccess === undefined
@@ -35,16 +39,15 @@ export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['log
   return all.map((bounds) => ({ ...bounds, rogueActs: Number(rules.coordinator === 'rogue') }));
 }
 
-/** An edited machine may go wrong only if a request outlives its caller, or if a message overtakes an answer. */
+/** An edited machine may go wrong only if a request outlives its caller, or if a message overtakes a reply, so it also gets split accesses. */
 export const withBothAccesses = (bounds: CompositeBounds, draft: Draft): readonly CompositeBounds[] =>
   editedMachines(draft).length > 0 ? [bounds, { ...bounds, logAccess: 'split' }] : [bounds];
 
 /**
- * The faults as views have them. No message has to arrive, so none needs to be lost. An outage is a series of accesses that
- * find no log, and an answer may be lost although nothing was written.
+ * Replaces faults by those that have the same effect on views. A view never promises that a message arrives, so no loss is needed. An outage
+ * of the log becomes a series of accesses that find no log, which also covers a lost reply to an access without effect.
  *
- * An edited machine may react to anything while it waits for the log. So even an atomic access comes a step after its
- * request, as it does in a simulated run.
+ * An edited machine may react to anything while it waits for the log. So even an atomic access then comes one step after its request.
  */
 export function forViews(bounds: CompositeBounds, draft: Draft): CompositeBounds {
   const isEdited = editedMachines(draft).length > 0;
@@ -64,6 +67,7 @@ export const faultNames = (bounds: CompositeBounds): readonly string[] => [
   ...(bounds.logAccess === 'split' ? ['split accesses to the log'] : []),
 ];
 
+/** Names the faults briefly, as in `the usual faults + second-coordinator`. */
 export function faultsText(bounds: CompositeBounds): string {
   const names = faultNames(bounds);
   const sets = [

@@ -1,4 +1,4 @@
-/** The simulator's scenarios, cut down to the faults of a proof. A violation in one of their runs refutes that proof. */
+/** This file restricts the simulator's built-in scenarios to the faults of a proof, so that a violation in one of their runs refutes that proof. */
 
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
 import type { FaultKey } from '../../../composite/faults.ts';
@@ -10,7 +10,7 @@ const REFUSAL_KINDS: readonly RefusalKind[] = ['refusals', 'storeDown', 'atOnce'
 const refusalKindsIn = (bounds: CompositeBounds): readonly RefusalKind[] =>
   REFUSAL_KINDS.filter((kind) => bounds[kind]);
 
-/** For each of the simulator's faults, whether the bounds allow all that it does. Delays, repeats and clocks need no leave. */
+/** Says for each of the simulator's faults whether the bounds allow all that it does. A proof always covers delays, duplicates and skewed clocks. */
 function allowedIn(bounds: CompositeBounds): Readonly<Record<FaultKey, boolean>> {
   const mayMissTheLog = bounds.logOutages > 0 || bounds.unreachable;
   return {
@@ -38,6 +38,7 @@ function allowedIn(bounds: CompositeBounds): Readonly<Record<FaultKey, boolean>>
   };
 }
 
+/** A proof is about one composite, so scenarios with two are dropped, and so are those that have no fault left. */
 export function scenariosWithin(bounds: CompositeBounds): readonly Scenario[] {
   const isAllowed = allowedIn(bounds);
   const allowedFaults = ({ faults }: Scenario): Faults =>

@@ -1,4 +1,7 @@
-/** The bounded searches for a counterexample, in rounds of growing size. None has a fault that the proof leaves out. */
+/**
+ * This file lists the bounded searches for a counterexample to a property that is not proved. They come in rounds of growing size, so that the
+ * first counterexample is a small one. No search has a fault that the proof leaves out.
+ */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Act, resized, withChildren } from '../../../composite/act.ts';
@@ -11,63 +14,72 @@ import { boundsOfSetting, searchableComposite } from '../model-checked/searchabl
 import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
 import { eachUpTo, USUAL } from './faults.ts';
 
-const NAMES = Object.keys(FAULT_FREE) as readonly (keyof CompositeBounds)[];
+const MAX_CHILDREN = 8;
+const MAX_FAULTS = 5;
+const BOUND_NAMES = Object.keys(FAULT_FREE) as readonly (keyof CompositeBounds)[];
 
-/** `act` has children of every kind. */
+/** `act` has children of every kind, and `faults` has the proof's sets of faults. Each inner list of the result is one round. */
 export function searchesFor(
   draft: Draft,
   act: Act,
   faults: readonly CompositeBounds[],
 ): readonly (readonly BoundedSearch[])[] {
   const fairness = fairnessOf(draft);
-  const seen = new Set<string>();
-  const searches = (children: number, all: readonly CompositeBounds[], hasOptional = false): readonly BoundedSearch[] =>
+  const listedNames = new Set<string>();
+  /** Makes a search with so many required children for each of the bounds, unless an earlier round has that search. */
+  const searchesWith = (
+    children: number,
+    all: readonly CompositeBounds[],
+    hasOptional = false,
+  ): readonly BoundedSearch[] =>
     all.flatMap((bounds) => {
       const name = [
         `--children ${children}`,
         ...boundOptions(bounds),
         ...(hasOptional ? ['and an optional child'] : []),
       ].join(' ');
-      if (seen.has(name)) return [];
-      seen.add(name);
+      if (listedNames.has(name)) return [];
+      listedNames.add(name);
       const sized = resized(act, children);
       const searched = searchableComposite(
         draft,
         withChildren(sized, (index) => hasOptional || sized.children[index]?.required === true),
         bounds,
       );
+      /** Closure is claimed only without legal stops, and checked only for one composite. */
       return [{ name, searched, ...(bounds.stops === 0 && bounds.composites === 1 && { fairness }) }];
     });
-  /** In each set of faults, those of the wanted kinds. */
-  const allowedOf = (wanted: CompositeBounds): readonly CompositeBounds[] =>
+  /** Keeps only the wanted kinds of faults in each of the proof's sets. A rogue coordinator needs two acts to do harm. */
+  const restrictedTo = (wanted: CompositeBounds): readonly CompositeBounds[] =>
     faults.map((allowed) => ({
       ...FAULT_FREE,
       ...Object.fromEntries(
-        NAMES.filter((name) => wanted[name] !== FAULT_FREE[name]).map((name) => [name, allowed[name]]),
+        BOUND_NAMES.filter((name) => wanted[name] !== FAULT_FREE[name]).map((name) => [name, allowed[name]]),
       ),
       rogueActs: 2 * allowed.rogueActs,
     }));
-  const calm = allowedOf(FAULT_FREE);
-  const oneKind = [
+  const withoutFaults = restrictedTo(FAULT_FREE);
+  const withOneKindOfFault = [
     ...SETTINGS.map(boundsOfSetting),
-    ...NAMES.flatMap((name) => faults.map((allowed) => ({ ...FAULT_FREE, [name]: allowed[name] }))),
-  ].flatMap(allowedOf);
-  const few = Math.max(1, Object.keys(draft.written?.starts ?? {}).length);
-  const counts = (draft.written?.folds ?? []).flatMap(({ quantifier }) =>
-    'count' in quantifier && quantifier.count < MOST_CHILDREN ? [quantifier.count + 1] : [],
+    ...BOUND_NAMES.flatMap((name) => faults.map((allowed) => ({ ...FAULT_FREE, [name]: allowed[name] }))),
+  ].flatMap(restrictedTo);
+  /** A draft file may give the first or the last child a machine of its own, and each of those needs a child. */
+  const fewestChildren = Math.max(1, Object.keys(draft.written?.starts ?? {}).length);
+  /** A fold that counts to k may go wrong only with k + 1 children. */
+  const sizesBeyondCounts = (draft.written?.folds ?? []).flatMap(({ quantifier }) =>
+    'count' in quantifier && quantifier.count < MAX_CHILDREN ? [quantifier.count + 1] : [],
   );
   return [
-    searches(2, [...calm, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
-    [...searches(2, oneKind), ...searches(few, calm, true)],
-    [...searches(2, allowedOf(USUAL)), ...searches(few, faults)],
-    searches(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(allowedOf)),
-    ...[3, 4, ...counts].map((children) => searches(children, allowedOf({ ...FAULT_FREE, refusals: true }))),
-    searches(
+    searchesWith(2, [...withoutFaults, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
+    [...searchesWith(2, withOneKindOfFault), ...searchesWith(fewestChildren, withoutFaults, true)],
+    [...searchesWith(2, restrictedTo(USUAL)), ...searchesWith(fewestChildren, faults)],
+    searchesWith(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(restrictedTo)),
+    ...[3, 4, ...sizesBeyondCounts].map((children) =>
+      searchesWith(children, restrictedTo({ ...FAULT_FREE, refusals: true })),
+    ),
+    searchesWith(
       2,
-      oneKind.map((bounds) => eachUpTo(bounds, MOST_FAULTS)),
+      withOneKindOfFault.map((bounds) => eachUpTo(bounds, MAX_FAULTS)),
     ),
   ];
 }
-
-const MOST_CHILDREN = 8;
-const MOST_FAULTS = 5;

@@ -18,7 +18,7 @@ import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
-import { checking } from '../../../../sims/prover/checker.ts';
+import { checking } from '../../../../sims/prover/checker/invariant.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
 import { proving } from '../../../../sims/prover/proving.ts';
 import { byLevel } from '../../../level.ts';

@@ -1,0 +1,66 @@
+/**
+ * This file poses the problems that prove the properties of a composite under one set of faults: one for atomicity, one for each group of
+ * monitors that count no children, and one for closure. Separate problems are cheaper, because monitors multiply each other's states.
+ */
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { parseJoinRule } from '../../../../model/composite/join-rule.ts';
+import { GHOST, hasPosted, isStarted, OF_EVERY_CHILD, UNCOUNTED } from '../../../../properties/composite/uncounted.ts';
+import type { Property } from '../../../../properties/property.ts';
+import { property } from '../../../../properties/registry.ts';
+import { type Act, groupOf } from '../../../composite/act.ts';
+import type { Claim, Problem } from '../../../prover/problem.ts';
+import { fairnessOf } from '../fairness.ts';
+import { compositeAssembly } from '../model-checked/assembly.ts';
+import type { CompositeBounds } from '../model-checked/bounds.ts';
+import { plainAct } from '../model-checked/searchable.ts';
+import { isRequired } from '../required.ts';
+import { conditionsOf } from './conditions.ts';
+import { forViews } from './faults.ts';
+
+/** A claim states a property of one child and the ghost, without counting children. */
+const claim = (id: keyof typeof OF_EVERY_CHILD): Claim => ({ id, holds: OF_EVERY_CHILD[id] as Claim['holds'] });
+
+/** Atomicity holds vacuously until some child has posted. */
+const claimAboutPosts = (id: 'T1' | 'NoSplit'): Claim => ({ ...claim(id), isExercised: hasPosted as Claim['holds'] });
+
+/** Returns an act with the same join rule and a child of each kind. Three prepare, because the first and the last may have machines of their own. */
+export function everyKindOf({ joinRule, children }: Act): Act {
+  const plain = plainAct(4, 1);
+  const hasUnprepared = children.some((child) => groupOf(child) === 'unprepared');
+  return {
+    ...plain,
+    joinRule,
+    children: plain.children.flatMap((child, index) => {
+      /** The fourth required child becomes the one that cannot prepare, or is dropped. */
+      if (index === 3) return hasUnprepared ? [{ ...child, child: 'last child', noPrepare: true }] : [];
+      return [child.required ? child : { ...child, child: 'optional child' }];
+    }),
+  };
+}
+
+export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): readonly Problem[] {
+  const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
+  const modelWith = (faults: CompositeBounds): Problem => ({
+    assembly: (monitors) => compositeAssembly(draft, act, forViews(faults, draft), monitors),
+    conditions: conditionsOf(draft, joinRule),
+    hasOneChild: false,
+    monitors: [],
+    claims: [],
+  });
+  /** With split accesses, A3 says that no two replies in flight both say "won". That is about two children, so views cannot show it. */
+  const isProvable = (each: Property): boolean =>
+    isRequired(each, draft) && !(each.id === 'A3' && bounds.logAccess === 'split');
+  const atomicity = { ...modelWith(bounds), ghost: GHOST, claims: [claimAboutPosts('T1'), claimAboutPosts('NoSplit')] };
+  const ofMonitors = UNCOUNTED.map((ids) => ({ ...modelWith(bounds), monitors: ids.map(property).filter(isProvable) }));
+
+  /** Under mitigation, closure counts the children that have posted, which views cannot do. */
+  if (!isRequired(property('T2'), draft) || draft.switches.profile !== 'strict') return [atomicity, ...ofMonitors];
+  const fairness = fairnessOf(draft);
+  const goal = {
+    ...claim('T2'),
+    owesAnswers: fairness.owesNoAnswer !== true,
+    ...(fairness.A7 && { isStarted: isStarted as Claim['holds'] }),
+  };
+  /** Closure assumes that no child is stopped by law. */
+  return [atomicity, ...ofMonitors, { ...modelWith({ ...bounds, stops: 0 }), ghost: GHOST, goal }];
+}
