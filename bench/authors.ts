@@ -21,9 +21,14 @@ function secondsOf(pid: number | undefined): { readonly own: number; readonly ch
 }
 
 /** The seconds until each of these lines is printed, and then the seconds until the end. */
-async function secondsUntil(lines: readonly RegExp[], example: string, exitCode: number): Promise<readonly number[]> {
+async function secondsUntil(
+  lines: readonly RegExp[],
+  example: string,
+  exitCode: number,
+  flags: readonly string[] = [],
+): Promise<readonly number[]> {
   const before = secondsOf(process.pid).children;
-  const words = ['compare', 'reference', resolve(`examples/drafts/${example}.ts`)];
+  const words = ['compare', 'reference', resolve(`examples/drafts/${example}.ts`), ...flags];
   const child = spawn(process.execPath, [command, ...words], { cwd: work, stdio: ['ignore', 'pipe', 'ignore'] });
   const seconds: number[] = [];
   createInterface(child.stdout).on('line', (line) => {
@@ -42,6 +47,8 @@ try {
   process.stdout.write(
     `an unsafe change: Theorem 1 after ${broken.toFixed(1)} s, the end after ${unsafeEnd.toFixed(1)} s\n`,
   );
+  const [withVectors = 0] = await secondsUntil([], 'hold-escalation-releases', 1, ['--vectors']);
+  process.stdout.write(`--vectors adds ${(withVectors / unsafeEnd - 1).toFixed(2)} to that\n`);
   const [claims = 0, repairs = 0, end = 0] = await secondsUntil(
     [/^proved .*dishonest/, /^repairs /],
     'hold-escalation',

@@ -40,6 +40,8 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
   const caseOf = (id: string, script: Script, timing = vectors): Row =>
     rowOf(id, script, async (player) => {
       try {
+        const plain = id === PLAIN_ID ? undefined : runs.get(PLAIN_ID);
+        if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
         const run = new ScriptRun(player, script, timing);
         await run.run();
         const sighting = await sightingOf(player, run.child);
@@ -50,7 +52,6 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
         player.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
       } catch (error) {
         runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
-        if (id === PLAIN_ID) player.trial.hopeless = 'it has failed in the plainest of runs';
         throw error;
       }
     });
