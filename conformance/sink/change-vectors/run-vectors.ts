@@ -1,12 +1,13 @@
 /** Runs the vectors of a change on a sink, each as a case of its own, with the runner of the sink suite. */
 
-import type { CaseResult, ChangeVectors } from '../../../properties/results/result.ts';
+import type { CaseResult, ChangeVector, ChangeVectors } from '../../../properties/results/result.ts';
 import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
-import { CouldNotRun, NotJudged } from '../../io/could-not-run.ts';
+import { CouldNotRun, NotJudged, NotReached } from '../../io/could-not-run.ts';
+import type { Player } from '../cases/steps/player.ts';
 import type { Row } from '../cases/steps/row.ts';
 import { SINK } from '../role.ts';
 import { type Sighting, sightingOf } from './outcome.ts';
-import { needsOf, type Script, ScriptRun } from './script.ts';
+import { needsOf, type Script, ScriptRun, type Timing } from './script.ts';
 
 /** What was seen after one vector, or why nothing was. */
 export type VectorRun = Sighting | { readonly whyNotJudged: string };
@@ -32,33 +33,54 @@ const rowOf = (id: string, script: Script, steps: Row['steps']): Row => ({
   steps,
 });
 
+/** Runs one script, and says whether its outcome is one that the changed draft allows. */
+type Look = (player: Player) => Promise<{ readonly sighting: Sighting; readonly isExpected: boolean }>;
+
+async function sightingAfter(player: Player, script: Script, timing: Timing): Promise<Sighting> {
+  const run = new ScriptRun(player, script, timing);
+  await run.run();
+  return sightingOf(player, run.child);
+}
+
 /** Throws `CouldNotRun` if the sink does not start, or if the harness has failed. */
 export async function runVectors(vectors: ChangeVectors, options: SuiteOptions): Promise<readonly VectorRun[]> {
   /** By the id of a case. The runner may repeat a case with more time, and the last run counts. */
   const runs = new Map<string, VectorRun>();
 
-  const caseOf = (id: string, script: Script, timing = vectors): Row =>
+  const caseOf = (id: string, script: Script, look: Look): Row =>
     rowOf(id, script, async (player) => {
-      try {
-        const plain = id === PLAIN_ID ? undefined : runs.get(PLAIN_ID);
-        if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
-        const run = new ScriptRun(player, script, timing);
-        await run.run();
-        const sighting = await sightingOf(player, run.child);
-        if (id === PLAIN_ID && !sighting.outcome.child.startsWith('posted'))
-          throw new NotJudged('the sink has not posted after a prepare and a COMMIT. `finality test sink` says why');
-        runs.set(id, sighting);
-        /** A case without a check would be repeated. */
-        player.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
-      } catch (error) {
+      const { sighting, isExpected } = await look(player).catch((error: unknown) => {
         runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
         throw error;
-      }
+      });
+      runs.set(id, sighting);
+      /** Where real time has a part, the sink may only have been slow. The runner then repeats the case with more time. */
+      if (!isExpected && !player.trial.isExact) throw new NotReached('the outcome is none that B allows');
+      /** A case without a check would be repeated too. */
+      player.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
     });
 
+  const afterPlainCommit: Look = async (player) => {
+    const sighting = await sightingAfter(player, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] });
+    if (sighting.outcome.child.startsWith('posted')) return { sighting, isExpected: true };
+    throw new NotReached('the sink has not posted after a prepare and a COMMIT. `finality test sink` says why');
+  };
+
+  const afterVector =
+    (vector: ChangeVector): Look =>
+    async (player) => {
+      const plain = runs.get(PLAIN_ID);
+      if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
+      const sighting = await sightingAfter(player, vector, vectors);
+      const { child, log } = sighting.outcome;
+      return { sighting, isExpected: vector.allowed[1].some((each) => each.child === child && each.log === log) };
+    };
+
   const cases = [
-    caseOf(PLAIN_ID, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
-    ...vectors.list.flatMap((vector, index) => (vector.needs === undefined ? [caseOf(idOf(index), vector)] : [])),
+    caseOf(PLAIN_ID, PLAIN_COMMIT, afterPlainCommit),
+    ...vectors.list.flatMap((vector, index) =>
+      vector.needs === undefined ? [caseOf(idOf(index), vector, afterVector(vector))] : [],
+    ),
   ];
   const result = await runSuite({ ...SINK, cases }, { ...options, only: cases.map(({ id }) => id) });
   for (const { verdict } of result.cases) {

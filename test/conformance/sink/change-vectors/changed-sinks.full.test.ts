@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { referenceSink } from '../../../../conformance/sink/builtin.ts';
 import type { ChangeVectors } from '../../../../properties/results/result.ts';
 import { sinkOnVectors } from '../../../../runs/library/sink-on-vectors.ts';
 import { KNOWN } from '../../../known.ts';
@@ -74,6 +75,23 @@ test('a sink behind HTTP that outlives every vector is judged as one over stdio'
   const vectors = vectorsOf('reference+late_prepare=accept', 'reference');
   const { verdict, vectors: all } = await sinkOnVectors(vectors, url, { yesSandbox: true }).finally(close);
   expect([verdict, all.map(({ follows }) => follows)]).toEqual(['follows', vectors.list.map(() => 'B')]);
+});
+
+test('a sink in real time runs a vector again with more time before its outcome counts against it', async () => {
+  const vectors = vectorsOf('reference', 'reference+decision_trust=relay');
+  const first = { ...vectors, list: vectors.list.slice(0, 1) };
+  let starts = 0;
+  const create = referenceSink('keepsItsOwnTime');
+  const counted: typeof create = (host) => {
+    starts++;
+    return create(host);
+  };
+  const {
+    vectors: [verdict],
+  } = await sinkOnVectors(first, counted);
+  expect(verdict?.follows).toBe('A');
+  /** Twice for the plain commit, which shows that the sink has a clock of its own, and twice for the vector. */
+  expect(starts).toBeGreaterThanOrEqual(4);
 });
 
 describe('the vectors of a switch tell its mutant from the reference sink', () => {
