@@ -235,10 +235,10 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     ...(unreached !== undefined && unreached.unchecked.length > 0 && { unchecked: unreached.unchecked }),
     ...(deadlocks?.found && { deadlock: { waiting: deadlocks.found.waiting, schedule: deadlocks.found.schedule } }),
   };
-  const verified = {
+  const verified: Verified = {
     result,
     traces: found.map(({ trace }) => trace),
-    walks: found.map(({ saved }) => saved),
+    savedPaths: found.map(({ saved }) => saved),
     interrupted,
     vacuous,
   };
