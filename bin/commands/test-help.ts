@@ -1,5 +1,9 @@
 /** Which options `finality test [ROLE] --help` shows, and what follows them. */
+import type { Option } from 'commander';
+import type { Role } from '../../conformance/harness/role.ts';
+import { refusesFlag } from '../../conformance/harness/runner/role-options.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
+import { roleNamed } from '../../runs/roles.ts';
 
 interface RoleHelp {
   readonly about: string;
@@ -49,7 +53,7 @@ const ROLES: Readonly<Record<string, RoleHelp>> = {
     page: 'extras/a2a/a2a.md',
     examples: [
       'finality test agent builtin:reference    # the A2A agent of examples/a2a',
-      'finality test agent http://127.0.0.1:4100 --yes-sandbox --order "Order 100 screws" --probe ./look.py`;',
+      'finality test agent http://127.0.0.1:4100 --yes-sandbox --order "Order 100 screws" --probe ./look.py',
     ],
   },
   delegator: {
@@ -155,22 +159,22 @@ const USUAL_FOR_SINKS = /^(case|failFast|level|powerLoss|runs|seed|searchOnly|ye
 
 export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
 
-/** Other roles with a contract accept these options, and have no use for them. */
-const OPTIONS_OF_ONE_ROLE: Readonly<Record<string, RegExp>> = {
-  saga: /^workflow$/,
-  log: /^(standby|cutCmd|healCmd|failoverCmd)$/,
-  agent: /^(order|header|leftStanding|allowOrigin|cardKey)$/,
-};
-
-/** `test log` has no search. */
 const OF_SEARCH = /^(runs|depth|seed|searchOnly|schedule|corpus|maxFailures|timeBudget)$/;
 
+/** A role with a contract refuses some options whatever its target is. */
+function isRefusedBy(role: Role, option: Option): boolean {
+  if (option.long === '--workflow') return role.name !== 'saga';
+  if (OF_SEARCH.test(option.attributeName())) return role.generator === undefined;
+  return refusesFlag(role, option.long);
+}
+
 /** Without a role, the help has all options of a sink. */
-export function isShown(role: string | undefined, option: string): boolean {
-  if (isSink(role)) return USUAL_FOR_SINKS.test(option);
+export function isShown(role: string | undefined, option: Option): boolean {
+  if (isSink(role)) return USUAL_FOR_SINKS.test(option.attributeName());
   const tester = testerNamed(role) ?? DEFAULT_TESTER;
-  const isOfAnother = Object.entries(OPTIONS_OF_ONE_ROLE).some(([name, own]) => name !== role && own.test(option));
-  return tester.obeys(option) && !isOfAnother && !(role === 'log' && OF_SEARCH.test(option));
+  const withContract = roleNamed(tester.name);
+  const isRefused = withContract !== undefined && isRefusedBy(withContract, option);
+  return tester.obeys(option.attributeName()) && !isRefused;
 }
 
 export function helpFor(role = ''): string {

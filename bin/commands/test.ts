@@ -112,8 +112,7 @@ export function testCommand(): Command {
   )
     .configureHelp({
       visibleArguments: (self) => (isSink(self.args[0]) ? [] : new Help().visibleArguments(self)),
-      visibleOptions: (self) =>
-        new Help().visibleOptions(self).filter((option) => isShown(self.args[0], option.attributeName())),
+      visibleOptions: (self) => new Help().visibleOptions(self).filter((option) => isShown(self.args[0], option)),
     })
     .addHelpText('after', () => helpFor(command.args[0]))
     .action(async (first: string | undefined, second: string | undefined) => {

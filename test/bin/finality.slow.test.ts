@@ -1,11 +1,12 @@
 /** The command line as a person meets it first: its help, and what it says of a mistake. */
 
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { testCommand } from '../../bin/commands/test.ts';
-import { isShown } from '../../bin/commands/test-help.ts';
+import { helpFor, isShown } from '../../bin/commands/test-help.ts';
 import { COMMANDS, TASKS } from '../../bin/options/command-list.ts';
 import { TESTERS } from '../../runs/library/testers.ts';
 import { VERSION } from '../../runs/version.ts';
@@ -47,7 +48,7 @@ describe('finality', () => {
 
   it('test ROLE --help has only the options of that role, and each option is in some help', () => {
     const command = testCommand();
-    const shownFor = (role?: string) => command.options.filter((each) => isShown(role, each.attributeName()));
+    const shownFor = (role?: string) => command.options.filter((each) => isShown(role, each));
     const rolesWith = (flag: string) =>
       TESTERS.map(({ name }) => name).filter((role) => shownFor(role).some(({ long }) => long === flag));
     expect(['--workflow', '--standby', '--card-key', '--as', '--real-time'].map(rolesWith)).toEqual([
@@ -57,9 +58,19 @@ describe('finality', () => {
       ['party'],
       ['effects'],
     ]);
+    expect(rolesWith('--probe')).toEqual(['delegator', 'agent']);
+    for (const role of ['agent', 'system']) expect(rolesWith('--power-loss')).not.toContain(role);
+    expect(rolesWith('--start-cmd')).toEqual(['log', 'saga', 'delegator', 'agent', 'coordinator']);
+    expect(rolesWith('--runs')).not.toContain('log');
     const shown = [undefined, ...TESTERS.map(({ name }) => name)].flatMap(shownFor);
     expect(command.options.filter((each) => !shown.includes(each))).toEqual([]);
     expect(finality(['test', 'agent', '--help']).out).toMatch(/--card-key.*docs\/extras\/a2a.*Examples:/s);
+  });
+
+  it.each(TESTERS.map(({ name }) => name))('a shell can read the examples of test %s --help', (role) => {
+    const [, examples = ''] = helpFor(role).split('\nExamples:\n');
+    expect(examples).toContain('finality');
+    expect(spawnSync('sh', ['-n'], { input: examples, encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
   });
 
   it.each(['test party builtin:reference', 'init party python'])('%s advises no option that it lacks', (start) => {

@@ -32,6 +32,10 @@ export const BY_URL: TargetKinds = { names: /^https?:/, called: 'a target that i
 /** The harness starts and kills every other target by itself. */
 export const STARTED_BY_COMMANDS: RoleOptions = { start: BY_URL, kill: BY_URL };
 
+/** Whether a role refuses this flag with every target. */
+export const refusesFlag = ({ options = {} }: { readonly options?: RoleOptions }, flag: string | undefined): boolean =>
+  (Object.keys(FLAGS) as Option[]).some((option) => FLAGS[option] === flag && options[option] === undefined);
+
 export function ignoredOptions(
   { name, options = {} }: { readonly name: string; readonly options?: RoleOptions },
   target: string,
