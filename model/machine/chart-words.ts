@@ -6,6 +6,7 @@
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import type { Output } from '../outputs.ts';
+import type { Sends } from '../system/messages.ts';
 import { placeOf } from './statechart.ts';
 
 /** XState's helpers return functions, which keep the author's arguments in these properties. */
@@ -21,6 +22,8 @@ interface XStateHelper {
   readonly event?: unknown;
   /** The argument of `enqueueActions`. */
   readonly collect?: unknown;
+  /** What our own `send` and `reply` send. */
+  readonly sends?: Sends;
 }
 
 /** A value as source code on one line. Of an arrow function only the body is shown. */
@@ -126,7 +129,8 @@ export class ChartWords {
     if (typeof action === 'string')
       return this.isReplaced('actions', action) ? withSource(action, this.action(this.edited.actions[action])) : action;
     if (typeof action === 'function') {
-      const { assignment, event, collect } = action as XStateHelper;
+      const { assignment, event, collect, sends } = action as XStateHelper;
+      if (sends !== undefined) return `send ${sends.message}${sends.to === undefined ? '' : ` to ${sends.to}`}`;
       if (assignment !== undefined) return `assign ${sourceOf(assignment)}`;
       return event === undefined ? sourceOf(collect ?? action) : `raise ${sourceOf(event)}`;
     }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { type AnyStateMachine, createMachine } from 'xstate';
 import { wholeOutline } from '../../../model/machine/outline.ts';
 import { outlineChanges } from '../../../model/machine/outline-changes.ts';
+import { messages } from '../../../model/system/messages.ts';
 
 const EARLY = { guard: 'early', target: 'posted' };
 const LATE = { guard: 'late', target: 'released' };
@@ -37,5 +38,13 @@ test('a named guard with another implementation is a change, although the chart 
   expect(changesOf(BEFORE.provide({ guards: { late: () => true } }))).toMatchObject([
     { change: 'added', guard: 'late (true)' },
     { change: 'removed', guard: 'late' },
+  ]);
+});
+
+test('a message of a role is shown by its type and its addressee', () => {
+  const { send, reply } = messages<{ register: { type: 'OFFER' } | { type: 'HOLDS' } }>();
+  const actions = [send('register', 'OFFER'), reply('HOLDS')];
+  expect(changesOf(chartWith({ TICK: [EARLY, LATE], READ: { actions } }))).toMatchObject([
+    { change: 'added', actions: 'send OFFER to register, send HOLDS' },
   ]);
 });
