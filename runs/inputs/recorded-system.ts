@@ -5,25 +5,18 @@ import type { SentDraft, System } from '../../sims/system.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
 import { draftUnder } from './documents.ts';
-import { isDraftFile } from './drafts/draft-file.ts';
-import { kindOfDraft } from './drafts/family-draft.ts';
-
-/** The name of a built-in draft says nothing about these. */
-const MADE_OF_CODE: readonly string[] = ['protocol', 'system', 'open composite'];
 
 /**
- * `draft` is the name of a built-in draft or of a file. A file does not tell its kind, so `recorded` is the kind of
- * what was run, `acts` are the transactions that it ran, and `foundIn` is the name that it had.
+ * `draft` is the name of a built-in draft or of a file, and is read as a draft of `kind`, the kind of what was run.
+ * `acts` are the transactions that it ran, and `foundIn` is the name that it had.
  */
 export function systemFrom(
   draft: string,
-  recorded?: SystemKind['name'],
+  kind: SystemKind['name'],
   definition?: object,
   acts: readonly unknown[] = [],
   foundIn?: string,
 ): System {
-  const keepsItsKind = isDraftFile(draft) || MADE_OF_CODE.includes(recorded ?? '');
-  const kind = keepsItsKind ? recorded : kindOfDraft(draft);
   return kindRecordedAs(kind).recordedSystem({ kind, draft, definition, acts, foundIn });
 }
 

@@ -24,9 +24,14 @@ const LISTED_KINDS: readonly ModelKind[] = MODEL_KINDS.toReversed();
 export const FAMILY_DRAFTS = LISTED_KINDS.flatMap(({ drafts }) => drafts ?? []);
 export const ALL_LINT_RULES = LISTED_KINDS.flatMap(({ lint }) => lint?.rules ?? []);
 
-/** The kind that a command's FILE and `--draft` ask for. */
-export const modelKindOf = (file: string, draft = ''): ModelKind =>
+const firstAccepting = (file: string, draft: string): ModelKind =>
   MODEL_KINDS.find((kind) => kind.accepts(file, draft)) ?? COMPOSITE_KIND;
+
+/** The kind that a command's FILE and `--draft` ask for. If the two disagree, a task or a workflow keeps its kind, and the draft is refused. */
+export function modelKindOf(file: string, draft = ''): ModelKind {
+  const ofFile = firstAccepting(file, '');
+  return ofFile === COMPOSITE_KIND && draft !== '' ? firstAccepting(file, draft) : ofFile;
+}
 
 export const kindRecordedAs = (name: SystemKind['name'] | undefined): ModelKind =>
   MODEL_KINDS.find(({ recordedAs }) => recordedAs.some((each) => each === name)) ?? COMPOSITE_KIND;
