@@ -104,6 +104,7 @@ class Comparison {
     const [from, to] = use === 'supplies' ? [before, after] : [after, before];
     const isIgnored = use !== 'supplies' && nameOf(before) === 'void';
     if (isIgnored || nameOf(to) === 'unknown') return [];
+    if (nameOf(to) === 'object' && from.kind === 'object') return [];
     if (before.kind === 'union' || after.kind === 'union') return this.ofUnion(beforeId, afterId, use);
     if (before.kind === 'object' && after.kind === 'object') return this.ofObject(before, after, use);
     if (before.kind === 'literal' && before.primitive === nameOf(after) && use !== 'receives') return [];

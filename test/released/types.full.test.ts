@@ -35,6 +35,8 @@ const CHANGES: readonly (readonly [before: string, after: string, reported: stri
   ['function x(f: (a: 1) => 1): 1', 'function x(f: () => 1): 1', 'x(argument 1)(argument 1) is gone'],
   ['class x { constructor() }', 'class x { constructor(a: 1) }', 'x(argument 1) is required now'],
   ['type x<A = 1> = { a: A }', 'type x<A = 2> = { a: A }', 'x.a was 1, and is 2'],
+  ['function x(): { a: 1 }', 'function x(): object', 'x(result) was an object, and is object'],
+  ['function x(a: { b: 1 }): void', 'function x(a: object): void', undefined],
   ['type x = { a: 1 }', 'type x<A = 1> = { a: A }', undefined],
   ['type x = { a?: string }', 'type x = { a?: string | number; b?: 1 }', undefined],
   ['function x(): { a: 1 | 2 }', 'function x(options?: 1): { a: 1 | 2 | 3; b: 1 }', undefined],

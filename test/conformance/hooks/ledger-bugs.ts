@@ -56,6 +56,9 @@ export const MYSQL_BUGS: Readonly<Record<string, Bug>> = {
   sweeper: ['reserve', 'hold-ends-early', 'time'],
 };
 
+/** Of `programs/leased-wallet.mjs`. */
+export const LEASE_BUGS = { unfenced: ['post', 'wrong-balance', 'slow-call'] } as const satisfies Record<string, Bug>;
+
 export async function expectCaught(
   [hook, code, killedBy, statement]: Bug,
   run: (cases: string[]) => Promise<Conformance>,

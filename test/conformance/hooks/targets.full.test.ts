@@ -49,7 +49,7 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
 
 test('the Stripe preset is green through its file alone', () => {
   const { code, text } = vendor().run('test', 'sink', `hooks:${at('../../../examples/vendor/stripe.effects.json')}`);
-  expect([code, text]).toEqual([0, expect.stringMatching(/Profile +strict.*held: 29 passed, 11 skipped/s)]);
+  expect([code, text]).toEqual([0, expect.stringMatching(/Profile +strict.*held: 29 passed, 12 skipped/s)]);
 });
 
 test('doctor prints the binding, and no sample', () => {
@@ -118,7 +118,7 @@ describe('a service, by its routes', () => {
     });
     expect(run('gate', 'latest', '--write-policy', 'policy.json').code).toBe(0);
     expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);
-    expect(run('test', 'sink', file(alone('')), ...sources)).toMatchObject({
+    expect(run('test', 'sink', file(alone('')), ...sources, '--verbose')).toMatchObject({
       code: 0,
       text: expect.stringContaining('lost requests, lost replies and errors on the way to a service'),
     });

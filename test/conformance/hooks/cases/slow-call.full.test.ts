@@ -7,6 +7,7 @@ import pg from 'pg';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Conformance, type CreateHooks, type HookFields, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { expectCaught, LEASE_BUGS } from '../ledger-bugs.ts';
 import { createHooks as adapter, ledger as adapterLedger, flat, SERVICE } from '../provider/adapter.ts';
 import { blamedIn, PROGRAMS } from '../run.ts';
 
@@ -47,7 +48,7 @@ describe.each([
 ])('a lease in %s', (_, run, options) => {
   test('fails if the write is not fenced', KNOWN, async () => {
     const unfenced = await run('unfenced', options);
-    expect(blamedIn(unfenced.result), unfenced.text).toEqual(['post hooks/wrong-balance']);
+    await expectCaught(LEASE_BUGS.unfenced, async () => unfenced);
     expect(flat(unfenced)).toMatch(/6 minutes pass.*a lock or a lease expires/);
   });
 

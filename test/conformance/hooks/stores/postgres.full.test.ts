@@ -50,7 +50,7 @@ test.each(sampleOf(RIGHT, 5, 1))('%s passes without a listener for the errors of
   vi.stubEnv('DEAF', '1');
   const urls = new Set();
   const { text } = await suite({}, (setting) => urls.add(setting.databaseUrl) && createHooks(setting));
-  expect([text, urls.size]).toEqual([expect.stringContaining('held: 23 passed'), 1]);
+  expect([text, urls.size]).toEqual([expect.stringContaining('held: 24 passed'), 1]);
 });
 
 test('a pool of one connection passes, beside another suite on the same tables', async () => {
