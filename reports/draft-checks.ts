@@ -5,7 +5,7 @@
 
 import type { FindingsResult, ReviewEvidence } from '../properties/results/findings.ts';
 import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properties/results/matrix-result.ts';
-import type { ClaimAnswer, ComparedVerdict, ComparisonResult, TellingSchedule } from '../properties/results/result.ts';
+import type { ClaimAnswer, ComparedVerdict, ComparisonResult, SeparatingSchedule } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { commandWith, quoted } from './evidence.ts';
@@ -106,10 +106,10 @@ function propertyChecks(result: ComparisonResult): readonly Check[] {
   });
 }
 
-export const settingText = ({ setting, composite }: TellingSchedule): string =>
+export const settingText = ({ setting, composite }: SeparatingSchedule): string =>
   composite === undefined ? setting : `${setting}; of several composites, only the steps of ${composite} are shown`;
 
-function evidenceOfDifference(run: TellingSchedule, { drafts: [first, second], options }: ComparisonResult): Evidence {
+function evidenceOfDifference(run: SeparatingSchedule, { drafts: [first, second], options }: ComparisonResult): Evidence {
   const { property, rule, clauses, schedule, parting, timeline } = run;
   const instead = parting === null || parting.instead.length === 0 ? ['nothing of the kind'] : parting.instead;
   return {

@@ -1,107 +1,47 @@
 /**
- * What runs from choices alone: composites under a draft, delegated tasks, or a protocol of one's own. Everything that records, shortens,
- * repeats, deals out and keeps runs (`run/`) is written against this, and knows no role. `systems/` has the systems.
+ * The interface between a simulated model and the code that records, shrinks, replays and saves its runs (`run/`).
+ * That code works for any `System`, and `systems/` has the built-in ones.
+ *
+ * A `System` is one *draft*, which is one version of a model's rules. Given an *act* (the transaction to simulate) and
+ * a *scenario* (the faults that may happen), it makes a `Simulation`. A simulation has no randomness of its own, and
+ * asks `Choices` wherever something may go wrong. So the same choices always give the same run.
  */
 
 import type { Observation } from '../model/observation.ts';
-import type { Effect } from '../properties/compiled/effects.ts';
 import type { PartyNames } from '../properties/party-names.ts';
 import type { Judgement, Property } from '../properties/property.ts';
 import type { PropertySet } from '../properties/property-set.ts';
 import type { WitnessCount } from '../properties/results/result.ts';
 import type { Choices } from './run/choices.ts';
+import type { Counters } from './run/counters.ts';
 import type { Recorder } from './run/observations/recorder.ts';
 import type { NamedDraft } from './run/observations/trace-lines.ts';
 import type { NoReturn } from './run/timeline/no-return.ts';
 import type { PartyState } from './run/timeline/party-states.ts';
 
 export interface RunOutcome {
-  /** `Simulation.violatedAt` has the places. */
+  /** The properties that the run has violated. `Simulation.violatedAt` says at which observations. */
   readonly violated: PropertySet;
   readonly events: number;
+  /** Whether the run has ended because nothing was left to happen, and not at a limit. */
   readonly quiet: boolean;
-  /** 53-bit hash of the order of observations, times left out. */
+  /** A 53-bit hash of the observations in their order, without their times. It tells distinct runs apart. */
   readonly hash: number;
 }
 
-/** Counters over many runs; the caller owns and resets them. */
-export class Counters {
-  /** How often each letter was observed. */
-  letters = new Float64Array(512);
-  restartsOnCommit = 0;
-  /** The runs that `within` has cut, and by property those whose last state has violated it. */
-  readonly outside = { runs: 0, violations: new Map<string, number>() };
-  /** How often each fault struck, by its place in `System.faults`. */
-  readonly struck: number[] = [];
-  private readonly sums: Readonly<Record<'exercised' | 'unjudged', Float64Array>>;
-  /** The effects of a joint monitor, and how often each has come up since it was last added to `sums`. */
-  private effects: readonly Effect[] = [];
-  private times = new Float64Array(0);
-  private hasTimes = false;
-
-  constructor(properties: number) {
-    this.sums = { exercised: new Float64Array(properties), unjudged: new Float64Array(properties) };
-  }
-
-  /** Per property. Ask again after further runs. */
-  get exercised(): Float64Array {
-    if (this.hasTimes) this.addTimes();
-    return this.sums.exercised;
-  }
-
-  get unjudged(): Float64Array {
-    if (this.hasTimes) this.addTimes();
-    return this.sums.unjudged;
-  }
-
-  /** Where a run counts these effects by their numbers, which is cheaper than counting each property of each. */
-  forEffects(effects: readonly Effect[]): Float64Array {
-    if (effects !== this.effects || effects.length > this.times.length) {
-      this.addTimes();
-      this.effects = effects;
-      this.times = new Float64Array(effects.length * 2);
-    }
-    this.hasTimes = true;
-    return this.times;
-  }
-
-  private addTimes(): void {
-    const { sums, times } = this;
-    for (const [number, { exercised, unjudged }] of this.effects.entries()) {
-      const count = times[number] ?? 0;
-      for (const property of exercised) (sums.exercised[property] as number) += count;
-      for (const property of unjudged) (sums.unjudged[property] as number) += count;
-    }
-    times.fill(0);
-    this.hasTimes = false;
-  }
-
-  /** `letters`, with room for so many. */
-  forLetters(count: number): Float64Array {
-    if (count > this.letters.length) {
-      const grown = new Float64Array(count * 2);
-      grown.set(this.letters);
-      this.letters = grown;
-    }
-    return this.letters;
-  }
-
-  strike(fault: number): void {
-    while (this.struck.length <= fault) this.struck.push(0);
-    this.struck[fault] = (this.struck[fault] as number) + 1;
-  }
-}
-
-/** A fault that a system can inject, as the scenarios of one campaign see it. */
+/** A fault that a system can inject, with its use in one campaign, which is a series of seeded runs. */
 export interface CampaignFault {
   readonly name: string;
-  /** `off`: no scenario has it. `required`: the user asked for it, so a campaign in which it never strikes is inconclusive. */
+  /**
+   * A fault is `off` if no scenario has it. It is `required` if the user has asked for it, and then a campaign that
+   * never injects it is inconclusive. An `optional` fault is only counted.
+   */
   readonly use: 'off' | 'optional' | 'required';
 }
 
 /**
- * The faults of a scenario that was chosen by name are asked for, unless the document gives them no occasion. The default list of
- * scenarios is for all documents and any number of runs, so its faults are only counted.
+ * A user who names a single scenario asks for its faults, unless the act gives them no occasion (`canStrike`). The
+ * default list of scenarios must suit all acts and any number of runs, so its faults are optional.
  */
 export function faultUse<Scenario>(
   scenarios: readonly Scenario[],
@@ -114,16 +54,19 @@ export function faultUse<Scenario>(
 
 /** One act in one scenario, ready to run as often as asked. A run is a function of the choices. */
 export interface Simulation {
-  /** Names of the sites at which a run asks for choices, in index order. */
+  /** The names of the choice points, which are the places at which a run asks for a choice, in index order. */
   readonly sites: readonly string[];
-  /** Per property: `seq` of the observation that completed its first violation in the last run, or -1. */
+  /** For each property, the index of the observation that completed its first violation in the last run, or -1. */
   readonly violatedAt: ArrayLike<number>;
   counters: Counters;
   recorder: Recorder | undefined;
-  /** Names every stimulus in words; the dearer half of recording, so it is asked for separately. */
+  /**
+   * A *stimulus* is the event that starts a step, such as a message that arrives. The narrator is told each one in
+   * words. That costs more than to record observations, so it is switched on separately.
+   */
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   run(choices: Choices): RunOutcome;
-  /** Where each party stands now, in one of the acts that run side by side. A narrator asks for it between two stimuli. */
+  /** The current state of each party. A scenario may run several copies of the act, and `act` is the index of one. */
   standing(act: number): readonly PartyState[];
 }
 
@@ -132,24 +75,27 @@ export interface AnyScenario {
   readonly name: string;
 }
 
-/** A draft as a thread can be sent it: its name, or all of it if a file says more than that. */
+/** A draft in the form in which it is sent to a worker thread: its name, or its data if it comes from a file. */
 export type SentDraft =
   | string
   | (NamedDraft & { readonly base?: string; readonly protocol?: object; readonly digest?: string });
 
 /**
- * `Act`: what takes part: a composite act, a delegated task, a protocol with so many participants. The constructor of a system is cheap;
- * machines are compiled when the first simulation is asked for.
+ * `Act` is a composite transaction, a delegated task, or a protocol with its number of participants. A system is cheap
+ * to construct, since its machines are compiled only for the first simulation.
  */
 export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  /** Of the draft. */
+  /** The name of the draft. */
   readonly name: string;
   readonly sent: SentDraft;
-  /** How `finality replay` is told the draft, if a failure file alone may not name it. */
+  /** The draft to pass to `finality replay`, or null if the failure file is enough to find the draft. */
   readonly replayedUnder: string | null;
-  /** How its failure files begin. */
+  /** The header of the files in which this system's failing runs are saved. */
   readonly failureFile: { readonly format: string; readonly version: number };
-  /** What happens by itself is a part of the draft, so a replay in which something else happens is a change of the draft. */
+  /**
+   * The draft itself defines which stimuli can happen. So if a replay meets another stimulus than the saved one, the
+   * draft has changed, and not the simulator.
+   */
   readonly ownsStimuli?: true;
   readonly names?: PartyNames | undefined;
   readonly properties: readonly Property[];
@@ -161,21 +107,21 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   isLeftOut(property: Property): boolean;
   /** Whether runs lack something of the draft that this property depends on. They may still violate it. */
   cannotPass?(property: Property): boolean;
-  /** Whether the act is large enough for a property to come up in it; one that is not cannot owe its exercise. */
+  /** Whether the act is large enough to exercise the property. If it is not, no run is expected to do so. */
   canComeUp(property: Property, act: Act): boolean;
   simulation(act: Act, scenario: Scenario): Simulation;
-  /** The recorded observations with a `seq` below `end`. */
+  /** The recorded observations before the index `end`. */
   trace(recorder: Recorder, act: Act, end?: number): readonly Observation[];
-  /** Simpler acts and scenarios, on which the same tape is tried when a schedule is shortened. */
+  /** Simpler acts and scenarios, on which shrinking tries the choices of a failing run. */
   simpler(act: Act, scenario: Scenario): readonly (readonly [Act, Scenario])[];
   /** How large a run is, most important first; the first number is that of the children. Smaller is better. */
   size(act: Act, scenario: Scenario): readonly [children: number, ...more: readonly number[]];
-  /** How many acts run side by side, and so must be told apart in words. */
+  /** How many copies of the act run concurrently. If there are several, a report must name the copy in each step. */
   sideBySide(scenario: Scenario): number;
   nameOf(act: Act): string;
   /**
-   * After which observation a failing run could not end well any more. `trace`: what was observed of the act that failed,
-   * up to the violation. Absent if the system cannot be explored state by state.
+   * Finds the observation after which a failing run could not end well any more. `trace` is what was observed of the
+   * failed act, up to the violation. The method is absent if the system cannot be explored state by state.
    */
   noReturn?(run: { readonly act: Act; readonly scenario: Scenario }, trace: readonly Observation[]): NoReturn;
   /**
@@ -185,8 +131,8 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   originals?(): readonly System<Act, Scenario>[];
   /** Every fault, in the order in which a simulation counts them. */
   faults(act: Act, scenarios: readonly Scenario[]): readonly CampaignFault[];
-  /** What really happened over many runs. */
+  /** How often the runs have met notable situations, such as a restart after COMMIT. This shows they were not trivial. */
   witnesses(counters: Counters): readonly WitnessCount[];
-  /** Says so if nothing that the draft changes has come up in any run so far. */
+  /** Returns a warning if no run so far has reached anything that this draft changes in its original. */
   withoutEffect?(): string | undefined;
 }

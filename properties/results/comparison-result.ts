@@ -1,9 +1,23 @@
-/** The result of `finality compare`. */
+/**
+ * The result of `finality compare A B`, which tells an author what a change of a specification breaks. The draft A is
+ * the *baseline*, and B is the changed draft. Every pair in the result has the baseline first.
+ *
+ * The result has two main parts. `claims` says whether B keeps each guarantee of the specification, such as atomicity.
+ * `properties` has the verdicts of both drafts on all properties. If B is worse in a property that stands for no claim,
+ * that is a *departure*, which the author may accept. "The source" in a text below is the specification.
+ */
 import * as z from 'zod';
+import { changeVectorsSchema, sinkOnVectorsSchema } from './change-vectors-result.ts';
 import { scheduleStepSchema } from './failure.ts';
 import type { Plain } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
 import { propertyVerdictSchema } from './verdict.ts';
+
+/** The indexes of the two drafts in every pair. */
+export const BASELINE = 0;
+export const CHANGED = 1;
+export type Side = typeof BASELINE | typeof CHANGED;
+export const otherSide = (side: Side): Side => (side === BASELINE ? CHANGED : BASELINE);
 
 /** The verdict on a property in one of two drafts. */
 export const comparedVerdictSchema = z.object({
@@ -32,34 +46,42 @@ export type ComparedVerdict = Plain<typeof comparedVerdictSchema>;
 export const comparedPropertySchema = z.object({
   property: z.string(),
   verdicts: z.tuple([comparedVerdictSchema, comparedVerdictSchema]),
+  /**
+   * `broken` means that only the changed draft violates the property, and `repaired` that only the baseline does. If
+   * both do, the changed draft's shortest counterexample may be shorter (`sooner`) or longer (`later`).
+   */
   change: z.enum(['same', 'broken', 'repaired', 'sooner', 'later']),
 });
 export type ComparedProperty = Plain<typeof comparedPropertySchema>;
 
 /** The shortest schedule that separates two drafts by a property. */
-export const tellingScheduleSchema = z.object({
+export const separatingScheduleSchema = z.object({
   property: z.string(),
   rule: z.string(),
   clauses: z.array(z.string()),
-  falls: z.literal([0, 1]).describe('The draft in which the property fails.'),
+  falls: z.literal([BASELINE, CHANGED]).describe('The draft in which the property fails.'),
+  /** The name of the search that has found the schedule. */
   setting: z.string(),
   composite: z.string().optional().describe('If the run has several composites: the one whose steps are shown.'),
   schedule: z.array(scheduleStepSchema).describe('The steps as a report prints them. The last one is the violation.'),
   marked: z.array(z.int()).optional().describe('The indexes of the steps that show the violation together.'),
+  /** The step at which the two drafts diverge. */
   parting: z
     .object({ common: z.int(), instead: z.array(z.string()) })
     .nullable()
     .describe('Both drafts take `common` steps; then the other draft does this instead. Null if it takes all steps.'),
   timeline: timelineSchema.optional().describe('Of the draft in which the property fails.'),
 });
-export type TellingSchedule = Plain<typeof tellingScheduleSchema>;
+export type SeparatingSchedule = Plain<typeof separatingScheduleSchema>;
 
-/** Whether the second draft keeps a claim of the source. */
+/** Whether the changed draft keeps a claim of the specification. */
 const claimAnswerSchema = z.object({
   claim: z.string(),
   statement: z.string().optional(),
   property: z.string(),
+  /** Atomicity is claimed twice: with an honest coordinator, and with one that may lie. This marks the second claim. */
   coordinator: z.literal('dishonest').optional(),
+  /** `passed` means that there is no proof, but that bounded searches have found no violation. */
   verdict: z.enum(['proved', 'passed', 'broken', 'undecided']),
   detail: z
     .string()
@@ -68,11 +90,18 @@ const claimAnswerSchema = z.object({
   excuse: z.string().optional().describe('Why the draft need not keep the claim.'),
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
   steps: z.int().optional().describe('The length of the run in registry steps, which leave out timers and some reads.'),
-  run: tellingScheduleSchema.optional(),
+  run: separatingScheduleSchema.optional(),
   isRunShown: z.literal(true).optional().describe('Every form of the report shows the run of this claim.'),
 });
 export type ClaimAnswer = Plain<typeof claimAnswerSchema>;
 
+export const isUnderHonestCoordinator = ({ coordinator }: Pick<ClaimAnswer, 'coordinator'>): boolean =>
+  coordinator === undefined;
+
+export const isKept = ({ verdict }: Pick<ClaimAnswer, 'verdict'>): boolean =>
+  verdict === 'proved' || verdict === 'passed';
+
+/** One transition in which the statecharts of the two drafts differ. */
 const transitionChangeSchema = z
   .object({
     machine: z.string(),
@@ -88,6 +117,7 @@ const transitionChangeSchema = z
   .meta({ id: 'TransitionChange' });
 export type TransitionChange = Plain<typeof transitionChangeSchema>;
 
+/** A named option of the model that has another value in the changed draft. */
 const changedRuleSchema = z.object({
   name: z.string().describe('Of a rule or a switch.'),
   about: z.string(),
@@ -97,6 +127,7 @@ const changedRuleSchema = z.object({
 });
 export type ChangedRule = Plain<typeof changedRuleSchema>;
 
+/** A clause of the specification that the author must rewrite, because the change makes it untrue. */
 const affectedClauseSchema = z.object({
   clause: z.string(),
   statement: z.string(),
@@ -105,6 +136,11 @@ const affectedClauseSchema = z.object({
 });
 export type AffectedClause = Plain<typeof affectedClauseSchema>;
 
+/**
+ * Authors change `reference`, which has our repairs of the specification, but they edit a text that lacks those
+ * repairs. So atomicity is checked again with most repairs undone. If it then fails, `needs` names a repair that the
+ * author must propose together with the change.
+ */
 const repairsAnswerSchema = z.object({
   takenBack: z.array(z.string()).describe('The switches that were given their values of `published`.'),
   remaining: z.array(z.string()).describe('The repairs that were kept.'),
@@ -123,90 +159,12 @@ const repairsAnswerSchema = z.object({
         .describe('The draft of the run. With this one repair more, the same search finds no violation.'),
     })
     .optional(),
-  run: tellingScheduleSchema.optional(),
+  run: separatingScheduleSchema.optional(),
 });
 export type RepairsAnswer = Plain<typeof repairsAnswerSchema>;
 
 const lostProofSchema = z.object({ property: z.string(), why: z.string() });
 export type LostProof = Plain<typeof lostProofSchema>;
-
-const decisionSchema = z.enum(['COMMIT', 'ABORT']);
-
-/** What the harness does to a child in a vector. A `fault` waits for the next call of the child that it fits. */
-const vectorStepSchema = z.discriminatedUnion('do', [
-  z.object({ do: z.enum(['prepare', 'crash', 'log away', 'log back', 'revoke', 'stage another act']) }),
-  z.object({ do: z.enum(['tell', 'decide']), value: decisionSchema }),
-  z.object({ do: z.literal('advance'), ms: z.int().describe('For a promise with a TTL of `ttlMs`.') }),
-  z.object({
-    do: z.literal('fault'),
-    fault: z.enum([
-      'COMMIT before the write',
-      'ABORT before the write',
-      'write lost',
-      'reply to the write lost',
-      'ABORT before the reservation',
-      'reservation refused',
-      'post refused',
-    ]),
-  }),
-]);
-export type VectorStep = Plain<typeof vectorStepSchema>;
-
-/** How a child looks from outside once it has done all that it owes. */
-const childOutcomeSchema = z
-  .object({
-    child: z
-      .enum(['never reserved', 'withdrawn', 'reserved', 'released', 'posted', 'posted twice', 'posted another act'])
-      .describe('A reservation is `withdrawn` if it ended without a promise, and `released` if it ended after one.'),
-    log: z.enum(['EMPTY', 'COMMIT', 'ABORT']),
-  })
-  .meta({ id: 'ChildOutcome' });
-export type ChildOutcome = Plain<typeof childOutcomeSchema>;
-
-const changeVectorSchema = z.object({
-  position: z
-    .enum(['any', 'first', 'middle', 'last'])
-    .describe('Of the child among the children. It is `any` unless a draft has a `firstChild` or a `lastChild`.'),
-  steps: z.array(vectorStepSchema),
-  quietAfterMs: z.int().describe('For this long after the last step, a timer of a draft may still change the outcome.'),
-  allowed: z
-    .tuple([z.array(childOutcomeSchema), z.array(childOutcomeSchema)])
-    .describe('The outcomes that each draft allows.'),
-  needs: z.string().optional().describe('A message that the second draft sends in this vector, and the wire lacks.'),
-  text: z
-    .object({ steps: z.array(z.string()), allowed: z.tuple([z.string(), z.string()]) })
-    .describe('The same as a report prints it.'),
-});
-export type ChangeVector = Plain<typeof changeVectorSchema>;
-
-const changeVectorsSchema = z.object({
-  summary: z.string(),
-  list: z.array(changeVectorSchema),
-  ttlMs: z.int(),
-  addedTimersMs: z.array(z.int()).describe('The lengths of the timers that the drafts add to the child.'),
-  searchedSteps: z.int().describe('Every script of up to this many steps was searched.'),
-  missingMessages: z
-    .array(z.string())
-    .describe('The child of the second draft sends or receives these messages, and the wire lacks them.'),
-  notes: z.array(z.object({ label: z.string(), text: z.string() })),
-});
-export type ChangeVectors = Plain<typeof changeVectorsSchema>;
-
-const sinkOnVectorsSchema = z.object({
-  target: z.string(),
-  verdict: z.enum(['follows', 'does not follow', 'not judged']).describe('Whether the sink follows the second draft.'),
-  summary: z.string(),
-  vectors: z
-    .array(
-      z.object({
-        follows: z.enum(['A', 'B', 'both', 'neither', 'not judged']).describe('A is the first draft, B the second.'),
-        seen: childOutcomeSchema.optional(),
-        text: z.string().describe('What was seen, or why the vector was not judged.'),
-      }),
-    )
-    .describe('One for each of `vectors.list`, in that order.'),
-});
-export type SinkOnVectors = Plain<typeof sinkOnVectorsSchema>;
 
 export const comparisonResultSchema = z.object({
   drafts: z.tuple([z.string(), z.string()]),
@@ -215,6 +173,7 @@ export const comparisonResultSchema = z.object({
     .optional()
     .describe('The options of the command that the result depends on. Absent if there are none.'),
   children: z.int().describe('0 unless the drafts are of composites.'),
+  /** Both drafts are searched in several settings. A setting is a number of children with a set of allowed faults. */
   settings: z.array(
     z.object({
       name: z.string(),
@@ -225,7 +184,7 @@ export const comparisonResultSchema = z.object({
     }),
   ),
   properties: z.array(comparedPropertySchema),
-  schedules: z.array(tellingScheduleSchema),
+  schedules: z.array(separatingScheduleSchema),
   lostProofs: z
     .array(lostProofSchema)
     .optional()

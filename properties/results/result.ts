@@ -5,6 +5,7 @@
  */
 
 export * from './campaign-result.ts';
+export * from './change-vectors-result.ts';
 export * from './comparison-result.ts';
 export * from './conformance-result.ts';
 export * from './failure.ts';

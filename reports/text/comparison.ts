@@ -4,7 +4,7 @@ import type {
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
-  TellingSchedule,
+  SeparatingSchedule,
 } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { isLostToLies, settingText } from '../draft-checks.ts';
@@ -154,10 +154,10 @@ function said({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): st
   return `${found ?? bounded}${claimed ? '' : ' (not claimed)'}`;
 }
 
-type Group = readonly [TellingSchedule, ...TellingSchedule[]];
+type Group = readonly [SeparatingSchedule, ...SeparatingSchedule[]];
 
 /** Groups properties that are violated by the same schedule. */
-function alike(schedules: readonly TellingSchedule[]): readonly Group[] {
+function alike(schedules: readonly SeparatingSchedule[]): readonly Group[] {
   const groups = new Map<string, Group>();
   for (const each of schedules) {
     const key = JSON.stringify([each.falls, each.schedule, each.parting]);
@@ -168,7 +168,7 @@ function alike(schedules: readonly TellingSchedule[]): readonly Group[] {
 }
 
 /** For each step of a run, what the other draft does. */
-export function otherColumn(steps: number, parting: TellingSchedule['parting']): readonly string[] {
+export function otherColumn(steps: number, parting: SeparatingSchedule['parting']): readonly string[] {
   const { common = steps, instead = [] } = parting ?? {};
   const afterParting = instead.length === 0 ? ['nothing of the kind'] : instead;
   return Array.from({ length: steps }, (_, index) =>

@@ -10,7 +10,7 @@ import type {
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
-  TellingSchedule,
+  SeparatingSchedule,
 } from '../../properties/results/result.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
@@ -85,7 +85,7 @@ export class ComparedRuns {
   private async compared(
     id: PropertyId,
     verdicts: Pair<ComparedVerdict>,
-  ): Promise<ComparedProperty & { readonly run?: TellingSchedule }> {
+  ): Promise<ComparedProperty & { readonly run?: SeparatingSchedule }> {
     const [first, second] = verdicts;
     if (isViolated(first) === isViolated(second)) return { property: id, verdicts, change: 'same' };
     const found = await this.violationOf(id, isViolated(first) ? BASELINE : CHANGED);

@@ -12,7 +12,7 @@ import type {
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
-  TellingSchedule,
+  SeparatingSchedule,
 } from '../../properties/results/result.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
 import { divergenceOf } from '../../sims/model-checker/counterexamples/divergence.ts';
@@ -141,7 +141,7 @@ export function tellingSchedule(
   falls: 0 | 1,
   sides: Pair<Compared>,
   setting: NamedSetting,
-): TellingSchedule {
+): SeparatingSchedule {
   const { rule, clauses } = property(id);
   const { assembly, nameOf } = searchableIn(sides[falls === 0 ? 1 : 0].draft, setting);
   const parting = divergenceOf(new StateSpace(assembly(judgedIn(setting))), way, nameOf);

@@ -4,7 +4,8 @@ import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { CampaignPlan } from '../../sims/run/campaign/campaign.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
-import { Counters, type SentDraft, type Simulation, type System } from '../../sims/system.ts';
+import { Counters } from '../../sims/run/counters.ts';
+import type { SentDraft, Simulation, System } from '../../sims/system.ts';
 
 /** Required properties that the runs violate or exercise. */
 export interface Shown {

@@ -3,7 +3,7 @@
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import type { Observation } from '../../model/observation.ts';
 import { judgementFor } from '../../properties/property.ts';
-import type { TellingSchedule } from '../../properties/results/result.ts';
+import type { SeparatingSchedule } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { type Step, timelineSteps } from '../../properties/results/timeline-steps.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
@@ -63,7 +63,7 @@ function showing(seq: number, timeline: Timeline): Timeline {
 export function sideBySide(
   { timeline, trace, endless = [] }: Violating,
   other: Replayed,
-): Pick<TellingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite'> {
+): Pick<SeparatingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite'> {
   const composite = trace.at(-1)?.composite ?? '';
   const here = trace.filter((each) => each.composite === composite);
   const there = other.trace.filter((each) => each.composite === composite);

@@ -2,7 +2,7 @@
 import type { Network, Time } from '../../../model/system/model.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
-import { Counters } from '../../../sims/system.ts';
+import { Counters } from '../../../sims/run/counters.ts';
 import { NETWORK_FAULTS } from './faults.ts';
 import type { OpenFaults, OpenScenario } from './scenario.ts';
 

@@ -14,7 +14,8 @@ import { drawDuration, Timers } from '../../../sims/run/clock/timers.ts';
 import { OnlineMonitors } from '../../../sims/run/observations/online-monitors.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
-import { Counters, type RunOutcome, type Simulation } from '../../../sims/system.ts';
+import { Counters } from '../../../sims/run/counters.ts';
+import type { RunOutcome, Simulation } from '../../../sims/system.ts';
 import { MESSAGE_FAULTS, type TimedFaults, type TimedScenario } from './scenario.ts';
 import type { Happening, Part, Party, Tables, Timed } from './timed.ts';
 

@@ -1,6 +1,6 @@
 /** One search for violations of a few claims, whichever engine does it. */
 import type { PropertyId } from '../../../properties/property.ts';
-import type { TellingSchedule } from '../../../properties/results/result.ts';
+import type { SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import {
   type Compared,
@@ -17,7 +17,7 @@ export type Side = typeof BASELINE | typeof CHANGED;
 
 export interface Violation {
   readonly steps: number;
-  readonly run: TellingSchedule;
+  readonly run: SeparatingSchedule;
 }
 
 export interface Findings {

@@ -9,7 +9,7 @@ import type {
   ComparedProperty,
   ComparedVerdict,
   ComparisonResult,
-  TellingSchedule,
+  SeparatingSchedule,
   VerificationResult,
 } from '../../../properties/results/result.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
@@ -82,7 +82,7 @@ export function telling(
   falls: 0 | 1,
   { result, savedPaths: walks }: Verified,
   systems: Pair<OpenSystem>,
-): readonly TellingSchedule[] {
+): readonly SeparatingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);
   const saved = walks?.find(({ property }) => property === id);
   if (failure?.timeline === undefined || saved === undefined) return [];

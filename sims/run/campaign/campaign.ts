@@ -4,7 +4,8 @@
  * and threads or machines can do the blocks in any order.
  */
 import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import { type AnyScenario, Counters, type Simulation, type System } from '../../system.ts';
+import { Counters } from '../counters.ts';
+import type { AnyScenario, Simulation, System } from '../../system.ts';
 import { SeededChoices } from '../choices.ts';
 import type { RunInput } from '../run.ts';
 import { type BlockResult, FAILING_RUNS_KEPT, type FailingRun } from './block-result.ts';

@@ -6,7 +6,7 @@
 import type { Effect } from '../../../properties/compiled/effects.ts';
 import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
-import type { Counters } from '../../system.ts';
+import type { Counters } from '../counters.ts';
 import type { Letters } from './letters.ts';
 import { NO_CHILD, type Recorder } from './recorder.ts';
 import { RunVerdicts } from './run-verdicts.ts';

@@ -5,7 +5,7 @@
  */
 import type { Effect } from '../../../properties/compiled/effects.ts';
 import { hasProperty, NO_PROPERTIES, withProperty } from '../../../properties/property-set.ts';
-import { Counters } from '../../system.ts';
+import { Counters } from '../counters.ts';
 import type { Recorder } from './recorder.ts';
 
 export class RunVerdicts {

@@ -6,7 +6,7 @@ import type { CompositeState } from '../../../model/names.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { WitnessCount } from '../../../properties/results/result.ts';
 import type { CompiledDraft } from '../../composite/compiled-draft.ts';
-import type { Counters } from '../../system.ts';
+import type { Counters } from '../../run/counters.ts';
 
 interface Witness {
   readonly id: string;

@@ -4,7 +4,7 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { traceWords } from '../../../properties/event-words.ts';
 import { judgementFor } from '../../../properties/property.ts';
-import type { TellingSchedule } from '../../../properties/results/result.ts';
+import type { SeparatingSchedule } from '../../../properties/results/result.ts';
 import { PLAIN } from '../../../reports/paint.ts';
 import { scheduleLines } from '../../../reports/text/comparison.ts';
 import { CHANGED } from '../../../runs/authors/claims/search.ts';
@@ -16,7 +16,7 @@ import { usualSagaSettings } from '../../../runs/extras/sagas/settings.ts';
 import { inThisThread } from '../../../runs/workers/jobs.ts';
 import { ALL_MUTANTS, type Mutant } from '../../sims/mutants.ts';
 
-function expectEndsWith(run: TellingSchedule, violation: string): void {
+function expectEndsWith(run: SeparatingSchedule, violation: string): void {
   const steps = scheduleLines([run], ['original', 'mutant'], PLAIN).filter((line) => /^[ >] +\d+ {2}/.test(line));
   expect(steps).toHaveLength(run.schedule.length);
   expect(steps.at(-1), run.property).toMatch(/^>/);

@@ -15,7 +15,7 @@ import {
 import { NO_PROPERTIES, type PropertySet } from '../../../../properties/property-set.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { FinishedRun } from '../../../simulator/plan-language.ts';
-import type { Counters } from '../../../system.ts';
+import type { Counters } from '../../../run/counters.ts';
 import { verdictsOn } from './chosen-monitors.ts';
 import { NO_CHILD } from './parties.ts';
 

@@ -8,7 +8,7 @@ import type { OutsideFaultClass } from '../../../composite/faults.ts';
 import { NO_FAULTS, type Scenario } from '../../../composite/scenario.ts';
 import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
-import { Counters } from '../../../system.ts';
+import { Counters } from '../../../run/counters.ts';
 import {
   type CompositePlanEntry,
   type CompositeSetting,

@@ -12,7 +12,7 @@ import { PROPERTIES } from '../../../../../properties/registry.ts';
 import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
 import { type ChoiceSequence, ReplayedChoices } from '../../../../../sims/run/choices.ts';
 import { Recorder } from '../../../../../sims/run/observations/recorder.ts';
-import { Counters } from '../../../../../sims/system.ts';
+import { Counters } from '../../../../../sims/run/counters.ts';
 import type { Simulator } from '../../../../../sims/systems/composite/simulated/simulator.ts';
 import { sizeOf } from '../../../../search.ts';
 import { ACT, composite, composites, runRecorded, scenarioNamed, tapes } from '../../../fixture.ts';
