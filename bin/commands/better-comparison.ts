@@ -3,7 +3,7 @@ import { BASIC_REPAIRS, suffixFor } from '../../model/composite/repairs.ts';
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { draftWord } from '../../model/shell-word.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import type { Pair } from '../../runs/authors/compared-scenes.ts';
+import type { Pair } from '../../runs/authors/comparison/options.ts';
 
 interface NamedDraft {
   readonly name: string;

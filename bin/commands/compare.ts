@@ -18,15 +18,11 @@ import {
   departuresText,
 } from '../../reports/text/claims.ts';
 import type { Rereading } from '../../runs/authors/claims/repairs.ts';
-import type { ComparisonOptions, Pair } from '../../runs/authors/compared-scenes.ts';
-import {
-  compareInStages,
-  compositeStages,
-  type DraftChange,
-  familyStages,
-  type Stages,
-} from '../../runs/authors/comparison.ts';
-import { judgedIn } from '../../runs/authors/scenes.ts';
+import type { ComparisonOptions, Pair } from '../../runs/authors/comparison/options.ts';
+import { compareInStages, type DraftChange, type Stages } from '../../runs/authors/comparison/comparison.ts';
+import { compositeStages } from '../../runs/authors/comparison/composite-stages.ts';
+import { familyStages } from '../../runs/authors/comparison/family-stages.ts';
+import { propertiesCheckedIn } from '../../runs/authors/search/setting.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOf } from '../../runs/fingerprints/test-form.ts';
 import { acceptedFrom } from '../../runs/inputs/accepted.ts';
@@ -205,7 +201,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
     better: betterComparison(drafts),
     isSmall: false,
     theorems,
-    properties: settings.flatMap(judgedIn).map(({ id }) => id),
+    properties: settings.flatMap(propertiesCheckedIn).map(({ id }) => id),
     drafts: drafts.map((draft) => ({
       draft: draft.name,
       written: draftDigestOf({ sent: draft.written ? draft : draft.name }),

@@ -1,6 +1,6 @@
 /** What a kind of model adds to the commands that print or serve by themselves. Each function returns undefined for another kind. */
 
-import type { Pair } from '../../runs/authors/compared-scenes.ts';
+import type { Pair } from '../../runs/authors/comparison/options.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { Failure } from '../../sims/run/failures/failure.ts';

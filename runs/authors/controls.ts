@@ -7,8 +7,10 @@
 import type { Example } from '../../model/delegation/mutations.ts';
 import type { Family } from '../../model/family/family.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
-import type { PropertyId } from '../../properties/property.ts';
 import { hasProperty } from '../../properties/property-set.ts';
+import type { PropertyId } from '../../properties/property.ts';
+import type { Act } from '../../sims/composite/act.ts';
+import type { Scenario } from '../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../sims/run/choices.ts';
 import { Recorder } from '../../sims/run/observations/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';

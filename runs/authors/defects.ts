@@ -2,6 +2,7 @@
  * Each unsafe reading of the composite draft that a schedule shows, with its shortest one and the reading that repairs it.
  * `runs/review/` says which of them are defects of the text, and which only an implementer could arrive at.
  */
+
 import type { PropertyId } from '../../properties/property.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 

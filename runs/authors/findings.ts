@@ -15,10 +15,11 @@ import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concu
 import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
-import type { JobRunner, SceneJob } from '../workers/jobs.ts';
+import type { JobRunner, SearchJob } from '../workers/jobs.ts';
 import { DEFECTS } from './defects.ts';
 import { NEIGHBOUR_JOBS, togetherOnly } from './neighbours.ts';
-import type { Scene, SceneSetting } from './scenes.ts';
+import type { SearchResult } from './search/search.ts';
+import type { Setting } from './search/setting.ts';
 
 /** A defect as two searches: one that must show it, and one of the repaired draft, which must not. */
 interface Trial {
@@ -28,7 +29,7 @@ interface Trial {
   readonly children: number;
   readonly bounds: CompositeBounds;
   /** For the defect, and for the repair. */
-  readonly judgedBy: readonly [SceneSetting['judgedBy'], SceneSetting['judgedBy']];
+  readonly judgedBy: readonly [Setting['judgedBy'], Setting['judgedBy']];
   readonly falls: readonly PropertyId[];
 }
 
@@ -79,7 +80,7 @@ export async function findings(runner: JobRunner, options: Concurrency): Promise
   return { findings: tried, neighbours: togetherOnly(scenes.slice(2 * TRIALS.length)) };
 }
 
-function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], falls }: Trial): readonly SceneJob[] {
+function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], falls }: Trial): readonly SearchJob[] {
   const job = { kind: 'scene', mostStates: MOST_STATES } as const;
   const setting = { act: plainAct(children), bounds };
   return [
@@ -88,15 +89,15 @@ function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], f
   ];
 }
 
-function concluded(trial: Trial, wrong: Scene, right: Scene): FindingResult {
+function concluded(trial: Trial, wrong: SearchResult, right: SearchResult): FindingResult {
   const { falls, repaired } = trial;
   const schedules = falls.flatMap((id) =>
-    wrong.fallen
+    wrong.violations
       .filter((each) => each.property === id)
-      .map(({ way }) => ({ property: id, rule: property(id).rule, schedule: scheduleLines(way) })),
+      .map(({ path }) => ({ property: id, rule: property(id).rule, schedule: scheduleLines(path) })),
   );
   const missing = falls.filter((id) => schedules.every((each) => each.property !== id));
-  const stillFalls = right.fallen.some((each) => falls.includes(each.property));
+  const stillFalls = right.violations.some((each) => falls.includes(each.property));
   return {
     ...about(trial),
     confirmed: missing.length === 0,

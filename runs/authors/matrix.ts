@@ -21,7 +21,8 @@ import type { ControlJob, JobRunner } from '../workers/jobs.ts';
 import { ALL_CONTROLS, CONTROL_CASES, CONTROLS_OF, ENOUGH } from './controls.ts';
 import { matrixOf, rowOf } from './matrix-rows.ts';
 import { necessityOf } from './necessity.ts';
-import type { Scene, SceneSetting } from './scenes.ts';
+import type { SearchResult } from './search/search.ts';
+import type { Setting } from './search/setting.ts';
 import { acceptedDifference, COMPOSITE_IDS, type DraftWith, type Examples, judgeMutation, mutantOf } from './table.ts';
 
 /** Mutations, and the correct schedules that must pass. */
@@ -82,7 +83,7 @@ function controlJob(id: string, { plan: { act }, families }: Examples): Omit<Con
 
 /** Scenes, each explored once, because many mutations share the same search of the original draft. */
 class Explored {
-  private readonly known = new Map<string, Promise<Scene>>();
+  private readonly known = new Map<string, Promise<SearchResult>>();
   private readonly runner: JobRunner;
   private readonly mostStates: number;
 
@@ -91,7 +92,7 @@ class Explored {
     this.mostStates = mostStates;
   }
 
-  scene(draft: Draft, mutant: ExploredMutant, judgedBy: SceneSetting['judgedBy']): Promise<Scene> {
+  scene(draft: Draft, mutant: ExploredMutant, judgedBy: Setting['judgedBy']): Promise<SearchResult> {
     const { children = 2, optional = 0 } = mutant;
     const setting = { judgedBy, act: plainAct(children, optional), bounds: boundsOf(mutant) };
     const key = JSON.stringify([draft.name, setting]);
@@ -162,12 +163,12 @@ type PropertyFall = Fall & { readonly by: PropertyId };
  * Violations that the original rule does not have, or only after more steps. If that is unknown, the mutation is not
  * blamed.
  */
-function brokenBy(after: Scene, before: Scene): readonly PropertyFall[] {
-  return after.fallen.flatMap(({ property: by, way }): readonly PropertyFall[] => {
-    if (by === 'T2') return before.exercised.includes('T2') && before.fallen.length === 0 ? [{ by, steps: null }] : [];
-    const known = before.fallen.find((each) => each.property === by)?.way.length ?? Number.POSITIVE_INFINITY;
-    const isSeen = before.upTo === null || way.length <= before.upTo;
-    return isSeen && way.length < known ? [{ by, steps: way.length }] : [];
+function brokenBy(after: SearchResult, before: SearchResult): readonly PropertyFall[] {
+  return after.violations.flatMap(({ property: by, path }): readonly PropertyFall[] => {
+    if (by === 'T2') return before.exercised.includes('T2') && before.violations.length === 0 ? [{ by, steps: null }] : [];
+    const known = before.violations.find((each) => each.property === by)?.path.length ?? Number.POSITIVE_INFINITY;
+    const isSeen = before.upTo === null || path.length <= before.upTo;
+    return isSeen && path.length < known ? [{ by, steps: path.length }] : [];
   });
 }
 

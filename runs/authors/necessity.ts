@@ -1,4 +1,5 @@
 /** Derived from the matrix: what each rule is needed for, and what only one property notices. */
+
 import { RULE_NAMES } from '../../model/composite/rules.ts';
 import { type CompositePropertyId, PROPERTY_IDS } from '../../properties/property.ts';
 import type { Fall, MatrixRow, Necessity } from '../../properties/results/matrix-result.ts';

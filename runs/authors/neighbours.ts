@@ -15,8 +15,8 @@ import { scheduleLines } from '../../sims/model-checker/counterexamples/failure.
 import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
-import type { SceneJob } from '../workers/jobs.ts';
-import type { Scene } from './scenes.ts';
+import type { SearchJob } from '../workers/jobs.ts';
+import type { SearchResult } from './search/search.ts';
 
 /** Per pair some thousand states, those with the fewest registry steps first. */
 const WITHIN: readonly { readonly bounds: CompositeBounds; readonly mostStates: number }[] = [
@@ -47,8 +47,8 @@ const SETS: readonly (readonly string[])[] = [
 const draftOf = (readings: readonly string[]): string => ['reference', ...readings].join('+');
 
 /** In the order that `togetherOnly` expects. */
-export const NEIGHBOUR_JOBS: readonly SceneJob[] = SETS.flatMap((readings) =>
-  WITHIN.map(({ bounds, mostStates }): SceneJob => {
+export const NEIGHBOUR_JOBS: readonly SearchJob[] = SETS.flatMap((readings) =>
+  WITHIN.map(({ bounds, mostStates }): SearchJob => {
     const most = readings.length === 1 ? ALONE : mostStates;
     return {
       kind: 'scene',
@@ -63,25 +63,25 @@ export const NEIGHBOUR_JOBS: readonly SceneJob[] = SETS.flatMap((readings) =>
  * For each pair and property the shortest schedule, if neither reading alone violates the property within the same
  * bounds.
  */
-export function togetherOnly(scenes: readonly Scene[]): NeighboursResult {
-  const sceneOf = (readings: readonly string[], within: number): Scene | undefined =>
+export function togetherOnly(scenes: readonly SearchResult[]): NeighboursResult {
+  const sceneOf = (readings: readonly string[], within: number): SearchResult | undefined =>
     scenes[SETS.findIndex((each) => each.join() === readings.join()) * WITHIN.length + within];
   const found = SETS.filter(({ length }) => length === 2).flatMap((readings) =>
     WITHIN.flatMap(({ bounds }, within) => {
       const apart = readings.flatMap((each) => sceneOf([each], within) ?? []);
       const isHarmlessAlone = (id: string, steps: number) =>
         apart.every(
-          ({ fallen, upTo }) => fallen.every(({ property }) => property !== id) && (upTo === null || upTo >= steps),
+          ({ violations, upTo }) => violations.every(({ property }) => property !== id) && (upTo === null || upTo >= steps),
         );
-      return (sceneOf(readings, within)?.fallen ?? [])
-        .filter(({ property, way }) => isHarmlessAlone(property, way.length))
-        .map(({ property, way }) => ({
+      return (sceneOf(readings, within)?.violations ?? [])
+        .filter(({ property, path }) => isHarmlessAlone(property, path.length))
+        .map(({ property, path }) => ({
           readings,
           draft: draftOf(readings),
           bounds: namedBounds(bounds),
           options: boundOptions(bounds),
           property,
-          schedule: scheduleLines(way),
+          schedule: scheduleLines(path),
         }));
     }),
   );

@@ -4,7 +4,7 @@
  * that it is missing. A piece that no run reaches is not searched for: *did nothing*.
  */
 
-import { BUILT, MACHINES, type MachineKind } from '../../model/composite/machines.ts';
+import { BUILT, type MachineKind, MACHINES } from '../../model/composite/machines.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import {
   builtForDelegation,
@@ -30,7 +30,7 @@ import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import { DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
 import { DelegationSimulator } from '../../sims/systems/delegation/simulated/simulator.ts';
 import type { JobRunner } from '../workers/jobs.ts';
-import { type RowOutcome, rowOf } from './matrix-rows.ts';
+import { rowOf, type RowOutcome } from './matrix-rows.ts';
 import { piecesOf } from './pieces.ts';
 import type { Shown } from './shown.ts';
 import type { DraftWith } from './table.ts';

@@ -5,7 +5,7 @@ import { OPEN } from '../../extras/own-models/engine/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from '../../extras/own-models/protocol/system.ts';
 import type { SagaDraft } from '../../extras/sagas/model/draft.ts';
 import { SAGA, SagaSystem } from '../../extras/sagas/system/system.ts';
-import { SAGA_SCENES } from '../../extras/sagas/system/verification.ts';
+import { SAGA_SEARCH } from '../../extras/sagas/system/verification.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { DelegationDraft } from '../../model/delegation/draft.ts';
 import { type Parsed, refused } from '../../model/input.ts';
@@ -21,7 +21,7 @@ import { DELEGATION, DelegationSystem } from '../../sims/systems/delegation/syst
 import { familyOf } from './definitions.ts';
 
 /** How the model checker searches a kind of act in a comparison. */
-export interface Scenes {
+export interface KindSearch {
   /** The member of a setting that has the act. */
   readonly member: string;
   readonly safety: readonly Property[];
@@ -33,14 +33,14 @@ interface Engine {
   readonly kind: object;
   /** Makes the system of a draft that has come from another thread. Absent if the system is made of functions. */
   readonly received?: (draft: object) => object;
-  readonly scenes?: Scenes;
+  readonly search?: KindSearch;
 }
 
 export const ENGINES: Readonly<Partial<Record<SystemKind['name'], Engine>>> = {
   composite: { kind: COMPOSITE, received: (draft) => new CompositeSystem(draft as Draft) },
   'delegated task': { kind: DELEGATION, received: (draft) => new DelegationSystem(draft as DelegationDraft) },
   protocol: { kind: PROTOCOL, received: (draft) => new ProtocolSystem(draft as SentProtocol) },
-  saga: { kind: SAGA, received: (draft) => new SagaSystem(draft as SagaDraft), scenes: SAGA_SCENES },
+  saga: { kind: SAGA, received: (draft) => new SagaSystem(draft as SagaDraft), search: SAGA_SEARCH },
   system: { kind: OPEN },
   'open composite': { kind: OPEN_COMPOSITE },
 };

@@ -7,7 +7,7 @@ import type { Limits } from '../../sims/model-checker/verification-result.ts';
 import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/model-checked/bounds.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/model-checked/verification.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
-import { settingsOfTask } from '../authors/task-settings.ts';
+import { settingsOfTask } from '../authors/comparison/task-settings.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { familyChange } from '../inputs/drafts/draft-change.ts';

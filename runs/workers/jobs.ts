@@ -9,15 +9,16 @@ import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { BlockJob, ShrinkJob } from '../../sims/run/campaign/jobs.ts';
 import { type Counterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
 import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
-import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/controls.ts';
-import { exploreScene, type Scene, type SceneOptions, type SceneSetting } from '../authors/scenes.ts';
-import { type Shown, type ShownJob, shownBy } from '../authors/shown.ts';
+import { type ControlPlan, judgeControl, type JudgedControl } from '../authors/controls.ts';
+import { type DraftSearchOptions, searchDraft, type SearchResult } from '../authors/search/search.ts';
+import type { Setting } from '../authors/search/setting.ts';
+import { type Shown, shownBy, type ShownJob } from '../authors/shown.ts';
 import { systemOf } from '../kinds/engines.ts';
 
-export interface SceneJob extends SceneOptions {
+export interface SearchJob extends DraftSearchOptions {
   readonly kind: 'scene';
   readonly draft: SentDraft;
-  readonly setting: SceneSetting;
+  readonly setting: Setting;
 }
 
 /** A correct schedule that no property may flag, under the draft that the control names. */
@@ -28,14 +29,14 @@ export interface ControlJob {
 }
 
 export interface JobResults {
-  readonly scene: Scene;
+  readonly scene: SearchResult;
   readonly control: JudgedControl;
   readonly block: BlockResult;
   readonly shown: Shown;
   readonly shrink: Counterexample | undefined;
 }
 
-export type Job = BlockJob | ShownJob | ShrinkJob | SceneJob | ControlJob;
+export type Job = BlockJob | ShownJob | ShrinkJob | SearchJob | ControlJob;
 
 /** Campaigns that a worker keeps compiled: the main job hunts eight mutants at once. */
 const CAMPAIGNS = 12;
@@ -72,7 +73,7 @@ export class JobDoer {
     if (job.kind === 'control') return judgeControl(systemOf(job.draft), job.plan);
     if (job.kind === 'shown') return shownBy(this.systemOf(job.draft), job);
     const draft = typeof job.draft === 'string' ? trusted(parseDraft(job.draft)) : (job.draft as Draft);
-    return exploreScene(draft, job.setting, job);
+    return searchDraft(draft, job.setting, job);
   }
 }
 

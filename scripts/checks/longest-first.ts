@@ -20,7 +20,7 @@ export const LONGEST: readonly string[] = [
   'test/pipelines/pipelines.slow.test.ts',
   'test/projects/projects.full.test.ts',
   'test/released/stored.slow.test.ts',
-  'test/runs/authors/side-by-side.full.test.ts',
+  'test/runs/authors/comparison/side-by-side.full.test.ts',
   'test/sims/model-checker/reductions/covered-states.full.test.ts',
 ];
 

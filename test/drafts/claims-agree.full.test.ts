@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { COMPOSITE_THEOREMS } from '../../properties/theorems.ts';
-import { compositeStages } from '../../runs/authors/comparison.ts';
+import { compositeStages } from '../../runs/authors/comparison/composite-stages.ts';
 import { GENERIC_SEARCHES } from '../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { packaged, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';

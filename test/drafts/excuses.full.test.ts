@@ -7,7 +7,7 @@ import { createMachine } from 'xstate';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { NO_MISHAPS } from '../../extras/sagas/system/bounds.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
-import { exploreScene } from '../../runs/authors/scenes.ts';
+import { searchDraft } from '../../runs/authors/search/search.ts';
 import { EVERY_KIND_OF_STEP } from '../../runs/extras/sagas/settings.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import timerWritesOff from './author/timer-writes-off.ts';
@@ -119,8 +119,8 @@ describe('an orchestrator', () => {
         }),
     });
     const bounds = { ...NO_MISHAPS, cancellations: 1 };
-    const { fallen } = exploreScene(draft, { judgedBy: 'steps', plan, bounds }, { mostStates: 20_000 });
-    expect(fallen.map(({ property }) => property)).toContain('SAGA-LEAK');
+    const { violations } = searchDraft(draft, { judgedBy: 'steps', plan, bounds }, { mostStates: 20_000 });
+    expect(violations.map(({ property }) => property)).toContain('SAGA-LEAK');
   });
 
   test("cannot give the owner's order", () =>

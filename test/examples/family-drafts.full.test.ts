@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
-import { exploreScene } from '../../runs/authors/scenes.ts';
+import { searchDraft } from '../../runs/authors/search/search.ts';
 import { usualSagaSettings } from '../../runs/extras/sagas/settings.ts';
 import { folder } from '../bin/folder.ts';
 import { sampleOf, searchRows, sizeOf } from '../search.ts';
@@ -51,7 +51,7 @@ test.each(sampleOf(SAGA_MUTATIONS, 10, 1))('the usual settings of sagas show $id
   const draft = SAGA_FAMILY.parse(`saga-reference+${id}`);
   if (!draft.ok) throw new Error(id);
   const isShown = usualSagaSettings().some((setting) =>
-    exploreScene(draft.value, setting, { mostStates: 200_000 }).fallen.some(({ property }) =>
+    searchDraft(draft.value, setting, { mostStates: 200_000 }).violations.some(({ property }) =>
       caughtBy.some((each) => each === property),
     ),
   );

@@ -63,4 +63,4 @@ const WHY_NOT: Partial<Record<ExploredProperty['property'], string>> = {
 };
 
 /** What a comparison of two drafts searches. */
-export const SAGA_SCENES = { member: 'plan', safety: SAFETY, liveness: CLOSE, searchable: searchableSaga };
+export const SAGA_SEARCH = { member: 'plan', safety: SAFETY, liveness: CLOSE, searchable: searchableSaga };

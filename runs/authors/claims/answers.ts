@@ -2,13 +2,15 @@
  * Answers the claims for a changed draft, with the cheapest engine first: small searches, then a proof of what still stands, and
  * larger searches only for what has no proof. An answer is final, so it can be printed at once.
  */
+
 import type { PropertyId } from '../../../properties/property.ts';
-import type { ClaimAnswer, ProvedProperty } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type ClaimAnswer, type ProvedProperty } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
-import type { ComparisonOptions } from '../compared-scenes.ts';
-import { BASELINE, CHANGED, type ClaimSearch, interruptibly, type Violation } from './search.ts';
+import type { ComparisonOptions } from '../comparison/options.ts';
+import { type ClaimSearch, interruptibly, type Violation } from './search.ts';
 
+/** The prover gives up beyond this many views. A *view* is one child's state together with the shared state. */
 const MAX_VIEWS = 1_000_000;
 
 /** Searches that the line of a claim names together. */

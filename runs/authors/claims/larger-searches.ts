@@ -1,14 +1,19 @@
-/** The searches that take the place of a proof of a composite's claims. They have the faults and sizes that the proof would cover. */
+/**
+ * A proof covers any number of children and faults. If the prover fails on a claim of a composite, the searches that
+ * this file lists take its place. They have more children, and combine more faults, than the first searches. Each group
+ * also says in words what it covers, since the report must state the scope of a claim that has only passed.
+ */
+
 import type { Draft } from '../../../model/composite/draft.ts';
+import type { Theorem } from '../../../properties/theorems.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { faultSets } from '../../../sims/systems/composite/model-checked/fault-sets.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { countSpecialChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
-import type { NamedSetting } from '../compared-scenes.ts';
-
-export type CompositeSetting = Extract<NamedSetting, { readonly act: unknown }>;
+import { withoutStops } from '../comparison/composite-settings.ts';
+import type { CompositeSetting } from '../search/setting.ts';
 
 export interface SettingGroup {
   /** The sizes and faults, for the line of a claim. */
@@ -20,7 +25,7 @@ export interface SettingGroup {
 
 const childWords = (children: number): string => (children === 1 ? '1 child' : `${children} children`);
 
-/** The faults have the names that `--allow` takes. */
+/** The faults have the names that `--allow` takes. A `split` access has three steps: request, effect and response. */
 function faultWords(bounds: CompositeBounds): string {
   const faults = allowedNames(bounds).join(' + ') || 'no fault';
   return bounds.logAccess === 'split' ? `${faults}, the log in three steps` : faults;
@@ -51,7 +56,10 @@ function settingOf(judgedBy: 'steps' | 'closure', children: number, bounds: Comp
 
 const alone = (setting: CompositeSetting): SettingGroup => ({ covers: scopeOf([setting]), settings: [setting] });
 
-/** A message need not arrive in these searches, so they cover the loss of messages without that fault. */
+/**
+ * Two children meet all the faults. Three and four children meet only refusals to prepare, and the lies of a dishonest
+ * coordinator (`rogueActs`). A message need not arrive in a search for safety, so lost messages need no fault here.
+ */
 export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
   const { refusals, rogueActs } = faults;
   return [
@@ -62,7 +70,7 @@ export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly Se
   ];
 }
 
-/** With two children: every two of the faults, then every three, and so on up to `mostTogether`. */
+/** Checks liveness with two children, under every two of the faults, then every three, and so on up to `mostTogether`. */
 export function combinedFaults(faults: CompositeBounds, mostTogether = Infinity): readonly SettingGroup[] {
   const names = allowedNames(faults);
   const sizes = names.map((_, index) => index + 1).filter((size) => size >= 2 && size <= mostTogether);
@@ -73,13 +81,17 @@ export function combinedFaults(faults: CompositeBounds, mostTogether = Infinity)
   }));
 }
 
-/** The fewest children meet all faults together. If a machine is edited, the accesses to the log are also split. */
+/**
+ * Checks liveness under all faults together, which is feasible only with very few children. A draft may give its first
+ * or last child a special machine, and each such machine needs a child that runs it.
+ */
 export function closureGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
-  const fewest = Math.max(1, countSpecialChildren(draft));
-  const [, ...splitWithoutFaults] = withBothAccesses(FAULT_FREE, draft);
+  const fewestChildren = Math.max(1, countSpecialChildren(draft));
+  // The first searches have covered two children with atomic accesses, so only split accesses are new.
+  const splitWithoutFaults = withBothAccesses(FAULT_FREE, draft).filter(({ logAccess }) => logAccess === 'split');
+  const allFaults = withBothAccesses(withoutStops(faults), draft);
   return [
     ...splitWithoutFaults.map((bounds) => alone(settingOf('closure', 2, bounds))),
-    /** A stop breaks assumption A4. */
-    ...withBothAccesses({ ...faults, stops: 0 }, draft).map((bounds) => alone(settingOf('closure', fewest, bounds))),
+    ...allFaults.map((bounds) => alone(settingOf('closure', fewestChildren, bounds))),
   ];
 }

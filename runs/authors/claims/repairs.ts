@@ -1,6 +1,8 @@
 /**
- * Whether Theorem 1 and NoSplit of a changed draft rest on our repairs of the Internet-Draft. The change is applied to the reading
- * that keeps only the basic repairs. Repairs interact, so an answer holds for the reading that was checked, and for no other.
+ * Checks whether a change is safe only because of our repairs of the specification. The author changes `reference`,
+ * which has all repairs, but will edit a text that has none. So the change is applied again to a *reading* (a draft)
+ * in which most repairs are taken back, and the two claims of atomicity are checked there. If one then fails, a
+ * bisection finds a repair that the change needs. Repairs interact, so an answer holds only for the checked reading.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -16,22 +18,29 @@ import type { Parsed } from '../../../model/input.ts';
 import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import { unaffectedMachines } from '../../../model/machine/unaffected.ts';
 import { ambiguity } from '../../../model/registry/index.ts';
-import type { ClaimAnswer, RepairsAnswer } from '../../../properties/results/result.ts';
+import {
+  CHANGED,
+  type ClaimAnswer,
+  isKept,
+  isUnderHonestCoordinator,
+  type RepairsAnswer,
+} from '../../../properties/results/result.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import type { Pair } from '../compared-scenes.ts';
-import { needsGenericEngine } from '../composite-settings.ts';
-import { type CompositeOptions, genericIn } from '../generic-comparison.ts';
+import { needsGenericEngine } from '../comparison/composite-settings.ts';
+import { type CompositeOptions, genericIn } from '../comparison/generic-comparison.ts';
+import type { Pair } from '../comparison/options.ts';
 import { proofsOf } from './answers.ts';
-import { CHANGED, specialisedSearch, type Violation } from './search.ts';
+import { specialisedSearch, type Violation } from './search.ts';
 
-/** How the changed draft is read under other switches. */
+/** Reads the author's change again, on top of other values of the switches. */
 export interface Rereading {
   /** The switches that the author has named. They stay as they are. */
   readonly namedSwitches: readonly string[];
+  /** `suffix` sets switches as the name of a draft does, such as `+drive_all=false`. */
   withSuffix(suffix: string): Parsed<Draft>;
 }
 
@@ -43,9 +52,13 @@ interface Faults {
   readonly bounds: CompositeBounds;
 }
 
+/** The properties of the two claims of atomicity. */
 const CLAIMS = ['T1', 'NoSplit'];
 
-/** A child may also vote no. On this reading a child prepares however late it is asked, so without refusals an early COMMIT would look safe. */
+/**
+ * Without the repairs, a child prepares however late it is asked. A COMMIT before all votes would then look safe,
+ * unless a child may also refuse to prepare.
+ */
 const ALL_TOGETHER: CompositeBounds = { ...USUAL, refusals: true };
 
 const ONE_AT_A_TIME: readonly Faults[] = [
@@ -56,6 +69,7 @@ const ONE_AT_A_TIME: readonly Faults[] = [
   { name: 'lost replies to writes', bounds: { ...FAULT_FREE, lostReplies: 'of writes' } },
 ];
 
+/** Ends the check early, with the reason as its message. */
 class Undecided extends Error {}
 
 class RepairCheck {
@@ -81,6 +95,7 @@ class RepairCheck {
       const violation = await this.violationIn([this.changed, reading], faults, CLAIMS);
       if (violation !== undefined) return this.neededRepair(reading, faults, violation);
     }
+    // If the file replaces a whole statechart, switches do not reach that machine, and a pass would mean nothing.
     const [fixedChart] = unaffectedMachines(editedTables(this.changed), editedTables(reading));
     if (fixedChart !== undefined)
       throw new Undecided(
@@ -94,7 +109,7 @@ class RepairCheck {
     };
   }
 
-  /** The change, with so many of the repairs taken back. */
+  /** Returns the changed draft with the first `count` repairs taken back, that is, set as in `published`. */
   private withoutFirst(count: number): Draft {
     const draft = this.rereading.withSuffix(suffixFor(this.takenBack.slice(0, count), PUBLISHED_SWITCHES));
     if (!draft.ok) throw new Undecided(`the change cannot be applied to that reading: ${draft.problems[0]?.reason}`);
@@ -108,7 +123,7 @@ class RepairCheck {
     );
   }
 
-  /** Searches the second draft. The first one fills the other column of the run. */
+  /** Searches the second draft of the pair. A report shows beside the violation what the first draft does. */
   private async violationIn(
     drafts: Pair<Draft>,
     { name, bounds }: Faults,
@@ -133,7 +148,7 @@ class RepairCheck {
     return violations[0];
   }
 
-  /** Bisects the list of repairs, down to two readings that differ in one repair: the claim holds with it, and breaks without it. */
+  /** Bisects the list of repairs, down to one repair with which the claim holds, and without which it breaks. */
   private async neededRepair(reading: Draft, faults: Faults, violation: Violation): Promise<Finding> {
     const claims = [violation.run.property];
     if ((await this.violationIn([reading, this.changed], faults, claims)) !== undefined)
@@ -151,32 +166,32 @@ class RepairCheck {
     const { run } = (await this.violationIn([holding.draft, breaking.draft], faults, claims)) ?? violation;
     const repair = this.takenBack[holding.count] as SwitchName;
     const { ambiguity: id } = SWITCHES[repair];
-    const { clauses = [], tension = '', recommendation = '' } = ambiguity(id) ?? {};
+    const { clauses = [], tension: passage = '', recommendation: remedy = '' } = ambiguity(id) ?? {};
     const needs = {
       repair: `${repair}=${REFERENCE_SWITCHES[repair]}`,
       ambiguity: id,
       clauses,
-      passage: tension,
-      remedy: recommendation,
+      passage,
+      remedy,
       breaksIn: breaking.draft.name,
     };
     return { verdict: 'broken', detail: `in the search "${faults.name}"`, needs, run };
   }
 }
 
-/** Undefined unless the draft is a change of `reference` that keeps both claims. */
+/**
+ * Returns undefined unless the draft is a change of `reference` that keeps both claims. Two kinds of repairs stay: those
+ * that the author has set, and the *basic* ones, without which even the unchanged protocol is not atomic.
+ */
 export async function repairsAnswer(
   changed: Draft,
   claims: readonly ClaimAnswer[],
   rereading: Rereading,
   { mostStates, stop, pause, show, generic }: CompositeOptions,
 ): Promise<RepairsAnswer | undefined> {
-  const isKept = (id: string): boolean =>
-    claims.some(
-      ({ property, coordinator, verdict }) =>
-        property === id && coordinator === undefined && (verdict === 'proved' || verdict === 'passed'),
-    );
-  if (changed.base !== 'reference' || !CLAIMS.every(isKept) || stop()) return undefined;
+  const keepsClaim = (id: string): boolean =>
+    claims.some((answer) => answer.property === id && isUnderHonestCoordinator(answer) && isKept(answer));
+  if (changed.base !== 'reference' || !CLAIMS.every(keepsClaim) || stop()) return undefined;
   const named = [...rereading.namedSwitches, ...Object.keys(changed.mutation?.setting ?? {})];
   const setByAuthor = REPAIRS.filter(
     (name) => named.includes(name) || changed.switches[name] !== REFERENCE_SWITCHES[name],

@@ -1,19 +1,12 @@
 /** One search for violations of a few claims, whichever engine does it. */
-import type { PropertyId } from '../../../properties/property.ts';
-import type { SeparatingSchedule } from '../../../properties/results/result.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
-import {
-  type Compared,
-  type ComparisonOptions,
-  type NamedSetting,
-  type Pair,
-  tellingSchedule,
-} from '../compared-scenes.ts';
-import { exploringScene, judgedIn } from '../scenes.ts';
 
-export const BASELINE = 0;
-export const CHANGED = 1;
-export type Side = typeof BASELINE | typeof CHANGED;
+import type { PropertyId } from '../../../properties/property.ts';
+import { CHANGED, type SeparatingSchedule, type Side } from '../../../properties/results/result.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { ComparisonOptions, Pair } from '../comparison/options.ts';
+import { type ComparedDraft, separatingSchedule } from '../comparison/separating-schedule.ts';
+import { searchingDraft } from '../search/search.ts';
+import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 
 export interface Violation {
   readonly steps: number;
@@ -47,22 +40,22 @@ export async function interruptibly<Result>(
 
 /** A search of the specialised checker. Monitors multiply its states, so it has only those that are asked for. */
 export const specialisedSearch = (
-  sides: Pair<Compared>,
+  sides: Pair<ComparedDraft>,
   setting: NamedSetting,
   options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'onTables'>,
 ): ClaimSearch => ({
   name: setting.name,
-  checks: (property) => judgedIn(setting).some(({ id }) => id === property),
+  checks: (property) => propertiesCheckedIn(setting).some(({ id }) => id === property),
   async run(side, only) {
-    const slices = exploringScene(
+    const slices = searchingDraft(
       sides[side].draft,
       setting,
       { mostStates: options.mostStates, only, until: only },
       side === CHANGED ? options.onTables : undefined,
     );
-    const { fallen, exercised, upTo } = await interruptibly(slices, options);
+    const { violations, exercised, upTo } = await interruptibly(slices, options);
     return {
-      violations: fallen.map((each) => ({ steps: each.way.length, run: tellingSchedule(each, side, sides, setting) })),
+      violations: violations.map((each) => ({ steps: each.path.length, run: separatingSchedule(each, side, sides, setting) })),
       exercised,
       unfinished: upTo === null ? undefined : TOO_MANY_STATES,
     };

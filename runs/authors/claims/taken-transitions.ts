@@ -1,34 +1,42 @@
-/** Which of the transitions that a draft file writes have come up in the searches and proofs of the claims. */
+/**
+ * Tracks which of the transitions that an author has written were taken by a search or a proof. The answers on the
+ * claims say nothing about the others, so the report warns of them.
+ *
+ * The engines run each machine as a table, with one *row* for each pair of a state and an event. A table remembers the
+ * rows that were used, and a written transition lists the rows that it stands for.
+ */
+
 import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import { MACHINES } from '../../../model/composite/machines.ts';
-import { rowsHeardIn } from '../../../model/machine/outline.ts';
 import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
+import { rowsHeardIn } from '../../../model/machine/outline.ts';
 import { property } from '../../../properties/registry.ts';
-import type { ClaimAnswer } from '../../../properties/results/result.ts';
+import { type ClaimAnswer, isKept, isUnderHonestCoordinator } from '../../../properties/results/result.ts';
 
 export class TakenTransitions<Transition extends Pick<OutlineChange, 'machine' | 'from' | 'trigger' | 'rows'>> {
   private untaken: readonly Transition[];
 
   constructor(transitions: readonly Transition[]) {
+    // A change without rows cannot be looked up in a table, so it is not tracked.
     this.untaken = transitions.filter(({ rows }) => rows !== undefined);
   }
 
-  /** `tables`: those of the changed draft, after an engine has run it. */
+  /** Call this with the tables of the changed draft, after an engine has run that draft. */
   note(tables: Tables): void {
     if (this.untaken.length === 0) return;
-    const heard = new Set(MACHINES.flatMap((kind) => tables[kind] ?? []).flatMap(rowsHeardIn));
-    this.untaken = this.untaken.filter(({ rows = [] }) => !rows.some((row) => heard.has(row)));
+    const usedRows = new Set(MACHINES.flatMap((kind) => tables[kind] ?? []).flatMap(rowsHeardIn));
+    this.untaken = this.untaken.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
   }
 
-  /** Each as `child in PREPARED.casing on CAS.won`. */
+  /** The transitions not taken so far, each in the form `child in PREPARED.casing on CAS.won`. */
   get names(): readonly string[] {
     return [...new Set(this.untaken.map(({ machine, from, trigger }) => `${machine} in ${from} on ${trigger}`))];
   }
 
   /** The searches end early once every claim is broken, and then show nothing about what can be reached. */
   neverTaken(claims: readonly ClaimAnswer[]): readonly Transition[] {
-    const wasSearchedToTheEnd = ({ property: id, coordinator, verdict }: ClaimAnswer): boolean =>
-      property(id).kind === 'safety' && coordinator === undefined && (verdict === 'proved' || verdict === 'passed');
+    const wasSearchedToTheEnd = (answer: ClaimAnswer): boolean =>
+      property(answer.property).kind === 'safety' && isUnderHonestCoordinator(answer) && isKept(answer);
     return claims.some(wasSearchedToTheEnd) ? this.untaken : [];
   }
 }

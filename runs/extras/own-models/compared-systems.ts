@@ -15,8 +15,9 @@ import type {
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { changeOf, type Pair } from '../../authors/compared-scenes.ts';
-import { type Replayed, sideBySide } from '../../authors/side-by-side.ts';
+import { changeOf } from '../../authors/comparison/compared-searches.ts';
+import type { Pair } from '../../authors/comparison/options.ts';
+import { type Replayed, sideBySide } from '../../authors/comparison/side-by-side.ts';
 
 /** In slices; undefined if it was interrupted. */
 export function* comparingSystems(

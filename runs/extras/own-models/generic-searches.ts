@@ -14,10 +14,11 @@ import { cutAt } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { BASELINE, CHANGED, type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
-import type { ComparisonOptions, Pair } from '../../authors/compared-scenes.ts';
-import type { Setup } from '../../authors/generic-comparison.ts';
-import { sideBySide } from '../../authors/side-by-side.ts';
+import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
+import { type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
+import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
+import type { Setup } from '../../authors/comparison/generic-comparison.ts';
+import { sideBySide } from '../../authors/comparison/side-by-side.ts';
 import { telling } from './compared-systems.ts';
 
 const RUNS = 1_000;

@@ -6,7 +6,7 @@ import { verifyingSaga } from '../../../extras/sagas/system/verification.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { Limits } from '../../../sims/model-checker/verification-result.ts';
-import type { FamilyComparison } from '../../authors/comparison.ts';
+import type { FamilyComparison } from '../../authors/comparison/family-stages.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
 import { familyChange } from '../../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';

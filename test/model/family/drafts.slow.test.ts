@@ -12,7 +12,7 @@ import type { Family } from '../../../model/family/family.ts';
 import { observe, resume, send, start, tell } from '../../../model/machine/draft-outputs.ts';
 import { type ChartAction, type NewState, statesIn } from '../../../model/machine/redraw.ts';
 import { SAGA_STATE_NAMES } from '../../../model/saga/state-names.ts';
-import { exploreScene } from '../../../runs/authors/scenes.ts';
+import { searchDraft } from '../../../runs/authors/search/search.ts';
 import { EVERY_KIND_OF_STEP } from '../../../runs/extras/sagas/settings.ts';
 import { familyDraftFrom } from '../../../runs/inputs/drafts/family-draft.ts';
 import { systemOf } from '../../../runs/kinds/engines.ts';
@@ -48,8 +48,8 @@ const CALM = {
 function fallen(draft: ReturnType<typeof gate | typeof saga>): Readonly<Record<'search' | 'runs', readonly string[]>> {
   const isGate = draft.base.startsWith('gate-');
   const act = isGate ? { task, bounds: CALM } : { plan, bounds: { ...NO_MISHAPS, cancellations: 1 } };
-  const scene = exploreScene(draft, { judgedBy: 'steps', ...act }, { mostStates: 20_000 });
-  expect(scene.upTo).toBeNull();
+  const searched = searchDraft(draft, { judgedBy: 'steps', ...act }, { mostStates: 20_000 });
+  expect(searched.upTo).toBeNull();
   const system = systemOf(JSON.parse(JSON.stringify(draft)));
   const simulation = system.simulation(
     isGate ? task : plan,
@@ -61,7 +61,7 @@ function fallen(draft: ReturnType<typeof gate | typeof saga>): Readonly<Record<'
     for (const [index, { id }] of system.properties.entries())
       if ((simulation.violatedAt[index] ?? -1) >= 0) runs.add(id);
   }
-  return { search: scene.fallen.map(({ property }) => property), runs: [...runs] };
+  return { search: searched.violations.map(({ property }) => property), runs: [...runs] };
 }
 
 const both = (id: string) => ({ search: expect.arrayContaining([id]), runs: expect.arrayContaining([id]) });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { DEFECTS, type Defect } from '../../../runs/authors/defects.ts';
+import { type Defect, DEFECTS } from '../../../runs/authors/defects.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { PLAIN_SEARCH, type SearchOptions } from '../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../sims/model-checker/search/search.ts';

@@ -5,21 +5,21 @@ import { describe, expect, it } from 'vitest';
 import { findingsText } from '../../../reports/index.ts';
 import { DEFECTS } from '../../../runs/authors/defects.ts';
 import { findings } from '../../../runs/authors/findings.ts';
-import type { Fallen, Scene } from '../../../runs/authors/scenes.ts';
-import type { Job, JobResults, JobRunner, SceneJob } from '../../../runs/workers/jobs.ts';
+import type { SearchResult, ViolatingPath } from '../../../runs/authors/search/search.ts';
+import type { Job, JobResults, JobRunner, SearchJob } from '../../../runs/workers/jobs.ts';
 
-const way = { steps: [], trace: [], lastIndex: -1, length: 0 };
-const fallen = (...ids: readonly string[]): Scene => ({
+const path = { steps: [], trace: [], lastIndex: -1, length: 0 };
+const violating = (...ids: readonly string[]): SearchResult => ({
   states: 1,
   upTo: null,
   exercised: [],
-  cameUp: false,
-  fallen: ids.map((property) => ({ property, way }) as Fallen),
+  hasReachedChange: false,
+  violations: ids.map((property) => ({ property, path }) as ViolatingPath),
 });
 
 /** A runner whose searches come out as they are told. */
-const runnerOf = (scene: (job: SceneJob) => Scene): JobRunner => ({
-  do: async <J extends Job>(job: J) => scene(job as SceneJob) as JobResults[J['kind']],
+const runnerOf = (search: (job: SearchJob) => SearchResult): JobRunner => ({
+  do: async <J extends Job>(job: J) => search(job as SearchJob) as JobResults[J['kind']],
   close: async () => {},
 });
 const options = { lanes: 3, stop: () => false, progress: () => {} };
@@ -27,7 +27,7 @@ const options = { lanes: 3, stop: () => false, progress: () => {} };
 describe('a finding', () => {
   it('is confirmed if all of it falls, and repaired if none of it does once every schedule was seen', async () => {
     const result = await findings(
-      runnerOf(({ until }) => fallen(...(until ?? []))),
+      runnerOf(({ until }) => violating(...(until ?? []))),
       options,
     );
     expect(result?.findings.length).toBe(DEFECTS.length + 1);
@@ -36,7 +36,7 @@ describe('a finding', () => {
 
   it('is not confirmed if a part of it does not fall, and the page says which', async () => {
     const result = await findings(
-      runnerOf(({ until }) => fallen(...(until ?? []).slice(1))),
+      runnerOf(({ until }) => violating(...(until ?? []).slice(1))),
       options,
     );
     expect(result?.findings.some(({ confirmed }) => confirmed)).toBe(false);
@@ -46,12 +46,12 @@ describe('a finding', () => {
 
   it('has no repair if the repaired draft still falls, or was not seen to the end', async () => {
     const always = await findings(
-      runnerOf(() => fallen('T1', 'I1', 'I2')),
+      runnerOf(() => violating('T1', 'I1', 'I2')),
       options,
     );
     expect(always?.findings.find(({ ambiguity }) => ambiguity === 'AMB-03')?.repair.verdict).toBe('violated');
     const bounded = await findings(
-      runnerOf(() => ({ ...fallen(), upTo: 4 })),
+      runnerOf(() => ({ ...violating(), upTo: 4 })),
       options,
     );
     expect(new Set(bounded?.findings.map(({ repair }) => repair.verdict))).toEqual(new Set(['not judged']));
@@ -60,7 +60,7 @@ describe('a finding', () => {
   it('is none if the search was interrupted', async () => {
     expect(
       await findings(
-        runnerOf(() => fallen()),
+        runnerOf(() => violating()),
         { ...options, stop: () => true },
       ),
     ).toBeUndefined();
@@ -70,13 +70,13 @@ describe('a finding', () => {
 it('what two readings violate together is new only where neither does alone', async () => {
   const pair = 'reference+decision_trust=relay+drive_all=false';
   const both = await findings(
-    runnerOf(({ draft }) => (draft === pair ? fallen('RCPT') : fallen())),
+    runnerOf(({ draft }) => (draft === pair ? violating('RCPT') : violating())),
     options,
   );
   expect(both?.neighbours.found.map(({ draft, property }) => [draft, property])).toEqual([[pair, 'RCPT']]);
   const alone = 'reference+drive_all=false';
   const one = await findings(
-    runnerOf(({ draft }) => ([pair, alone].includes(String(draft)) ? fallen('RCPT') : fallen())),
+    runnerOf(({ draft }) => ([pair, alone].includes(String(draft)) ? violating('RCPT') : violating())),
     options,
   );
   expect(one?.neighbours.found).toEqual([]);

@@ -2,7 +2,7 @@
 
 import type { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
 import { comparisonText, withOptions } from '../../../../reports/index.ts';
-import type { Pair } from '../../../../runs/authors/compared-scenes.ts';
+import type { Pair } from '../../../../runs/authors/comparison/options.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
 import { comparingSystems } from '../../../../runs/extras/own-models/compared-systems.ts';
 import { openSystemOf, ownFrom, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';

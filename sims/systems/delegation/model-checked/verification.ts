@@ -25,7 +25,7 @@ const MOST_GRAPH_STATES = 400_000;
 const NOT_NEEDED_FOR_CLOSURE = { writeOffs: 0, forgeries: false, jobs: false } as const;
 
 /** By default, closure is checked in these settings. Each has one kind of fault, so its graph is small. */
-export const SMALL: readonly DelegationBounds[] = [
+export const LIVENESS_BOUNDS: readonly DelegationBounds[] = [
   { losses: 1 },
   { revocations: 1, restarts: 'none' } as const,
   { failures: 1 },
@@ -60,7 +60,7 @@ export function verifyingDelegation(
   { closure, ...limits }: Limits & { readonly closure: ClosureScope['kind'] },
 ): Slices<Verified> {
   const closureBounds =
-    closure === 'small' ? SMALL : [{ ...bounds, losses: Math.max(1, bounds.losses), ...NOT_NEEDED_FOR_CLOSURE }];
+    closure === 'small' ? LIVENESS_BOUNDS : [{ ...bounds, losses: Math.max(1, bounds.losses), ...NOT_NEEDED_FOR_CLOSURE }];
   const verifiable: Verifiable = {
     system: { ...new DelegationSystem(draft), ...draft },
     name: delegation.taskId,
@@ -72,7 +72,7 @@ export function verifyingDelegation(
       // GATE-ALERT asks for an alert even if the organization falls silent. It is checked in the setting with a revocation.
       closesByTimers: {
         property: GATE_ALERT,
-        settings: SMALL.slice(1, 2).map((each) => searchableTask(draft, delegation, each)),
+        settings: LIVENESS_BOUNDS.slice(1, 2).map((each) => searchableTask(draft, delegation, each)),
       },
     }),
     closure: {

@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import { searching } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
 import { type Draft, parseDraft } from '../../../../model/composite/draft.ts';
-import { exploreScene } from '../../../../runs/authors/scenes.ts';
+import { searchDraft } from '../../../../runs/authors/search/search.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
@@ -36,13 +36,13 @@ const boundsOf = (faults: Partial<CompositeBounds>): CompositeBounds => ({
 /** Returns the properties that both find violated. */
 export function expectSameVerdicts(draft: Draft, faults: Partial<CompositeBounds>, optional = 0): readonly string[] {
   const bounds = boundsOf(faults);
-  const tuned = exploreScene(
+  const tuned = searchDraft(
     draft,
     { judgedBy: 'steps', act: plainAct(2, optional), bounds },
     { mostStates: MOST_STATES },
   );
   expect(tuned.upTo).toBeNull();
-  const violated = tuned.fallen.map(({ property }) => property).sort();
+  const violated = tuned.violations.map(({ property }) => property).sort();
   const exercised = [...new Set([...tuned.exercised, ...violated])].sort();
   expect(onOpenEngine(draft, bounds, 'search', optional)).toEqual({ violated, exercised });
   return violated;
@@ -52,7 +52,7 @@ export function expectSameVerdicts(draft: Draft, faults: Partial<CompositeBounds
 export function expectSameClosure(draft: Draft, faults: Partial<CompositeBounds>): boolean {
   const bounds = boundsOf(faults);
   const isViolated =
-    exploreScene(draft, { judgedBy: 'closure', act: plainAct(2), bounds }, { mostStates: MOST_STATES }).fallen.length >
+    searchDraft(draft, { judgedBy: 'closure', act: plainAct(2), bounds }, { mostStates: MOST_STATES }).violations.length >
     0;
   expect(onOpenEngine(draft, bounds, 'ends').violated.includes('T2')).toBe(isViolated);
   return isViolated;

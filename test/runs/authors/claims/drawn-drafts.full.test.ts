@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { branchesOf, outputs } from '../../../../index.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { ClaimAnswer } from '../../../../properties/results/result.ts';
-import { compositeStages } from '../../../../runs/authors/comparison.ts';
+import { compositeStages } from '../../../../runs/authors/comparison/composite-stages.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../../../runs/inputs/exploration.ts';

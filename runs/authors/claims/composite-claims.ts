@@ -1,11 +1,21 @@
-/** Under which faults, and by which engines, the claims of a composite are checked. */
+/**
+ * Plans how the claims of the commit protocol are checked, and has `answers.ts` carry the plans out. There are two:
+ *
+ * | Plan | Claims | First searches | Then |
+ * | --- | --- | --- | --- |
+ * | honest coordinator | all but one | each kind of fault, and seeded runs | a proof, or else larger searches |
+ * | dishonest coordinator | Theorem 1 | one or two lies | the same |
+ *
+ * The prover does not take a draft that needs the generic engine, so such a draft goes straight to the larger searches.
+ */
 
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
-import type { ClaimAnswer } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type ClaimAnswer } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
+import type { Act } from '../../../sims/composite/act.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -15,30 +25,28 @@ import { provableComposite } from '../../../sims/systems/composite/proved/provab
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import type { ComparedRuns } from '../compared-runs.ts';
-import type { ComparisonOptions, Pair } from '../compared-scenes.ts';
-import { compositeSettings, needsGenericEngine } from '../composite-settings.ts';
-import { type CompositeOptions, genericIn } from '../generic-comparison.ts';
+import type { ComparedRuns } from '../comparison/compared-runs.ts';
+import { compositeSettings, needsGenericEngine } from '../comparison/composite-settings.ts';
+import { type CompositeOptions, genericIn } from '../comparison/generic-comparison.ts';
+import type { ComparisonOptions, Pair } from '../comparison/options.ts';
+import type { CompositeSetting } from '../search/setting.ts';
 import { answerClaims, type ClaimPlan } from './answers.ts';
-import {
-  type CompositeSetting,
-  closureGroups,
-  combinedFaults,
-  type SettingGroup,
-  safetyGroups,
-  scopeOf,
-} from './larger-searches.ts';
+import { closureGroups, combinedFaults, safetyGroups, scopeOf, type SettingGroup } from './larger-searches.ts';
 import { type ClaimSearch, specialisedSearch } from './search.ts';
 
 const { atomicityDespiteLies, ...UNDER_HONESTY } = COMPOSITE_THEOREMS;
 
+/** The first searches with a dishonest coordinator. `rogueActs` is the number of its lies. */
 const LIES: readonly (readonly [name: string, bounds: CompositeBounds])[] = [
   ['two lies', { ...FAULT_FREE, rogueActs: 2 }],
   ['a lie, and an outage of the log', { ...FAULT_FREE, rogueActs: 1, logOutages: 1 }],
   ['a lie, and lost replies to writes', { ...FAULT_FREE, rogueActs: 1, lostReplies: 'of writes' }],
 ];
 
-/** A split under this fault never closes, and a search shows that in fewer steps than a seeded run. */
+/**
+ * In a wrong draft, a lost reply can make one child post and another release, and such a composite never ends. A search
+ * shows that in fewer steps than a seeded run.
+ */
 const CLOSURE_WITHOUT_REPLIES: CompositeSetting = {
   name: 'Theorem 2, with lost replies to writes',
   judgedBy: 'closure',
@@ -55,7 +63,7 @@ const LIMITS_WITHOUT_PROOF = {
   generic: { least: 15_000, share: 0.075 },
 } as const;
 
-/** `runs`: those of the specialised simulator. */
+/** If an honest coordinator already breaks Theorem 1, the second plan is skipped, since its answer is implied. */
 export async function compositeClaims(
   drafts: Pair<Draft>,
   runs: ComparedRuns,
@@ -88,18 +96,26 @@ export async function compositeClaims(
   return answers;
 }
 
-/** With the usual faults, or with those that the user allows, and with atomic accesses to the log. */
-export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provable =>
-  provableComposite(draft, plainAct(1), [eachUpTo(faultsOf(draft, allowed), 1)]);
+/** The prover generalises from one child to any number of children. */
+const anyNumberOfChildren = (): Act => plainAct(1);
+/** The prover reads a budget of 1 as any number of faults of that kind. */
+const anyNumberOf = (faults: CompositeBounds): CompositeBounds => eachUpTo(faults, 1);
 
-/** As `finality prove --allow usual`. With a dishonest coordinator, accesses in three steps would take ten times as long. */
+/** The prover's input, with the usual or the allowed faults, and with atomic accesses to the log. */
+export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provable =>
+  provableComposite(draft, anyNumberOfChildren(), [anyNumberOf(faultsOf(draft, allowed))]);
+
+/**
+ * This is the proof of `finality prove --allow usual`. It leaves out split accesses to the log if the coordinator is
+ * dishonest (`rogue`), because they would then take ten times as long.
+ */
 function proofFor(draft: Draft, options: CompositeOptions): ClaimPlan['proof'] {
   const names = options.allowed === undefined ? '' : ` (${allowedNames(options.allowed).join(', ') || 'none'})`;
   const covers = `for any number of children, under ${faultWords(options)}${names}`;
   if (draft.rules.coordinator === 'rogue')
     return { provable: provableIn(draft, options), covers: () => `${covers}, with an atomic log` };
-  const faults = withBothAccesses(eachUpTo(faultsOf(draft, options.allowed), 1), draft);
-  return { provable: provableComposite(draft, plainAct(1), faults), covers: () => covers };
+  const faults = withBothAccesses(anyNumberOf(faultsOf(draft, options.allowed)), draft);
+  return { provable: provableComposite(draft, anyNumberOfChildren(), faults), covers: () => covers };
 }
 
 const faultsOf = ({ rules }: Draft, allowed: CompositeBounds | undefined): CompositeBounds =>
@@ -108,6 +124,7 @@ const faultsOf = ({ rules }: Draft, allowed: CompositeBounds | undefined): Compo
 const faultWords = ({ allowed }: ComparisonOptions): string =>
   allowed === undefined ? 'the usual faults' : 'the allowed faults';
 
+/** Gives each setting to the engine that can run both drafts. The generic engine calls its check of liveness `ends`. */
 function searchesIn(
   drafts: Pair<Draft>,
   settings: readonly CompositeSetting[],
@@ -122,7 +139,7 @@ function searchesIn(
         options,
       );
     });
-  const sides = [new CompositeSystem(drafts[0]), new CompositeSystem(drafts[1])] as const;
+  const sides = [new CompositeSystem(drafts[BASELINE]), new CompositeSystem(drafts[CHANGED])] as const;
   return settings.map((setting) => specialisedSearch(sides, setting, options));
 }
 
@@ -151,7 +168,7 @@ function beyondTheBounds(drafts: Pair<Draft>, options: CompositeOptions): Pick<C
   const { least, share } = LIMITS_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised'];
   const mostStates = Math.min(options.mostStates, Math.max(least, Math.round(share * options.mostStates)));
   return {
-    proof: isGeneric ? undefined : proofFor(drafts[1], options),
+    proof: isGeneric ? undefined : proofFor(drafts[CHANGED], options),
     largerSearches: groupsWithoutProof(drafts, options).map(({ settings, ...group }) => ({
       ...group,
       searches: searchesIn(drafts, settings, { ...options, mostStates }),
@@ -162,16 +179,20 @@ function beyondTheBounds(drafts: Pair<Draft>, options: CompositeOptions): Pick<C
 const unclaimed = (draft: Draft, id: PropertyId): string | undefined =>
   isRequired(property(id), draft) ? undefined : 'this draft does not claim it';
 
+/** Returns a reason why the claim cannot pass, even if no search finds a violation. */
 function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   const [, changed] = drafts;
-  return (
-    changed.written?.unchecked?.[0] ?? (needsGenericEngine(drafts) ? whyNotJudged('generic', changed, id) : undefined)
-  );
+  const whyHandlerIsUnchecked = changed.written?.unchecked?.[0];
+  return whyHandlerIsUnchecked ?? (needsGenericEngine(drafts) ? whyNotJudged('generic', changed, id) : undefined);
 }
+
+/** This profile of the protocol has no decision log, so its children must trust the coordinator. */
+const hasNoLog = ({ switches }: Draft): boolean => switches.profile === 'mitigation_nocdl';
 
 function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions): ClaimPlan {
   const isGeneric = needsGenericEngine(drafts);
-  const setups = isGeneric ? genericIn(options).setups(drafts, options, false) : [];
+  const onlyOwnProperties = false;
+  const setups = isGeneric ? genericIn(options).setups(drafts, options, onlyOwnProperties) : [];
   const settings = [...compositeSettings(drafts, options), ...(options.allowed ? [] : [CLOSURE_WITHOUT_REPLIES])];
   const searchedFor = (isClosure: boolean): Parameters<typeof scopeOf>[0] =>
     isGeneric
@@ -187,7 +208,7 @@ function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeO
       : [...searchesIn(drafts, settings, options), runs.asSearch()],
     bounds: (id) => `with ${scopeOf(searchedFor(id === UNDER_HONESTY.closure.property))}`,
     ...beyondTheBounds(drafts, options),
-    excuse: (id) => unclaimed(drafts[1], id),
+    excuse: (id) => unclaimed(drafts[CHANGED], id),
     doubt: (id) => doubtAbout(drafts, id),
   };
 }
@@ -199,13 +220,13 @@ function dishonestPlan(honest: Pair<Draft>, options: CompositeOptions): ClaimPla
     const why = (): string => '--allow does not name the fault "rogue"';
     return { theorems, searches: [], bounds: why, excuse: why, doubt: why };
   }
-  const drafts = [withDishonestCoordinator(honest[0]), withDishonestCoordinator(honest[1])] as const;
+  const drafts = [withDishonestCoordinator(honest[BASELINE]), withDishonestCoordinator(honest[CHANGED])] as const;
   const act = plainAct(children);
   const lies = allowed === undefined ? LIES : [[faultWords(options), allowed] as const];
   const settings = lies.map(([name, bounds]): CompositeSetting => ({ name, judgedBy: 'steps', act, bounds }));
   const excuse = (id: PropertyId): string | undefined => {
-    if (honest[1].switches.profile === 'mitigation_nocdl') return 'it is claimed only if a log decides';
-    return trustsCoordinator ? 'you accept that' : unclaimed(honest[1], id);
+    if (hasNoLog(honest[CHANGED])) return 'it is claimed only if a log decides';
+    return trustsCoordinator ? 'you accept that' : unclaimed(honest[CHANGED], id);
   };
   return {
     theorems,

@@ -1,11 +1,11 @@
 /** What a comparison needs of the generic engine, which runs the drafts that add roles or properties. The caller brings it. */
 
-import type { Draft } from '../../model/composite/draft.ts';
-import type { ComparisonResult } from '../../properties/results/result.ts';
-import type { Act } from '../../sims/composite/act.ts';
-import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import type { ClaimSearch } from './claims/search.ts';
-import type { ComparisonOptions, Pair } from './compared-scenes.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
+import type { ComparisonResult } from '../../../properties/results/result.ts';
+import type { Act } from '../../../sims/composite/act.ts';
+import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import type { ClaimSearch } from '../claims/search.ts';
+import type { ComparisonOptions, Pair } from './options.ts';
 
 export interface Setup {
   readonly name: string;

@@ -1,8 +1,8 @@
 /** What `finality compare` says of properties that need a clock or the end of a run. */
 import { expect, test } from 'vitest';
-import { parseDraft } from '../../../model/composite/draft.ts';
-import { ComparedRuns } from '../../../runs/authors/compared-runs.ts';
-import { inThisThread } from '../../../runs/workers/jobs.ts';
+import { parseDraft } from '../../../../model/composite/draft.ts';
+import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
 
 async function compared(a: string, b: string, passedBySearch: readonly string[] = []) {
   const [first, second] = [parseDraft(a), parseDraft(b)];

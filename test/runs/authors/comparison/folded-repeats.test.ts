@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { withFoldedRepeats } from '../../../runs/authors/folded-repeats.ts';
+import { withFoldedRepeats } from '../../../../runs/authors/comparison/folded-repeats.ts';
 
 const stepOf = (text: string) => ({ text });
 const folded = (texts: readonly string[]): readonly string[] =>

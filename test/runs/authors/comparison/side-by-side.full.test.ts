@@ -1,20 +1,22 @@
 /** For every mutation that `compare` catches, the printed run ends with the violating step. */
 import { expect, test } from 'vitest';
-import type { Draft } from '../../../model/composite/draft.ts';
-import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
-import { traceWords } from '../../../properties/event-words.ts';
-import { judgementFor } from '../../../properties/property.ts';
-import type { SeparatingSchedule } from '../../../properties/results/result.ts';
-import { PLAIN } from '../../../reports/paint.ts';
-import { scheduleLines } from '../../../reports/text/comparison.ts';
-import { CHANGED } from '../../../runs/authors/claims/search.ts';
-import { ComparedRuns } from '../../../runs/authors/compared-runs.ts';
-import { type Compared, type NamedSetting, tellingSchedule } from '../../../runs/authors/compared-scenes.ts';
-import { exploreScene, type Fallen, judgedIn } from '../../../runs/authors/scenes.ts';
-import { settingsOfTask } from '../../../runs/authors/task-settings.ts';
-import { usualSagaSettings } from '../../../runs/extras/sagas/settings.ts';
-import { inThisThread } from '../../../runs/workers/jobs.ts';
-import { ALL_MUTANTS, type Mutant } from '../../sims/mutants.ts';
+import type { Draft } from '../../../../model/composite/draft.ts';
+import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
+import { traceWords } from '../../../../properties/event-words.ts';
+import { judgementFor } from '../../../../properties/property.ts';
+import type { SeparatingSchedule } from '../../../../properties/results/result.ts';
+import { PLAIN } from '../../../../reports/paint.ts';
+import { scheduleLines } from '../../../../reports/text/comparison.ts';
+import { CHANGED } from '../../../../properties/results/result.ts';
+import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
+import { type ComparedDraft, separatingSchedule } from '../../../../runs/authors/comparison/separating-schedule.ts';
+import type { NamedSetting } from '../../../../runs/authors/search/setting.ts';
+import { searchDraft, type ViolatingPath } from '../../../../runs/authors/search/search.ts';
+import { propertiesCheckedIn } from '../../../../runs/authors/search/setting.ts';
+import { settingsOfTask } from '../../../../runs/authors/comparison/task-settings.ts';
+import { usualSagaSettings } from '../../../../runs/extras/sagas/settings.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
+import { ALL_MUTANTS, type Mutant } from '../../../sims/mutants.ts';
 
 function expectEndsWith(run: SeparatingSchedule, violation: string): void {
   const steps = scheduleLines([run], ['original', 'mutant'], PLAIN).filter((line) => /^[ >] +\d+ {2}/.test(line));
@@ -24,7 +26,7 @@ function expectEndsWith(run: SeparatingSchedule, violation: string): void {
 }
 
 /** Taken from the search, and not from the timeline that is printed. A release and the loss of its reservation are one step. */
-function violatingWords({ way: { trace, lastIndex: at }, endless }: Fallen): string {
+function violatingWords({ path: { trace, lastIndex: at }, endless }: ViolatingPath): string {
   const isRelease = trace[at]?.type === 'dropped' && trace[at - 1]?.type === 'released';
   return endless?.at(-1) ?? (isRelease ? 'RELEASES' : (traceWords(trace)[at] as string));
 }
@@ -39,17 +41,17 @@ function isCaughtBySearch(mutant: Mutant): boolean {
   for (const mostStates of [3_000, 30_000, 200_000])
     for (const setting of settingsOf(mutant)) {
       const judged = {
-        properties: judgedIn(setting),
+        properties: propertiesCheckedIn(setting),
         judgement: judgementFor(REFERENCE_SWITCHES),
         isRequired: () => true,
       };
-      const sides: [Compared, Compared] = [
+      const sides: [ComparedDraft, ComparedDraft] = [
         { ...judged, draft: mutant.original },
         { ...judged, draft: mutant.draft },
       ];
-      const { fallen } = exploreScene(mutant.draft, setting, { mostStates, skipsCovered: true });
-      for (const each of fallen) expectEndsWith(tellingSchedule(each, CHANGED, sides, setting), violatingWords(each));
-      if (fallen.length > 0) return true;
+      const { violations } = searchDraft(mutant.draft, setting, { mostStates, skipsCovered: true });
+      for (const each of violations) expectEndsWith(separatingSchedule(each, CHANGED, sides, setting), violatingWords(each));
+      if (violations.length > 0) return true;
     }
   return false;
 }

@@ -1,0 +1,35 @@
+/** Lists the clauses of the specification that a changed draft makes untrue, so that the author can rewrite them. */
+
+import { clause } from '../../../model/registry/index.ts';
+import { type AffectedClause, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
+
+/**
+ * A clause is affected by a rule that the draft changes, or by a property that the change violates. Each of those cites
+ * several clauses, and stands for the first one. The others are only related, and need not be untrue.
+ */
+export function affectedClauses({
+  changedRules = [],
+  schedules,
+  claims = [],
+}: ComparisonResult): readonly AffectedClause[] {
+  const claimsThatBaselineKeeps = claims.filter(({ inBaseline: isBrokenInBaseline }) => isBrokenInBaseline !== true);
+  const violations = [
+    ...claimsThatBaselineKeeps.flatMap(({ run }) => (run === undefined ? [] : [run])),
+    ...schedules.filter(({ falls: failingSide }) => failingSide === CHANGED),
+  ];
+  const causes = [
+    ...changedRules.map(({ name, clauses }) => ({ name, clauses })),
+    ...violations.map(({ property, clauses }) => ({ name: property, clauses })),
+  ];
+  const affectedIds = [...new Set(causes.flatMap(({ clauses }) => clauses.slice(0, 1)))];
+  return affectedIds.map((id) => {
+    const causesOfClause = causes.filter(({ clauses }) => clauses[0] === id);
+    const citedIds = [...new Set(causesOfClause.flatMap(({ clauses }) => clauses))];
+    return {
+      clause: id,
+      statement: clause(id)?.statement ?? '',
+      because: [...new Set(causesOfClause.map(({ name }) => name))],
+      related: citedIds.filter((each) => !affectedIds.includes(each)),
+    };
+  });
+}

@@ -1,0 +1,67 @@
+/**
+ * The stages of a comparison for two drafts of a *family*, which is a built-in model other than the commit protocol:
+ * delegated tasks, or sagas. The family brings its claims and its settings, and the specialised checker searches them.
+ */
+
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import type { FamilyDraft } from '../../../model/family/family.ts';
+import { judgementFor } from '../../../properties/property.ts';
+import { CHANGED } from '../../../properties/results/result.ts';
+import type { Theorem } from '../../../properties/theorems.ts';
+import type { Provable } from '../../../sims/prover/proving.ts';
+import { isRequired } from '../../../sims/systems/composite/required.ts';
+import type { JobRunner } from '../../workers/jobs.ts';
+import { answerClaims, type ClaimPlan } from '../claims/answers.ts';
+import { specialisedSearch } from '../claims/search.ts';
+import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
+import { compareSearches, searchBoth } from './compared-searches.ts';
+import type { Stages } from './comparison.ts';
+import type { ComparisonOptions, Pair } from './options.ts';
+import type { ComparedDraft } from './separating-schedule.ts';
+
+export interface FamilyComparison {
+  readonly drafts: Pair<FamilyDraft>;
+  /** The claims of the family's specification. */
+  readonly theorems: readonly Theorem[];
+  readonly settings: readonly NamedSetting[];
+  /** Further settings, in which only the claims are checked. */
+  readonly settingsOfClaims?: readonly NamedSetting[];
+  /** Says in words what the searches cover, for the report. */
+  readonly bounds: ClaimPlan['bounds'];
+  /** Says in words what a proof covers. */
+  readonly proofCovers?: string;
+  /** The prover's input for each draft. It is absent if the prover does not take this family. */
+  readonly provables?: Pair<Provable>;
+}
+
+/** A result counts the children of a composite, and a family has none. */
+const NO_CHILDREN = 0;
+
+export function familyStages(
+  runner: JobRunner,
+  { drafts, theorems, settings, settingsOfClaims = [], bounds, proofCovers = '', provables }: FamilyComparison,
+  options: ComparisonOptions,
+): Stages {
+  const [baseline, changed] = drafts;
+  const properties = [...new Set(settings.flatMap(propertiesCheckedIn))];
+  // These are the options of the monitors. They come from switches of the commit protocol, so a family has the defaults.
+  const judgement = judgementFor(REFERENCE_SWITCHES);
+  const sideOf = (draft: FamilyDraft): ComparedDraft => ({ draft, properties, judgement, isRequired: () => true });
+  const sides = [sideOf(baseline), sideOf(changed)] as const;
+  const proof = provables && { provable: provables[CHANGED], covers: () => proofCovers };
+  // No claim can pass if a mistake in the draft's file keeps one of its handlers from being checked.
+  const doubt = (): string | undefined => changed.written?.unchecked?.[0];
+  return {
+    about: { drafts: [baseline.name, changed.name], children: NO_CHILDREN },
+    claims(watch) {
+      const watched = { ...options, ...watch };
+      const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, watched));
+      return answerClaims({ theorems, searches, bounds, proof, doubt }, watched);
+    },
+    async properties() {
+      const results = await searchBoth(runner, drafts, settings, options);
+      return results && { ...compareSearches(sides, settings, results), children: NO_CHILDREN };
+    },
+    provables,
+  };
+}

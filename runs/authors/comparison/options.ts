@@ -1,0 +1,36 @@
+/** What the caller of a comparison chooses, and the callbacks through which the caller follows its progress. */
+
+import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { ClaimAnswer, ComparisonResult } from '../../../properties/results/result.ts';
+import type { Concurrency } from '../../../sims/run/campaign/concurrency.ts';
+import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+
+/** One value for each draft. The baseline comes first, and the changed draft second. */
+export type Pair<T> = readonly [T, T];
+
+export interface ComparisonOptions extends Concurrency {
+  /** The number of children in a searched composite. */
+  readonly children: number;
+  /** The faults that `--allow` names. They are searched together, in place of one search for each kind of fault. */
+  readonly allowed?: CompositeBounds | undefined;
+  /** The limit of one search. */
+  readonly mostStates: number;
+  /** Whether the last stage runs, which finds the properties that only the baseline has a proof of. */
+  readonly comparesProofs: boolean;
+  /** The author accepts that Theorem 1 needs an honest coordinator. */
+  readonly trustsCoordinator?: boolean;
+  /** Receives the text of the progress line. */
+  readonly show?: (text: string) => void;
+  /** Receives each answer on a claim as soon as the answer is known. */
+  readonly onAnswer?: (answer: ClaimAnswer) => void;
+  /** Receives all answers, before the slower comparison of all properties starts. */
+  readonly onClaims?: (answered: Pick<ComparisonResult, 'drafts' | 'claims' | 'neverTaken' | 'repairs'>) => void;
+  /** Receives the changed draft's transition tables after each search or proof. They record which transitions ran. */
+  readonly onTables?: ((tables: Tables) => void) | undefined;
+  /** Returns a warning about what the searches and proofs have not reached. It is added to each claim that is kept. */
+  readonly caveat?: (() => string | undefined) | undefined;
+  /** A search in this thread awaits this function between two slices of work, so that Ctrl-C can be handled. */
+  readonly pause?: () => Promise<unknown>;
+  /** Receives a warning if no search has taken any of the changed transitions. */
+  readonly idle?: (text: string) => void;
+}

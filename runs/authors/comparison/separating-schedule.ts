@@ -1,0 +1,73 @@
+/**
+ * Turns a path on which one draft violates a property into a schedule for the report. The same path is followed in the
+ * other draft until the two diverge, so that the report can show what the other draft does instead.
+ */
+
+import type { Draft } from '../../../model/composite/draft.ts';
+import type { FamilyDraft } from '../../../model/family/family.ts';
+import type { Observation } from '../../../model/observation.ts';
+import { withCauses } from '../../../properties/derived-causes.ts';
+import type { Property } from '../../../properties/property.ts';
+import { property } from '../../../properties/registry.ts';
+import { otherSide, type SeparatingSchedule, type Side } from '../../../properties/results/result.ts';
+import { violationTimeline } from '../../../properties/timeline.ts';
+import { divergenceOf } from '../../../sims/model-checker/counterexamples/divergence.ts';
+import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
+import type { CheckedSystem } from '../../../sims/model-checker/counterexamples/timeline.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
+import { isRequired } from '../../../sims/systems/composite/required.ts';
+import type { ViolatingPath } from '../search/search.ts';
+import { type NamedSetting, propertiesCheckedIn, searchableIn } from '../search/setting.ts';
+import type { Pair } from './options.ts';
+import { sideBySide } from './side-by-side.ts';
+
+/** One of the two drafts, with the properties that are checked in it. */
+export interface ComparedDraft extends CheckedSystem {
+  readonly draft: Draft | FamilyDraft;
+  isRequired(property: Property): boolean;
+}
+
+export function separatingSchedule(
+  { property: id, path, endless = [] }: ViolatingPath,
+  failingSide: Side,
+  sides: Pair<ComparedDraft>,
+  setting: NamedSetting,
+): SeparatingSchedule {
+  const { rule, clauses } = property(id);
+  const traceInOtherDraft = replayedTrace(path, sides[otherSide(failingSide)], setting);
+  const trace = withCausesInSteps(path).slice(0, path.lastIndex + 1);
+  const { properties, judgement } = sides[failingSide];
+  const timeline = violationTimeline(trace, { property: property(id), properties, judgement, clock: 'steps' });
+  return {
+    property: id,
+    rule,
+    clauses,
+    falls: failingSide,
+    setting: setting.name,
+    ...sideBySide({ timeline, trace, endless: endless.map(withoutMessageFields) }, { trace: traceInOtherDraft }),
+  };
+}
+
+/** Returns the observations that both drafts share, followed by those of the first step that `other` takes differently. */
+function replayedTrace(path: Path, other: ComparedDraft, setting: NamedSetting): readonly Observation[] {
+  const model = searchableIn(other.draft, setting);
+  const space = new StateSpace(model.assembly(propertiesCheckedIn(setting)));
+  const divergence = divergenceOf(space, path, model.nameOf);
+  const divergedSteps = path.steps.slice(divergence?.common ?? path.steps.length);
+  const sharedCount = path.trace.length - divergedSteps.flatMap(({ observations }) => observations).length;
+  return [...path.trace.slice(0, sharedCount), ...(divergence?.instead ?? [])];
+}
+
+/** Shortens `deliver PREPARE{…} to child 2` to `deliver PREPARE to child 2`. Only the engine needs those fields. */
+const withoutMessageFields = (text: string): string => text.replace(/\bPREPARE\{[^}]*\}/g, 'PREPARE');
+
+/**
+ * A report shows a timer only if it has caused a step. The model checker records no causes, so within a step each
+ * observation gets the previous one as its cause. `seq` is the index of an observation in the trace.
+ */
+function withCausesInSteps({ trace, steps }: Path): readonly Observation[] {
+  const laterInStep = new Set(steps.flatMap(({ observations }) => observations.slice(1).map(({ seq }) => seq)));
+  return withCauses(trace).map((each) =>
+    each.cause === undefined && laterInStep.has(each.seq) ? { ...each, cause: each.seq - 1 } : each,
+  );
+}
