@@ -3,7 +3,7 @@
 import { delegationMutation } from '../model/delegation/mutations.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS, MUTATION_ROWS } from '../model/registry/index.ts';
 import type { MutationTableResult } from '../properties/results/result.ts';
-import { measuredSteps } from '../runs/authors/table.ts';
+import { measuredSteps } from '../runs/authors/mutations/expectations.ts';
 
 /** The part of a table that `test/golden/mutants.json` keeps. */
 export interface RecordedTable {

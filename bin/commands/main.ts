@@ -9,7 +9,7 @@ import { lint } from '../../properties/lint/index.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import type { MainResult, MutantResult } from '../../properties/results/result.ts';
 import { mainText } from '../../reports/index.ts';
-import { huntMutant } from '../../runs/authors/table.ts';
+import { huntMutant } from '../../runs/authors/mutations/single-property.ts';
 import { checkClaims } from '../../runs/fast-check/claims.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';

@@ -2,8 +2,8 @@
 
 import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
-import { MATRIX_IDS, mutationMatrix } from '../../runs/authors/matrix.ts';
-import { matrixOf } from '../../runs/authors/matrix-rows.ts';
+import { MATRIX_IDS, mutationMatrix } from '../../runs/authors/mutations/matrix.ts';
+import { matrixOf } from '../../runs/authors/mutations/matrix-rows.ts';
 import {
   type Charts,
   compositeCharts,

@@ -2,7 +2,9 @@
 
 import type { MutationTableResult } from '../../properties/results/result.ts';
 import { mutationTableText } from '../../reports/index.ts';
-import { type Examples, judgeMutation, TABLE_IDS } from '../../runs/authors/table.ts';
+import type { Examples } from '../../runs/authors/mutations/examples.ts';
+import { TABLE_IDS } from '../../runs/authors/mutations/expectations.ts';
+import { judgeMutation } from '../../runs/authors/mutations/judge-mutation.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { integerFrom } from '../../runs/inputs/documents.ts';
 import { FAMILY_DRAFTS } from '../../runs/kinds/index.ts';

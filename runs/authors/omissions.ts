@@ -30,10 +30,10 @@ import type { Delegation } from '../../sims/systems/delegation/delegation.ts';
 import { DELEGATION_SCENARIOS } from '../../sims/systems/delegation/scenario.ts';
 import { DelegationSimulator } from '../../sims/systems/delegation/simulated/simulator.ts';
 import type { JobRunner } from '../workers/jobs.ts';
-import { rowOf, type RowOutcome } from './matrix-rows.ts';
+import { rowOf, type RowOutcome } from './mutations/matrix-rows.ts';
+import type { DraftWith } from './mutations/mutants.ts';
 import { piecesOf } from './pieces.ts';
 import type { Shown } from './shown.ts';
-import type { DraftWith } from './table.ts';
 
 /** What can notice a missing piece, in the order of the columns. */
 export const OMISSION_PROPERTIES = [...PROPERTIES, ...DELEGATION_PROPERTIES].map(({ id }) => id);

@@ -6,7 +6,7 @@ import type { Property } from '../../properties/property.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
-import type { FamilyExamples } from '../authors/family-examples.ts';
+import type { FamilyExamples } from '../authors/mutations/examples.ts';
 import type { ReadingOptions } from '../inputs/composite-file.ts';
 import type { GenericSearches, Searches } from './searches.ts';
 

@@ -9,7 +9,7 @@ import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { BlockJob, ShrinkJob } from '../../sims/run/campaign/jobs.ts';
 import { type Counterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
 import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
-import { type ControlPlan, judgeControl, type JudgedControl } from '../authors/controls.ts';
+import { type ControlPlan, judgeControl, type JudgedControl } from '../authors/mutations/judge-control.ts';
 import { type DraftSearchOptions, searchDraft, type SearchResult } from '../authors/search/search.ts';
 import type { Setting } from '../authors/search/setting.ts';
 import { type Shown, shownBy, type ShownJob } from '../authors/shown.ts';

@@ -1,5 +1,5 @@
 /**
- * Records the mutation table for `test/runs/authors/table.slow.test.ts` and writes its page:
+ * Records the mutation table for `test/runs/authors/mutations/judge-mutation.slow.test.ts` and writes its page:
  * `npm run generate -- mutations`.
  */
 import { writeFileSync } from 'node:fs';

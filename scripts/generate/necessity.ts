@@ -1,5 +1,5 @@
 /**
- * Records the matrix of the reference for `test/runs/authors/matrix.full.test.ts` and writes its page:
+ * Records the matrix of the reference for `test/runs/authors/mutations/matrix.full.test.ts` and writes its page:
  * `npm run generate -- necessity`.
  */
 import { writeFileSync } from 'node:fs';

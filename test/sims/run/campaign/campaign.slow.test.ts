@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
-import { huntMutant } from '../../../../runs/authors/table.ts';
+import { huntMutant } from '../../../../runs/authors/mutations/single-property.ts';
 import { exitCode } from '../../../../runs/exit-code.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { workerPool } from '../../../../runs/workers/worker-pool.ts';

@@ -1,22 +1,21 @@
 /** The negative controls: correct schedules that no property may flag. */
 import { describe, expect, it } from 'vitest';
-import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
-import { SagaSystem } from '../../../extras/sagas/system/system.ts';
-import { CONTROLS } from '../../../model/registry/index.ts';
+import { SAGA_SCENARIOS } from '../../../../extras/sagas/system/scenario.ts';
+import { SagaSystem } from '../../../../extras/sagas/system/system.ts';
+import { CONTROLS } from '../../../../model/registry/index.ts';
 import {
   ALL_CONTROLS,
   CONTROL_CASES,
   DELEGATION_CONTROLS,
-  ENOUGH,
-  judgeControl,
   SAGA_CONTROLS,
-} from '../../../runs/authors/controls.ts';
-import { DELEGATION_SCENARIOS } from '../../../sims/systems/delegation/scenario.ts';
-import { DelegationSystem } from '../../../sims/systems/delegation/system.ts';
-import { planOf, sagaDraft } from '../../extras/sagas/system/fixture.ts';
-import { strictAct } from '../../sims/act-fixture.ts';
-import { composite, scenarioNamed } from '../../sims/fixture.ts';
-import { delegationDraft, exampleOf } from '../../sims/systems/delegation/fixture.ts';
+} from '../../../../runs/authors/mutations/controls.ts';
+import { ENOUGH, judgeControl } from '../../../../runs/authors/mutations/judge-control.ts';
+import { DELEGATION_SCENARIOS } from '../../../../sims/systems/delegation/scenario.ts';
+import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
+import { planOf, sagaDraft } from '../../../extras/sagas/system/fixture.ts';
+import { strictAct } from '../../../sims/act-fixture.ts';
+import { composite, scenarioNamed } from '../../../sims/fixture.ts';
+import { delegationDraft, exampleOf } from '../../../sims/systems/delegation/fixture.ts';
 
 describe('correct schedules that naive checkers flag', () => {
   it.each(CONTROL_CASES)('$id is never flagged', ({ id, draft, scenario }) => {

@@ -1,7 +1,7 @@
 /** The rows of a matrix, whatever was mutated and whoever has judged it. */
 
-import type { PropertyId } from '../../properties/property.ts';
-import type { MatrixRow, MutationMatrixResult } from '../../properties/results/matrix-result.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import type { MatrixRow, MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
 
 export type RowOutcome = Pick<MatrixRow, 'outcome'> & Partial<MatrixRow>;
 

@@ -5,25 +5,27 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { examplesFor } from '../../../bin/commands/mutation-table.ts';
-import { BINDING_MUTATIONS } from '../../../model/composite/binding-mutations.ts';
-import { MUTATIONS } from '../../../model/composite/mutations.ts';
-import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../../../model/registry/index.ts';
-import { DOCUMENT_MUTATIONS } from '../../../properties/lint/document-mutations.ts';
-import { PROPERTY_IDS, type PropertyId } from '../../../properties/property.ts';
-import { property } from '../../../properties/registry.ts';
-import { COMPOSITE_IDS, judgeMutation, mutantOf, TABLE_IDS } from '../../../runs/authors/table.ts';
-import { inThisThread } from '../../../runs/workers/jobs.ts';
-import { type RecordedTable, recordedTable } from '../../../scripts/mutations-page.ts';
-import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
-import { SeededChoices } from '../../../sims/run/choices.ts';
-import { runWithChoices } from '../../../sims/run/run.ts';
-import { isRequired } from '../../../sims/systems/composite/required.ts';
-import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { fullTest } from '../../level.ts';
-import { strictAct } from '../../sims/act-fixture.ts';
+import { examplesFor } from '../../../../bin/commands/mutation-table.ts';
+import { BINDING_MUTATIONS } from '../../../../model/composite/binding-mutations.ts';
+import { MUTATIONS } from '../../../../model/composite/mutations.ts';
+import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
+import { DOCUMENT_MUTATIONS } from '../../../../properties/lint/document-mutations.ts';
+import { PROPERTY_IDS, type PropertyId } from '../../../../properties/property.ts';
+import { property } from '../../../../properties/registry.ts';
+import { COMPOSITE_IDS, TABLE_IDS } from '../../../../runs/authors/mutations/expectations.ts';
+import { judgeMutation } from '../../../../runs/authors/mutations/judge-mutation.ts';
+import { mutantOf } from '../../../../runs/authors/mutations/mutants.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
+import { type RecordedTable, recordedTable } from '../../../../scripts/mutations-page.ts';
+import { MAIN_SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
+import { SeededChoices } from '../../../../sims/run/choices.ts';
+import { runWithChoices } from '../../../../sims/run/run.ts';
+import { isRequired } from '../../../../sims/systems/composite/required.ts';
+import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
+import { fullTest } from '../../../level.ts';
+import { strictAct } from '../../../sims/act-fixture.ts';
 
-const golden: RecordedTable = JSON.parse(readFileSync(new URL('../../golden/mutants.json', import.meta.url), 'utf8'));
+const golden: RecordedTable = JSON.parse(readFileSync(new URL('../../../golden/mutants.json', import.meta.url), 'utf8'));
 
 interface Kill {
   readonly by: string;

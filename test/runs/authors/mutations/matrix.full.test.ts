@@ -2,22 +2,22 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { examplesFor } from '../../../bin/commands/mutation-table.ts';
-import { machineOf } from '../../../model/composite/machines.ts';
-import { MachineTable } from '../../../model/machine/table.ts';
-import { EXPECTED_VERDICTS } from '../../../model/registry/index.ts';
-import type { MutationMatrixResult } from '../../../properties/results/matrix-result.ts';
-import { judgeControl } from '../../../runs/authors/controls.ts';
-import { MATRIX_IDS, mutationMatrix } from '../../../runs/authors/matrix.ts';
-import { necessityOf } from '../../../runs/authors/necessity.ts';
-import type { DraftWith } from '../../../runs/authors/table.ts';
-import { inThisThread } from '../../../runs/workers/jobs.ts';
-import { EXPLORED_DIFFERENCES } from '../../../scripts/explored-differences.ts';
-import { necessityPage, type RecordedMatrix } from '../../../scripts/necessity-page.ts';
-import { draftNamed, strictAct } from '../../sims/act-fixture.ts';
-import { composite, scenarioNamed } from '../../sims/fixture.ts';
+import { examplesFor } from '../../../../bin/commands/mutation-table.ts';
+import { machineOf } from '../../../../model/composite/machines.ts';
+import { MachineTable } from '../../../../model/machine/table.ts';
+import { EXPECTED_VERDICTS } from '../../../../model/registry/index.ts';
+import type { MutationMatrixResult } from '../../../../properties/results/matrix-result.ts';
+import { judgeControl } from '../../../../runs/authors/mutations/judge-control.ts';
+import { MATRIX_IDS, mutationMatrix } from '../../../../runs/authors/mutations/matrix.ts';
+import { necessityOf } from '../../../../runs/authors/mutations/necessity.ts';
+import type { DraftWith } from '../../../../runs/authors/mutations/mutants.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
+import { EXPLORED_DIFFERENCES } from '../../../../scripts/explored-differences.ts';
+import { necessityPage, type RecordedMatrix } from '../../../../scripts/necessity-page.ts';
+import { draftNamed, strictAct } from '../../../sims/act-fixture.ts';
+import { composite, scenarioNamed } from '../../../sims/fixture.ts';
 
-const fileOf = (name: string): string => readFileSync(new URL(`../../../${name}`, import.meta.url), 'utf8');
+const fileOf = (name: string): string => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
 const recorded = JSON.parse(fileOf('test/golden/necessity.json')) as RecordedMatrix;
 
 const OPTIONS = {

@@ -1,37 +1,31 @@
 /**
- * The negative controls N-01 to N-14: correct schedules that must pass. A control is
- * recognised by a pattern in the trace of generic scenarios. In every run with the pattern, no required property may
- * fail.
+ * The controls N-01 to N-14 are schedules that look suspicious and are correct, so no property may flag them. A control
+ * is not scripted. It is a pattern of observations, which `judge-control.ts` looks for in ordinary seeded runs.
  */
 
-import type { Example } from '../../model/delegation/mutations.ts';
-import type { Family } from '../../model/family/family.ts';
-import { childOf, type Observation } from '../../model/observation.ts';
-import { hasProperty } from '../../properties/property-set.ts';
-import type { PropertyId } from '../../properties/property.ts';
-import type { Act } from '../../sims/composite/act.ts';
-import type { Scenario } from '../../sims/composite/scenario.ts';
-import { SeededChoices } from '../../sims/run/choices.ts';
-import { Recorder } from '../../sims/run/observations/recorder.ts';
-import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
-import { FAMILIES } from '../kinds/definitions.ts';
+import type { Example } from '../../../model/delegation/mutations.ts';
+import type { Family } from '../../../model/family/family.ts';
+import { childOf, type Observation } from '../../../model/observation.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import { FAMILIES } from '../../kinds/definitions.ts';
 
-type Trace = readonly Observation[];
-/** Observations that must occur in this order. */
-type Pattern = readonly ((observation: Observation, seen: Trace) => boolean)[];
+export type Trace = readonly Observation[];
+/** Tests that observations must pass in this order. `seen` is the trace before the observation. */
+export type Pattern = readonly ((observation: Observation, seen: Trace) => boolean)[];
 
 interface Control {
   readonly id: string;
   readonly shows: Pattern;
-  /** Properties that may fail anyway, according to the registry. */
-  readonly mayComplain?: readonly PropertyId[];
+  /** Properties that are right to fail in this schedule. */
+  readonly mayFail?: readonly PropertyId[];
   /** Excludes traces in which this is true. */
   readonly never?: (trace: Trace) => boolean;
 }
 
 interface ControlCase extends Control {
+  /** The built-in scenario whose faults can produce the pattern. */
   readonly scenario: string;
-  /** Absent: the reference. */
+  /** The draft that is simulated. The default is `reference`. */
   readonly draft?: string;
 }
 
@@ -43,6 +37,7 @@ interface SagaControl extends Control {
   readonly example: 'order-payment-shipment';
 }
 
+/** Matches an observation of this type whose fields have the values in `where`. */
 const is =
   <T extends Observation['type']>(type: T, where: Readonly<Record<string, unknown>> = {}) =>
   (observation: Observation): boolean =>
@@ -50,6 +45,7 @@ const is =
     Object.entries(where).every(([name, value]) => (observation as Readonly<Record<string, unknown>>)[name] === value);
 
 export const CONTROL_CASES: readonly ControlCase[] = [
+  // A prepared child writes ABORT before its timer has fired. The scenario `hands` has such impatient children.
   {
     id: 'N-01',
     scenario: 'hands',
@@ -61,6 +57,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
         !seen.some((other) => other.type === 'revoked' && childOf(other) === each.party),
     ],
   },
+  // Two coordinators both try to write the decision.
   {
     id: 'N-02',
     scenario: 'two-coordinators',
@@ -69,6 +66,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('log.invoked', { party: 'coordinator-2', operation: 'cas' }),
     ],
   },
+  // A child reads EMPTY from a stale replica (M-40), and its write then returns COMMIT. Only linearizability may fail.
   {
     id: 'N-03',
     scenario: 'log-nodes',
@@ -78,8 +76,9 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('log.answered', { role: 'child', operation: 'read', value: 'EMPTY' }),
       is('log.answered', { role: 'child', outcome: 'refused', value: 'COMMIT' }),
     ],
-    mayComplain: ['LIN'],
+    mayFail: ['LIN'],
   },
+  // Messages are lost and duplicated before a child learns the decision.
   {
     id: 'N-04',
     scenario: 'messages',
@@ -89,6 +88,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('decision.received'),
     ],
   },
+  // A child that cannot reach the log is still waiting (in HOLD) when the run ends.
   {
     id: 'N-05',
     scenario: 'cut-off',
@@ -98,6 +98,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       return held !== undefined && trace.some((each) => each.type === 'hold.left' && each.seq > held.seq);
     },
   },
+  // After COMMIT, one child has posted while another is down. The other child posts later.
   {
     id: 'N-06',
     scenario: 'everything',
@@ -110,6 +111,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('posted'),
     ],
   },
+  // A child's write of ABORT takes effect, but the reply is lost. The child reads ABORT, and releases.
   {
     id: 'N-07',
     scenario: 'log',
@@ -119,6 +121,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('released'),
     ],
   },
+  // The coordinator's write is refused because the log holds COMMIT, so the coordinator sends COMMIT.
   {
     id: 'N-08',
     scenario: 'split-log',
@@ -127,6 +130,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('decision.sent', { value: 'COMMIT' }),
     ],
   },
+  // A prepared child crashes before it has posted or dropped its reservation, and restarts.
   {
     id: 'N-09',
     scenario: 'crashes',
@@ -138,6 +142,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
       is('restarted', { role: 'child' }),
     ],
   },
+  // The caller is told ABORTED while a child still holds its reservation.
   {
     id: 'N-10',
     scenario: 'crashes',
@@ -149,6 +154,7 @@ export const CONTROL_CASES: readonly ControlCase[] = [
           .some(({ party }) => !seen.some((other) => other.type === 'dropped' && other.party === party)),
     ],
   },
+  // The coordinator has announced compensations, and then crashes, which delays them.
   {
     id: 'N-11',
     scenario: 'promises-broken',
@@ -158,7 +164,9 @@ export const CONTROL_CASES: readonly ControlCase[] = [
 
 /** The controls for delegated tasks: N-12 and N-13. */
 export const DELEGATION_CONTROLS: readonly DelegationControl[] = [
+  // A compensation is requested again, and the same acknowledgment comes back.
   { id: 'N-12', example: 'purchase', shows: [is('compensation.requested'), is('evidence.sent', { repeat: true })] },
+  // A read-only task is canceled, and its budget is freed at once.
   {
     id: 'N-13',
     example: 'price-list',
@@ -168,6 +176,7 @@ export const DELEGATION_CONTROLS: readonly DelegationControl[] = [
 
 /** The control for sagas. */
 export const SAGA_CONTROLS: readonly SagaControl[] = [
+  // A step times out, and is retried with the same idempotency key.
   {
     id: 'N-14',
     example: 'order-payment-shipment',
@@ -193,56 +202,3 @@ export const ALL_CONTROLS: readonly Control[] = [
   ...FAMILIES.flatMap(({ kind }) => CONTROLS_OF[kind]),
 ];
 
-function shows(trace: Trace, pattern: Pattern): boolean {
-  let next = 0;
-  for (const [index, observation] of trace.entries()) {
-    const matches = pattern[next];
-    if (matches === undefined) return true;
-    if (matches(observation, trace.slice(0, index))) next++;
-  }
-  return next >= pattern.length;
-}
-
-const RUNS = 40_000;
-/** Number of runs with the control that every property judges. */
-export const ENOUGH = 5;
-
-export interface JudgedControl {
-  /** Number of runs with the control; fewer than `ENOUGH` if the search ended first. */
-  readonly seen: number;
-  /** Required properties that failed although the schedule is correct: false alarms. */
-  readonly flagged: readonly PropertyId[];
-}
-
-/** A control, and the system in which it is played. */
-export interface ControlPlan<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  readonly id: string;
-  readonly act: Act;
-  readonly scenarios: readonly Scenario[];
-}
-
-/** The seed is the control's id, so that the runs are the same on every machine. */
-export function judgeControl<Act, Scenario extends AnyScenario>(
-  system: System<Act, Scenario>,
-  { id, act, scenarios }: ControlPlan<Act, Scenario>,
-): JudgedControl {
-  const control = ALL_CONTROLS.find((each) => each.id === id);
-  if (control === undefined) throw new RangeError(`no control ${id}`);
-  const recorder = new Recorder();
-  const simulations = scenarios.map((scenario) => system.simulation(act, scenario));
-  for (const simulation of simulations) simulation.recorder = recorder;
-  const choices = new SeededChoices('');
-  const flagged = new Set<PropertyId>();
-  let seen = 0;
-  for (let run = 0; run < RUNS && seen < ENOUGH; run++) {
-    choices.reseed(`${id}/${run}`);
-    const simulation = simulations[run % simulations.length] as Simulation;
-    const { violated } = simulation.run(choices);
-    const trace = system.trace(recorder, act);
-    if (!shows(trace, control.shows) || control.never?.(trace) === true) continue;
-    seen++;
-    for (const [index, property] of system.properties.entries())
-      if (hasProperty(violated, index) && system.isRequired(property)) flagged.add(property.id);
-  }
-  return { seen, flagged: [...flagged].filter((each) => !(control.mayComplain ?? []).includes(each)) };
-}

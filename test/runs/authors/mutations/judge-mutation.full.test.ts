@@ -1,11 +1,11 @@
 /**
  * `finality mutate --simulate` finds the mutations with a seed that is not the recorded one. Every mutation is also caught
- * elsewhere: by `table.slow.test.ts`, or by `mutants.full.test.ts` of the gate or of sagas.
+ * elsewhere: by `judge-mutation.slow.test.ts`, or by `mutants.full.test.ts` of the gate or of sagas.
  */
 import { afterAll, expect, test } from 'vitest';
-import { TABLE_IDS } from '../../../runs/authors/table.ts';
-import { folder } from '../../bin/folder.ts';
-import { sampleOf, sizeOf } from '../../search.ts';
+import { TABLE_IDS } from '../../../../runs/authors/mutations/expectations.ts';
+import { folder } from '../../../bin/folder.ts';
+import { sampleOf, sizeOf } from '../../../search.ts';
 
 const { finality, remove } = folder();
 afterAll(remove);

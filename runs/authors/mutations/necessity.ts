@@ -1,8 +1,11 @@
-/** Derived from the matrix: what each rule is needed for, and what only one property notices. */
+/**
+ * Draws two conclusions from the mutation matrix. A rule is needed for the properties that fail when a mutation breaks
+ * it. A property is needed for the mutations that no other property catches.
+ */
 
-import { RULE_NAMES } from '../../model/composite/rules.ts';
-import { type CompositePropertyId, PROPERTY_IDS } from '../../properties/property.ts';
-import type { Fall, MatrixRow, Necessity } from '../../properties/results/matrix-result.ts';
+import { RULE_NAMES } from '../../../model/composite/rules.ts';
+import { type CompositePropertyId, PROPERTY_IDS } from '../../../properties/property.ts';
+import type { Fall, MatrixRow, Necessity } from '../../../properties/results/matrix-result.ts';
 
 export function necessityOf(rows: readonly MatrixRow[]): Necessity {
   const changing = rows.filter(({ outcome }) => outcome !== 'equivalent');
@@ -23,6 +26,7 @@ export function necessityOf(rows: readonly MatrixRow[]): Necessity {
       alone: rows.flatMap((row) => {
         const others = row.falls.filter(({ by }) => by !== property);
         const isNoticed = others.length < row.falls.length;
+        // A composite whose atomicity is broken never ends, so T2 fails after many bugs. It is no second catcher.
         return isNoticed && others.every(({ by }) => by === 'T2')
           ? [{ mutation: row.mutation, neverCloses: others.length > 0 }]
           : [];
@@ -31,11 +35,15 @@ export function necessityOf(rows: readonly MatrixRow[]): Necessity {
   };
 }
 
-/** Each property once, in the usual order, with its shortest schedule. */
+/** Test vectors and lint rules are no properties, and are sorted together with the last property. */
+function columnOf(check: string): number {
+  const index = PROPERTY_IDS.indexOf(check as CompositePropertyId);
+  return index < 0 ? PROPERTY_IDS.length - 1 : index;
+}
+
+/** Lists each failed check once, in the order of the columns, with the length of its shortest counterexample. */
 function soonest(falls: readonly Fall[]): readonly Fall[] {
-  const place = (by: string) =>
-    (PROPERTY_IDS.indexOf(by as CompositePropertyId) + PROPERTY_IDS.length) % PROPERTY_IDS.length;
-  const names = [...new Set(falls.map(({ by }) => by))].toSorted((a, b) => place(a) - place(b));
+  const names = [...new Set(falls.map(({ by }) => by))].toSorted((a, b) => columnOf(a) - columnOf(b));
   return names.map((by) => {
     const steps = falls.flatMap((each) => (each.by === by ? (each.steps ?? []) : []));
     return { by, steps: steps.length === 0 ? null : Math.min(...steps) };
