@@ -4,13 +4,8 @@ import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
 import { MATRIX_IDS, mutationMatrix } from '../../runs/authors/mutations/matrix.ts';
 import { matrixOf } from '../../runs/authors/mutations/matrix-rows.ts';
-import {
-  type Charts,
-  compositeCharts,
-  gateCharts,
-  OMISSION_PROPERTIES,
-  omissionRows,
-} from '../../runs/authors/omissions.ts';
+import { type Charts, compositeCharts, gateCharts } from '../../runs/authors/omissions/charts.ts';
+import { OMISSION_PROPERTIES, omissionRows } from '../../runs/authors/omissions/omissions.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';

@@ -12,7 +12,7 @@ import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
 import { type ControlPlan, judgeControl, type JudgedControl } from '../authors/mutations/judge-control.ts';
 import { type DraftSearchOptions, searchDraft, type SearchResult } from '../authors/search/search.ts';
 import type { Setting } from '../authors/search/setting.ts';
-import { type Shown, shownBy, type ShownJob } from '../authors/shown.ts';
+import { runSelected, type SelectedRunsJob, type SelectedRunsResult } from '../authors/omissions/selected-runs.ts';
 import { systemOf } from '../kinds/engines.ts';
 
 export interface SearchJob extends DraftSearchOptions {
@@ -32,11 +32,11 @@ export interface JobResults {
   readonly scene: SearchResult;
   readonly control: JudgedControl;
   readonly block: BlockResult;
-  readonly shown: Shown;
+  readonly shown: SelectedRunsResult;
   readonly shrink: Counterexample | undefined;
 }
 
-export type Job = BlockJob | ShownJob | ShrinkJob | SearchJob | ControlJob;
+export type Job = BlockJob | SelectedRunsJob | ShrinkJob | SearchJob | ControlJob;
 
 /** Campaigns that a worker keeps compiled: the main job hunts eight mutants at once. */
 const CAMPAIGNS = 12;
@@ -71,7 +71,7 @@ export class JobDoer {
     }
     if (job.kind === 'shrink') return shrink(this.systemOf(job.draft), job.start, job.property, job.polish);
     if (job.kind === 'control') return judgeControl(systemOf(job.draft), job.plan);
-    if (job.kind === 'shown') return shownBy(this.systemOf(job.draft), job);
+    if (job.kind === 'shown') return runSelected(this.systemOf(job.draft), job);
     const draft = typeof job.draft === 'string' ? trusted(parseDraft(job.draft)) : (job.draft as Draft);
     return searchDraft(draft, job.setting, job);
   }

@@ -2,14 +2,15 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { MatrixRow } from '../../../properties/results/matrix-result.ts';
-import { gateCharts, omissionRows } from '../../../runs/authors/omissions.ts';
-import { inThisThread } from '../../../runs/workers/jobs.ts';
-import { sampleOf } from '../../search.ts';
-import { exampleOf } from '../../sims/systems/delegation/fixture.ts';
+import type { MatrixRow } from '../../../../properties/results/matrix-result.ts';
+import { gateCharts } from '../../../../runs/authors/omissions/charts.ts';
+import { omissionRows } from '../../../../runs/authors/omissions/omissions.ts';
+import { inThisThread } from '../../../../runs/workers/jobs.ts';
+import { sampleOf } from '../../../search.ts';
+import { exampleOf } from '../../../sims/systems/delegation/fixture.ts';
 
 const golden: Readonly<Record<string, string>> = JSON.parse(
-  readFileSync(new URL('../../golden/omissions.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../../golden/omissions.json', import.meta.url), 'utf8'),
 );
 const isOfTheDelegation = (name: string) => /^(delegator|organization)\./.test(name);
 

@@ -1,19 +1,19 @@
 /** Runs selected runs of a campaign, and reports what they show about a draft. */
 
-import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
-import type { PropertyId } from '../../properties/property.ts';
-import type { CampaignPlan } from '../../sims/run/campaign/campaign.ts';
-import { SeededChoices } from '../../sims/run/choices.ts';
-import { Counters } from '../../sims/run/counters.ts';
-import type { SentDraft, Simulation, System } from '../../sims/system.ts';
+import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
+import { SeededChoices } from '../../../sims/run/choices.ts';
+import { Counters } from '../../../sims/run/counters.ts';
+import type { SentDraft, Simulation, System } from '../../../sims/system.ts';
 
 /** Required properties that the runs violate or exercise. */
-export interface Shown {
+export interface SelectedRunsResult {
   readonly violated: readonly PropertyId[];
   readonly exercised: readonly PropertyId[];
 }
 
-export interface ShownJob {
+export interface SelectedRunsJob {
   readonly kind: 'shown';
   readonly draft: SentDraft;
   readonly plan: CampaignPlan;
@@ -22,7 +22,7 @@ export interface ShownJob {
   readonly until?: 'violated' | readonly PropertyId[] | undefined;
 }
 
-export function shownBy(system: System, { plan, runs, until }: ShownJob): Shown {
+export function runSelected(system: System, { plan, runs, until }: SelectedRunsJob): SelectedRunsResult {
   const counters = new Counters(system.properties.length);
   const simulations = plan.scenarios.map((scenario) =>
     Object.assign(system.simulation(plan.act, scenario), { counters }),
