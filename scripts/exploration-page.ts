@@ -4,7 +4,7 @@ import type { Mutation } from '../model/composite/mutation.ts';
 import { MUTATIONS } from '../model/composite/mutations.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS } from '../model/registry/index.ts';
 import { PROPERTIES } from '../properties/registry.ts';
-import { DEFECTS } from '../runs/authors/defects.ts';
+import { UNSAFE_READINGS } from '../runs/authors/findings/unsafe-readings.ts';
 import { FAULT_FREE, namedBounds } from '../sims/systems/composite/model-checked/bounds.ts';
 import { EXPLORED_MUTANTS, type ExploredMutant } from '../sims/systems/composite/model-checked/mutants.ts';
 import { isStepProperty } from '../sims/systems/composite/model-checked/observer.ts';
@@ -42,14 +42,14 @@ export function explorationPage(): string {
     '',
     'Each draft differs from the reference in one switch, and some also have a rogue coordinator. `finality verify --draft NAME` with the',
     'bounds of the row prints the schedule. In the draft of the last column, none of these properties fails in any schedule within the same bounds.',
-    '(`test/runs/authors/defects.full.test.ts` explores both.) AMB-07 is about closure: `finality verify --children 2 --without A7` shows the loop that never closes.',
+    '(`test/runs/authors/findings/unsafe-readings.full.test.ts` explores both.) AMB-07 is about closure: `finality verify --children 2 --without A7` shows the loop that never closes.',
     'AMB-10, 11, 12, 26 and 27 concern documents, receipts or time.',
     '',
     '| ambiguity | draft | what may go wrong | violated property and steps | registry | repaired by |',
     '| --- | --- | --- | --- | --- | --- |',
-    ...DEFECTS.map(defectRow),
+    ...UNSAFE_READINGS.map(defectRow),
     '',
-    ...DEFECTS.flatMap(({ ambiguity, draft, difference: why }) =>
+    ...UNSAFE_READINGS.flatMap(({ ambiguity, draft, difference: why }) =>
       why === undefined ? [] : [`- **${ambiguity}**, \`${draft}\`: ${why}.`],
     ),
     '',
@@ -85,7 +85,7 @@ function fallsOf({ id, liveness }: ExploredMutant): readonly string[] {
 
 const hasMore = () => SIMULATOR_HAS_MORE.map(({ id, by, what }) => `${id}, ${by} (${what})`).join('; ');
 
-function defectRow({ ambiguity, draft, bounds, falls, registry, repaired }: (typeof DEFECTS)[number]): string {
+function defectRow({ ambiguity, draft, bounds, falls, registry, repaired }: (typeof UNSAFE_READINGS)[number]): string {
   const wrong = namedBounds({ ...FAULT_FREE, ...bounds })
     .filter(({ value }) => value !== 'atomic')
     .map(({ name, value }) => `${name} ${value}`);

@@ -2,7 +2,7 @@
 import { Command } from 'commander';
 import type { ReviewIssue } from '../../properties/results/findings.ts';
 import { findingsText } from '../../reports/index.ts';
-import { findings } from '../../runs/authors/findings.ts';
+import { findings } from '../../runs/authors/findings/findings.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { evidenceOf } from '../../runs/review/evidence.ts';

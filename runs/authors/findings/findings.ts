@@ -3,23 +3,23 @@
  * every violation, the reading that repairs it, and a search of the repaired draft within the same bounds.
  */
 
-import { type Draft, parseDraft } from '../../model/composite/draft.ts';
-import { PUBLISHED_SWITCHES, SWITCH_NAMES } from '../../model/composite/switches.ts';
-import { trusted } from '../../model/input.ts';
-import { ambiguity } from '../../model/registry/index.ts';
-import type { PropertyId } from '../../properties/property.ts';
-import { property } from '../../properties/registry.ts';
-import type { FindingResult, FindingsResult } from '../../properties/results/findings.ts';
-import { scheduleLines } from '../../sims/model-checker/counterexamples/failure.ts';
-import { type Concurrency, mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
-import { boundOptions } from '../../sims/systems/composite/model-checked/allow-option.ts';
-import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
-import type { JobRunner, SearchJob } from '../workers/jobs.ts';
-import { DEFECTS } from './defects.ts';
-import { NEIGHBOUR_JOBS, togetherOnly } from './neighbours.ts';
-import type { SearchResult } from './search/search.ts';
-import type { Setting } from './search/setting.ts';
+import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
+import { PUBLISHED_SWITCHES, SWITCH_NAMES } from '../../../model/composite/switches.ts';
+import { trusted } from '../../../model/input.ts';
+import { ambiguity } from '../../../model/registry/index.ts';
+import type { PropertyId } from '../../../properties/property.ts';
+import { property } from '../../../properties/registry.ts';
+import type { FindingResult, FindingsResult } from '../../../properties/results/findings.ts';
+import { scheduleLines } from '../../../sims/model-checker/counterexamples/failure.ts';
+import { type Concurrency, mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
+import { boundOptions } from '../../../sims/systems/composite/model-checked/allow-option.ts';
+import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import type { JobRunner, SearchJob } from '../../workers/jobs.ts';
+import type { SearchResult } from '../search/search.ts';
+import type { Setting } from '../search/setting.ts';
+import { PAIR_JOBS, violationsOfPairs } from './reading-pairs.ts';
+import { UNSAFE_READINGS } from './unsafe-readings.ts';
 
 /** A defect as two searches: one that must show it, and one of the repaired draft, which must not. */
 interface Trial {
@@ -48,7 +48,7 @@ const UNDECIDED: Trial = {
 };
 
 const TRIALS: readonly Trial[] = [
-  ...DEFECTS.map(({ ambiguity: id, draft, repaired, children = 2, bounds, falls }): Trial => {
+  ...UNSAFE_READINGS.map(({ ambiguity: id, draft, repaired, children = 2, bounds, falls }): Trial => {
     return {
       ambiguity: id,
       draft,
@@ -70,14 +70,14 @@ const MOST_STATES = 2_000_000;
 
 /** Undefined if the search was stopped. */
 export async function findings(runner: JobRunner, options: Concurrency): Promise<FindingsResult | undefined> {
-  const jobs = [...TRIALS.flatMap(jobsOf), ...NEIGHBOUR_JOBS];
-  const scenes = await mapConcurrently(jobs, options, (job) => runner.do(job));
-  if (scenes.length < jobs.length) return undefined;
+  const jobs = [...TRIALS.flatMap(jobsOf), ...PAIR_JOBS];
+  const results = await mapConcurrently(jobs, options, (job) => runner.do(job));
+  if (results.length < jobs.length) return undefined;
   const tried = TRIALS.flatMap((trial, index) => {
-    const [wrong, right] = scenes.slice(2 * index);
+    const [wrong, right] = results.slice(2 * index);
     return wrong === undefined || right === undefined ? [] : [concluded(trial, wrong, right)];
   });
-  return { findings: tried, neighbours: togetherOnly(scenes.slice(2 * TRIALS.length)) };
+  return { findings: tried, neighbours: violationsOfPairs(results.slice(2 * TRIALS.length)) };
 }
 
 function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], falls }: Trial): readonly SearchJob[] {

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findingsText } from '../../../reports/index.ts';
-import { DEFECTS } from '../../../runs/authors/defects.ts';
-import { findings } from '../../../runs/authors/findings.ts';
-import type { SearchResult, ViolatingPath } from '../../../runs/authors/search/search.ts';
-import type { Job, JobResults, JobRunner, SearchJob } from '../../../runs/workers/jobs.ts';
+import { findingsText } from '../../../../reports/index.ts';
+import { UNSAFE_READINGS } from '../../../../runs/authors/findings/unsafe-readings.ts';
+import { findings } from '../../../../runs/authors/findings/findings.ts';
+import type { SearchResult, ViolatingPath } from '../../../../runs/authors/search/search.ts';
+import type { Job, JobResults, JobRunner, SearchJob } from '../../../../runs/workers/jobs.ts';
 
 const path = { steps: [], trace: [], lastIndex: -1, length: 0 };
 const violating = (...ids: readonly string[]): SearchResult => ({
@@ -30,7 +30,7 @@ describe('a finding', () => {
       runnerOf(({ until }) => violating(...(until ?? []))),
       options,
     );
-    expect(result?.findings.length).toBe(DEFECTS.length + 1);
+    expect(result?.findings.length).toBe(UNSAFE_READINGS.length + 1);
     expect(result?.findings.filter(({ confirmed, repair }) => !confirmed || repair.verdict !== 'held')).toEqual([]);
   });
 
@@ -83,9 +83,9 @@ it('what two readings violate together is new only where neither does alone', as
 });
 
 it('docs/generated/findings.md places every reading, as an issue or as a pitfall', () => {
-  const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/generated/findings.md', import.meta.url), 'utf8');
   const isPlaced = (id: string) => new RegExp(`^(### .* \\(${id}\\)|\\| ${id} \\|.* passed \\|)$`, 'm').test(page);
-  expect(DEFECTS.filter(({ ambiguity }) => !isPlaced(ambiguity))).toEqual([]);
+  expect(UNSAFE_READINGS.filter(({ ambiguity }) => !isPlaced(ambiguity))).toEqual([]);
   expect(page).not.toContain('Not confirmed');
 });
 
@@ -96,6 +96,6 @@ it.each([
   ['AMB-14', /tries to write COMMIT\n.*revoked\n.*log records COMMIT/],
   ['AMB-22', /another list of children/],
 ])('the run of %s in docs/generated/findings.md shows what its issue is about', (ambiguity, steps) => {
-  const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/generated/findings.md', import.meta.url), 'utf8');
   expect(/```text\n[^`]+/.exec(page.slice(page.indexOf(`(${ambiguity})\n`)))?.[0]).toMatch(steps);
 });

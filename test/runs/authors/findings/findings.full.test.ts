@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { packaged } from '../../../conformance/io/package-files.ts';
-import { proofOf } from '../../../runs/library/prove.ts';
-import { ISSUES } from '../../../runs/review/issues.ts';
-import { folder } from '../../bin/folder.ts';
+import { packaged } from '../../../../conformance/io/package-files.ts';
+import { proofOf } from '../../../../runs/library/prove.ts';
+import { ISSUES } from '../../../../runs/review/issues.ts';
+import { folder } from '../../../bin/folder.ts';
 
 const { finality, remove } = folder();
 afterAll(remove);
@@ -13,11 +13,11 @@ afterAll(remove);
 test('the command prints docs/generated/findings.md', () => {
   const { code, out, err } = finality(['findings']);
   expect(code, err).toBe(0);
-  expect(out).toBe(readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8'));
+  expect(out).toBe(readFileSync(new URL('../../../../docs/generated/findings.md', import.meta.url), 'utf8'));
 });
 
 test('the published draft with all the repairs of that page has proofs of both theorems', async () => {
-  const page = readFileSync(new URL('../../../docs/generated/findings.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../../docs/generated/findings.md', import.meta.url), 'utf8');
   const [, draft = ''] = /^finality prove --allow usual --draft (published\S+)$/m.exec(page) ?? [];
   expect(draft).toContain('+commit_writers=ehc_holder+');
   expect(draft).not.toMatch(/commit_guard|ehc_check|late_prepare/);
