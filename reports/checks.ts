@@ -16,8 +16,10 @@ import type {
 import type { TraceProperty, TraceResult } from '../properties/results/trace-result.ts';
 import { counted } from './characters.ts';
 import type { Check, Conclusion } from './check.ts';
+import { comparisonChecks } from './comparison-checks.ts';
 import { conformanceChecks } from './conformance-checks.ts';
-import { comparisonChecks, findingsChecks, matrixChecks, runCheck } from './draft-checks.ts';
+import { findingsChecks, runCheck } from './findings-checks.ts';
+import { matrixChecks } from './matrix-checks.ts';
 import { evidenceOfFailure, evidenceOfFinding, evidenceOfReplay, evidenceOfTrace } from './evidence.ts';
 import { planChecks } from './plan-checks.ts';
 import { lostProofChecks, proofChecks } from './proof-checks.ts';

@@ -1,12 +1,15 @@
 /**
- * The stored comparison of two drafts as one report: the change, the claims, a run, the other rules, the clauses to rewrite, and any vectors.
- * The Markdown, the HTML and the text only lay it out.
+ * Builds the report on a stored `finality compare` as sections of text, tables and runs, which the Markdown, the HTML
+ * and the plain text then lay out. The sections are the change, the claims, a run that breaks a claim, the *departures*
+ * (other rules that the change violates), the clauses to rewrite, and any test vectors for the change.
+ *
+ * The input is a record: its checks, and its *facts*, which are named strings. `rowsOf` reads a table from the facts.
  */
 import type { TransitionChange } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { type Conclusion, conclusionOf } from './checks.ts';
-import { SINK_CHECK } from './draft-checks.ts';
+import { SINK_CHECK } from './comparison-checks.ts';
 import { tallyText } from './explanation/index.ts';
 import { openChecks } from './formats/judged-checks.ts';
 import { IN_BASELINE, rowsOf, transitionsIn } from './run/comparison-facts.ts';
@@ -50,7 +53,10 @@ interface Claim {
   readonly statement: string;
   readonly verdict: string;
   readonly scope: string;
-  /** Empty unless the report shows the run of this claim. Undefined in the records of earlier releases. */
+  /**
+   * The name of the check that holds this claim's run, if the report is to show that run, and otherwise empty. The
+   * records of earlier releases lack this cell.
+   */
   readonly checkWithShownRun: string | undefined;
 }
 
@@ -59,6 +65,7 @@ const MOST_NAMED = 8;
 const USUAL_FAULTS =
   'The usual faults are crashes of the coordinator and of children, outages of the log, and lost replies from the log.';
 
+/** A *fold* is a condition on all children, such as "every child has voted yes". */
 const NOT_LISTED =
   'This section does not list changes to the lengths of timers, to folds, to claims, or to the constants and functions that a guard or an action uses.';
 
@@ -134,11 +141,14 @@ export function runTable({ label, schedule, other }: Evidence): TableBlock {
 
 export const runLead = ({ rule, where }: Evidence): string => `The rule: ${rule} The search: ${where.value}.`;
 
-/** Checks that are open for one reason share one sentence. */
+/** The check of a property is named like `T1 falls no sooner than in reference`. Other names stay as they are. */
+const shortNameOf = ({ name }: Check): string => name.replace(/ falls no sooner than in .*/, '');
+
+/** A check is *open* if it has not passed. Open checks with the same reason share one sentence. */
 function openNotes(open: readonly Check[]): readonly Block[] {
   return [...new Set(open.map(({ why }) => why))].map((why) => {
     const own = open.filter((check) => check.why === why);
-    const names = own.map(({ name }) => name.replace(/ falls no sooner than in .*/, ''));
+    const names = own.map(shortNameOf);
     return text(`${listed(names)}: ${why}.`, own[0]?.verdict === 'violated' ? 'Failed' : 'Undecided');
   });
 }
@@ -203,6 +213,12 @@ function outcomeOf(checks: readonly Check[], departures: readonly Check[], break
   return `The comparison fails until you accept the departure, with --accept ${unaccepted.join(',')}. ${tally}`;
 }
 
+const hasRun = ({ shows }: Check): boolean => shows.length > 0;
+
+/** A record of an earlier release does not say which run to show, so any check will do. */
+const selectsRunOf = ({ checkWithShownRun }: Claim, check: Check): boolean =>
+  checkWithShownRun === undefined || checkWithShownRun === check.name;
+
 /** Undefined for a record without claims: one of another command, of two systems, or of a release before 0.9.0. */
 export function comparisonReport(facts: readonly Named[], checks: readonly Check[]): ComparisonReport | undefined {
   const claims = rowsOf(facts, 'claim').map(
@@ -216,15 +232,14 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
     }),
   );
   if (claims.length === 0) return undefined;
-  const violated = checks.filter(({ shows }) => shows.length > 0);
-  const ofClaims = violated.filter(({ shows }) => claims.some(({ property }) => property === shows[0]?.label));
-  const departures = violated.filter((check) => !ofClaims.includes(check));
-  const isShown = ({ name }: Check): boolean =>
-    claims.some(({ checkWithShownRun = name }) => checkWithShownRun === name);
-  const run = ofClaims.find(isShown)?.shows[0];
+  const withRuns = checks.filter(hasRun);
+  // The label of a run is the id of the property that the run violates.
+  const ofClaims = withRuns.filter(({ shows }) => claims.some(({ property }) => property === shows[0]?.label));
+  const departures = withRuns.filter((check) => !ofClaims.includes(check));
+  const run = ofClaims.find((check) => claims.some((claim) => selectsRunOf(claim, check)))?.shows[0];
   const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
   const breaksClaim = ofClaims.some(({ required }) => required);
-  const open = openChecks(checks).filter(({ name, shows }) => shows.length === 0 && name !== SINK_CHECK);
+  const open = openChecks(checks).filter((check) => !hasRun(check) && check.name !== SINK_CHECK);
   return {
     headline: headlineOf(claims, broken, departures),
     outcome: outcomeOf(checks, departures, breaksClaim),

@@ -5,7 +5,7 @@
 
 import type { ComparisonResult, TransitionChange } from '../../properties/results/result.ts';
 import { truncated } from '../characters.ts';
-import { checkOfClaim } from '../draft-checks.ts';
+import { checkOfClaim } from '../comparison-checks.ts';
 import {
   baselineNote,
   lostProofsText,

@@ -1,5 +1,14 @@
-/** What a reader must know beside the claims of a comparison, in sentences that every format uses. */
-import type { ComparisonResult, RepairsAnswer, TransitionChange } from '../../properties/results/result.ts';
+/**
+ * The sentences and table cells of a comparison that the terminal, the Markdown and the HTML share: a changed transition,
+ * and the notes that qualify the answers on the claims.
+ */
+import {
+  BASELINE,
+  type ComparisonResult,
+  isUnderHonestCoordinator,
+  type RepairsAnswer,
+  type TransitionChange,
+} from '../../properties/results/result.ts';
 import { commandWith } from '../evidence.ts';
 
 export const triggerText = ({ trigger, guard }: TransitionChange): string =>
@@ -8,7 +17,7 @@ export const triggerText = ({ trigger, guard }: TransitionChange): string =>
 const effectText = (to: string, actions: string): string =>
   [actions, to === '' ? '' : `go to ${to}`].filter((part) => part !== '').join('; ');
 
-/** An edit often appends one action to a long list. */
+/** An edit often appends one action to a long list, so only the appended actions are spelled out. */
 export const newActions = ({ actions, formerActions }: TransitionChange): string =>
   actions.startsWith(`${formerActions}, `) ? `as before, and then ${actions.slice(formerActions.length + 2)}` : actions;
 
@@ -24,14 +33,14 @@ export function transitionRow(transition: TransitionChange): readonly string[] {
 export const PASSAGES_TITLE = 'Clauses to rewrite';
 export const NO_PASSAGE = 'No clause was found to be violated. The text must still describe the change.';
 
-/** Undefined if none is lost. */
+/** Names the properties that are proved of the baseline, but not of the changed draft. Undefined if there are none. */
 export function lostProofsText({ lostProofs = [], drafts }: ComparisonResult): string | undefined {
   if (lostProofs.length === 0) return undefined;
   const names = lostProofs.map(({ property }) => property).join(', ');
-  return `LOST: ${names}. Only ${drafts[0]} has them for any size and any number of faults; finality prove says why.`;
+  return `LOST: ${names}. Only ${drafts[BASELINE]} has them for any size and any number of faults; finality prove says why.`;
 }
 
-/** That a violated property has no proof goes without saying. */
+/** Drops the lost proofs of properties that the change violates, newly or sooner, since those are reported anyway. */
 export function withoutObviousLosses({ lostProofs = [], ...result }: ComparisonResult): ComparisonResult {
   const isWorse = (id: string): boolean =>
     result.properties.some(({ property, change }) => property === id && (change === 'broken' || change === 'sooner'));
@@ -44,6 +53,11 @@ export function neverTakenText(transition: TransitionChange): string {
   return `${machine} in ${from}, on ${triggerText(transition)}${to === '' ? '' : `, to ${to}`}. No run of these searches and proofs takes this transition, so the answers above say nothing about it.`;
 }
 
+/**
+ * Answers whether the change is still atomic without our repairs of the Internet-Draft. For that check, the repairs in
+ * `takenBack` were undone. Those in `remaining` are needed even without the change, and those in `setByAuthor` are a
+ * part of the change. If the check has failed, `needs` names a repair that the author must propose with the change.
+ */
 export function repairsText({ verdict, detail, takenBack, remaining, setByAuthor, needs, run }: RepairsAnswer): string {
   const all = takenBack.length + remaining.length + setByAuthor.length;
   const kept = [
@@ -59,7 +73,10 @@ export function repairsText({ verdict, detail, takenBack, remaining, setByAuthor
   return `Theorem 1 and NoSplit ${verdict === 'proved' ? 'are also proved' : 'also pass'} ${reading}, ${detail}, with one honest coordinator.`;
 }
 
-/** Undefined if the baseline keeps every claim. */
+/**
+ * A claim that the baseline already breaks cannot show what the change does. This note names such claims, and suggests
+ * a comparison with a better baseline if there is one. It is undefined if the baseline keeps every claim.
+ */
 export function baselineNote({
   drafts,
   claims = [],
@@ -68,13 +85,12 @@ export function baselineNote({
   options,
 }: ComparisonResult): { readonly text: string; readonly command?: string } | undefined {
   const isViolatedInBaseline = (id: string): boolean =>
-    properties.some(({ property, verdicts }) => property === id && verdicts[0].verdict === 'violated');
+    properties.some(({ property, verdicts }) => property === id && verdicts[BASELINE].verdict === 'violated');
   const broken = claims.filter(
-    ({ property, coordinator, inBaseline }) =>
-      coordinator === undefined && (inBaseline === true || isViolatedInBaseline(property)),
+    (claim) => isUnderHonestCoordinator(claim) && (claim.inBaseline === true || isViolatedInBaseline(claim.property)),
   );
   if (broken.length === 0) return undefined;
-  const text = `${drafts[0]} already breaks ${broken.map(({ claim, property }) => `${claim} (${property})`).join(', ')}.`;
+  const text = `${drafts[BASELINE]} already breaks ${broken.map(({ claim, property }) => `${claim} (${property})`).join(', ')}.`;
   if (betterComparison === undefined) return { text };
   return { text: `${text} ${betterComparison.advice}:`, command: commandWith(betterComparison.command, options) };
 }

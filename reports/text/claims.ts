@@ -1,4 +1,15 @@
-/** The report on a changed draft, in the parts in which it is printed: the change, the claims, one run, the other rules, and the clauses. */
+/**
+ * The terminal report of `finality compare`. Each part is printed as soon as it is known, so each has its own function:
+ *
+ *     change     onEmptyRead is now release (before: …)        changeLines
+ *     broken     Theorem 1 (T1)  in 11 steps (…)               claimLine, once for each claim
+ *     not taken  …                                             claimNoteLines
+ *     >  5  child 1 RELEASES its reservation                   claimRunLines
+ *     Rules of the text that this departs from: …              departuresText, which ends with the clauses to rewrite
+ *
+ * Claims and "rules of the text" are both checked by properties. The difference is that `--accept` can allow a departure
+ * from a rule, whereas a draft must give a claim up in its file.
+ */
 
 import type {
   ChangedRule,
@@ -8,7 +19,7 @@ import type {
   TransitionChange,
 } from '../../properties/results/result.ts';
 import { counted, oneLine } from '../characters.ts';
-import { hasOnlyClaims, isLostToLies } from '../draft-checks.ts';
+import { hasOnlyClaims, isBrokenByDishonesty } from '../comparison-checks.ts';
 import type { Paint } from '../paint.ts';
 import {
   NO_PASSAGE,
@@ -33,12 +44,15 @@ const VERDICT_WIDTH = 'undecided'.length;
 
 const titleOf = (name: string, property: string): string => `${name} (${property})`;
 
-/** Without --verbose. */
+/** So many changes are listed without --verbose. */
 const MOST_CHANGES = 8;
+
+/** If a whole state is added or removed, the change has this text in place of an event. */
+const WHOLE_STATE = 'the whole state';
 
 function transitionText(transition: TransitionChange): string {
   const [machine, from, trigger, change, before, now] = transitionRow(transition);
-  if (trigger === 'the whole state') return `${machine}: the state ${from} is ${change}`;
+  if (trigger === WHOLE_STATE) return `${machine}: the state ${from} is ${change}`;
   const former = before === '' || now?.startsWith('as before') ? '' : ` (before: ${before})`;
   return `${machine} in ${from}, on ${trigger}, ${change}${now === '' ? '' : `: ${now}`}${former}`;
 }
@@ -57,7 +71,7 @@ export function changeLines(
   return all.length === 0 ? [] : [...labelled('change', VERDICT_WIDTH + 2, shown.map(oneLine)), ''];
 }
 
-/** `theorems`: all claims of the family, since a line is aligned before the others are known. */
+/** `theorems` has all claims of the model, since this line must be aligned before the other answers are known. */
 export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], paint: Paint): string {
   const { claim, property, verdict, detail, run, excuse, inBaseline } = answer;
   const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
@@ -77,7 +91,11 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], pai
   return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${titleOf(claim, property).padEnd(width)}  ${oneLine(remarks.join('; '))}`;
 }
 
-/** What the answers do not cover, and what they rest on. */
+/**
+ * Two notes may follow the claims. One names the author's transitions that no search has taken. The other says whether
+ * the change is safe without our repairs of the specification. If it is not, `needs` has the repair that it depends on,
+ * and `run` the violation in the draft `needs.breaksIn`, which lacks that repair.
+ */
 export function claimNoteLines(
   { neverTaken = [], repairs }: Pick<ComparisonResult, 'neverTaken' | 'repairs'>,
   paint: Paint,
@@ -153,21 +171,22 @@ function departureLines(
   ];
 }
 
-/** How to accept what sets the exit code. */
+/** Tells an author who intends the violations how to make the command pass. */
 function adviceLines(
   departures: readonly ComparedProperty[],
   { properties, children, claims = [], accepted = [] }: ComparisonResult,
 ): readonly string[] {
-  const counts = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[1].claimed;
-  const brokenClaims = properties.filter((each) => counts(each) && !departures.includes(each));
-  const meant = [
-    ...(claims.some((claim) => claim.required && isLostToLies(claim)) ? [DISHONEST_COORDINATOR] : []),
-    ...departures.filter(counts).map(({ property }) => property),
+  const failsComparison = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[1].claimed;
+  const brokenClaims = properties.filter((each) => failsComparison(each) && !departures.includes(each));
+  const toAccept = [
+    ...(claims.some((claim) => claim.required && isBrokenByDishonesty(claim)) ? [DISHONEST_COORDINATOR] : []),
+    ...departures.filter(failsComparison).map(({ property }) => property),
   ].filter((name) => !accepted.includes(name));
   if (brokenClaims.length === 0)
-    return meant.length === 0
+    return toAccept.length === 0
       ? []
-      : wrapped(`If you mean this, run the command with --accept ${[...accepted, ...meant].join(',')}`);
+      : wrapped(`If you mean this, run the command with --accept ${[...accepted, ...toAccept].join(',')}`);
+  // Only a comparison of composites has children, and only a draft of composites can list its claims.
   const isOfComposites = children > 0;
   return [
     'A claim is broken, and --accept takes only departures from the other rules.',

@@ -1,13 +1,21 @@
-/** Compares two drafts: the verdicts on each property, and a schedule for each difference. */
+/**
+ * Prints the comparison of all properties of two drafts: a table of the verdicts that differ, a schedule for each
+ * difference, and the limits of the searches. In every pair, the first item is about the baseline, and the second about
+ * the changed draft.
+ */
 
-import type {
-  ComparedProperty,
-  ComparedVerdict,
-  ComparisonResult,
-  SeparatingSchedule,
+import {
+  BASELINE,
+  CHANGED,
+  type ComparedProperty,
+  type ComparedVerdict,
+  type ComparisonResult,
+  isUnderHonestCoordinator,
+  otherSide,
+  type SeparatingSchedule,
 } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
-import { isLostToLies, settingText } from '../draft-checks.ts';
+import { isBrokenByDishonesty, isUnjudged, settingText } from '../comparison-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import { baselineNote, lostProofsText } from './change-notes.ts';
@@ -22,41 +30,40 @@ const CHANGES: Readonly<Record<ComparedProperty['change'], string>> = {
   later: 'violated later',
 };
 const LABEL_WIDTH = 12;
+const SCHEDULE_LABEL_WIDTH = 9;
 const LENGTHS =
   'This table counts registry steps. A run below may have more lines, such as its timers and its violation.';
 
 export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
-const isOpen = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
-/** Only one of the two was judged by it. */
-const isUneven = ({ verdicts: [first, second] }: ComparedProperty): boolean => isOpen(first) !== isOpen(second);
+const isJudgedInOneOnly = ({ verdicts: [first, second] }: ComparedProperty): boolean => isUnjudged(first) !== isUnjudged(second);
 
-/** Its search stopped at --max-states without a violation. */
+/** Whether a search has stopped at --max-states, at the depth `upTo`, without finding a violation. */
 const isUnfinished = ({ verdict, upTo }: ComparedVerdict): boolean => upTo !== null && verdict !== 'violated';
-/** A violation of the second draft counts however far the searches got. All else needs both to have ended. */
+/** A violation of the second draft counts however far the searches got. Any other outcome needs finished searches. */
 const isUndecided = (each: ComparedProperty): boolean => !isWorse(each) && each.verdicts.some(isUnfinished);
 
 /** What differs comes first; the properties with one verdict in both drafts follow in a few lines. */
 export function comparisonText(result: ComparisonResult, paint: Paint): string {
   const { drafts, children, settings, properties, schedules } = result;
   const [first, second] = drafts.map(oneLine) as [string, string];
-  const changed = properties.filter((each) => each.change !== 'same' || isUneven(each));
+  const changed = properties.filter((each) => each.change !== 'same' || isJudgedInOneOnly(each));
   const rows = changed.map((each): readonly Cell[] => [
     each.property,
-    said(each.verdicts[0]),
-    said(each.verdicts[1]),
+    verdictCell(each.verdicts[0]),
+    verdictCell(each.verdicts[1]),
     isUndecided(each) ? 'undecided' : { text: CHANGES[each.change], brush: isWorse(each) ? paint.red : paint.green },
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
-  const states = ([0, 1] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
+  const states = ([BASELINE, CHANGED] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
   return [
     `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint), paint.dim(LENGTHS)]),
-    ...alike(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
+    ...groupedBySchedule(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
     '',
     ...labelled(
       'Unchanged',
       LABEL_WIDTH,
-      unchangedLines(properties.filter((each) => !isUneven(each) && !isUndecided(each))),
+      unchangedLines(properties.filter((each) => !isJudgedInOneOnly(each) && !isUndecided(each))),
     ),
     ...labelled(
       'Setting',
@@ -76,23 +83,24 @@ export function limitLines(result: ComparisonResult): readonly string[] {
     ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
     ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
     ...labelled('Baseline', LABEL_WIDTH, baselineLines(result)),
-    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[0]), children > 0)),
+    ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[BASELINE]), children > 0)),
     ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
   ];
 }
 
+/** The summary, which says what the changed draft breaks and what it repairs. */
 export function lastLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
-  const open = properties.filter(({ change, verdicts: [, now] }) => change === 'same' && isOpen(now) && now.claimed);
+  const open = properties.filter(({ change, verdicts: [, now] }) => change === 'same' && isUnjudged(now) && now.claimed);
   const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
-  const byLies = claims.filter((claim) => claim.required && isLostToLies(claim));
+  const byLies = claims.filter((claim) => claim.required && isBrokenByDishonesty(claim));
   const broken = [
     ...byLies.map(({ property }) => ({ property: `${property} under a dishonest coordinator` })),
     ...properties.filter(isWorse),
   ];
-  const hidesClaims = claims.some(({ inBaseline, coordinator }) => inBaseline === true && coordinator === undefined);
-  const besides = hidesClaims ? `, besides the claims that ${oneLine(drafts[0])} breaks too` : '';
+  const hidesClaims = claims.some((claim) => claim.inBaseline === true && isUnderHonestCoordinator(claim));
+  const besides = hidesClaims ? `, besides the claims that ${oneLine(drafts[BASELINE])} breaks too` : '';
   return wrapped(
-    `${oneLine(drafts[1])} breaks ${namesOf(broken)}${besides}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
+    `${oneLine(drafts[CHANGED])} breaks ${namesOf(broken)}${besides}; it repairs ${namesOf(properties.filter(isRepair))}${unknown}`,
   );
 }
 
@@ -114,7 +122,7 @@ const namesOf = (properties: readonly { readonly property: string }[]): string =
 
 function unchangedLines(properties: readonly ComparedProperty[]): readonly string[] {
   const same = properties.filter(({ change }) => change === 'same');
-  const verdictOf = ({ verdicts }: ComparedProperty): string => [...new Set(verdicts.map(said))].join(', then ');
+  const verdictOf = ({ verdicts }: ComparedProperty): string => [...new Set(verdicts.map(verdictCell))].join(', then ');
   return [...new Set(same.map(verdictOf))].flatMap((verdict) =>
     wrapped(`${verdict}: ${namesOf(same.filter((each) => verdictOf(each) === verdict))}`),
   );
@@ -146,7 +154,8 @@ function incompleteLines(settings: ComparisonResult['settings']): readonly strin
   return [`${cut.length} of ${searches} did not finish. Run again with a higher --max-states.`];
 }
 
-function said({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): string {
+/** `why` explains a verdict that no search or run has given. `claimed` says whether the draft promises the property. */
+function verdictCell({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): string {
   if (why !== undefined) return `${verdictText(verdict)}: ${oneLine(why)}`;
   const found = steps === null ? undefined : `violated in ${counted(steps, 'step', 'steps')}`;
   const whole = `${verdictText(verdict)}${runs === null ? '' : ` in ${grouped(runs)} runs`}`;
@@ -157,7 +166,7 @@ function said({ verdict, claimed, steps, upTo, runs, why }: ComparedVerdict): st
 type Group = readonly [SeparatingSchedule, ...SeparatingSchedule[]];
 
 /** Groups properties that are violated by the same schedule. */
-function alike(schedules: readonly SeparatingSchedule[]): readonly Group[] {
+function groupedBySchedule(schedules: readonly SeparatingSchedule[]): readonly Group[] {
   const groups = new Map<string, Group>();
   for (const each of schedules) {
     const key = JSON.stringify([each.falls, each.schedule, each.parting]);
@@ -167,7 +176,7 @@ function alike(schedules: readonly SeparatingSchedule[]): readonly Group[] {
   return [...groups.values()];
 }
 
-/** For each step of a run, what the other draft does. */
+/** For each step of a run, what the other draft does: the same for `common` steps, and then the steps `instead`. */
 export function otherColumn(steps: number, parting: SeparatingSchedule['parting']): readonly string[] {
   const { common = steps, instead = [] } = parting ?? {};
   const afterParting = instead.length === 0 ? ['nothing of the kind'] : instead;
@@ -179,9 +188,9 @@ export function otherColumn(steps: number, parting: SeparatingSchedule['parting'
 /** The steps that show the violation are marked, as in the report of `sim`. */
 export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], paint: Paint): readonly string[] {
   const [run] = group;
-  const { falls, schedule, parting, marked = [] } = run;
-  const breaking = oneLine(drafts[falls]);
-  const other = oneLine(drafts[falls === 0 ? 1 : 0]);
+  const { falls: failingSide, schedule, parting, marked = [] } = run;
+  const breaking = oneLine(drafts[failingSide]);
+  const other = oneLine(drafts[otherSide(failingSide)]);
   const steps = schedule.map(({ text }, index) => ({ number: index + 1, text, isMarked: marked.includes(index) }));
   const titles = group.map(
     ({ property, rule }) =>
@@ -191,8 +200,8 @@ export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], 
   return [
     ...titles,
     ...indented([
-      ...labelled('clauses', 9, packed(clauses, ', ')),
-      ...labelled('setting', 9, [oneLine(settingText(run))]),
+      ...labelled('clauses', SCHEDULE_LABEL_WIDTH, packed(clauses, ', ')),
+      ...labelled('setting', SCHEDULE_LABEL_WIDTH, [oneLine(settingText(run))]),
     ]),
     ...stepLines(steps, paint, { titles: [breaking, other], texts: otherColumn(steps.length, parting) }),
   ];

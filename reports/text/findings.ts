@@ -7,7 +7,7 @@ import type {
   ReviewIssue,
 } from '../../properties/results/findings.ts';
 import { counted, grouped } from '../characters.ts';
-import { findingsChecks } from '../draft-checks.ts';
+import { findingsChecks } from '../findings-checks.ts';
 import { PLAIN, verdictText } from '../paint.ts';
 import { runLines } from './failure.ts';
 import { BASIS, FURTHER_QUESTIONS, NITS, PITFALLS, RECOMMENDED_DRAFT } from './review-notes.ts';

@@ -1,0 +1,149 @@
+/**
+ * Turns the result of `finality compare` into checks. There is one check for each property, which fails if the changed
+ * draft is worse than the baseline. A property that fails equally early in both drafts is no reason to fail.
+ */
+
+import {
+  CHANGED,
+  type ClaimAnswer,
+  type ComparedVerdict,
+  type ComparisonResult,
+  isUnderHonestCoordinator,
+  type SeparatingSchedule,
+} from '../properties/results/result.ts';
+import { counted } from './characters.ts';
+import type { Check, Evidence } from './check.ts';
+import { commandWith, quoted } from './evidence.ts';
+
+export const comparisonChecks = (result: ComparisonResult): readonly Check[] => [
+  ...claimChecks(result),
+  ...propertyChecks(result),
+  ...sinkChecks(result),
+];
+
+/**
+ * With `--sink`, a real service runs the test vectors that tell the two drafts apart. The vectors change with the draft,
+ * whereas the policy of a CI gate lists checks by name. So all vectors share one check.
+ */
+export const SINK_CHECK = 'the sink follows the changed draft in its vectors';
+
+function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
+  if (sink === undefined) return [];
+  const verdict = ({ follows: 'held', 'does not follow': 'violated', 'not judged': 'not judged' } as const)[
+    sink.verdict
+  ];
+  return [
+    { suite: 'cases', subject: sink.target, name: SINK_CHECK, required: true, verdict, why: sink.summary, shows: [] },
+  ];
+}
+
+/**
+ * Whether a dishonest coordinator can violate Theorem 1 in the changed draft, but not in the baseline. The properties
+ * are compared with an honest coordinator only, so this claim needs a check of its own.
+ */
+export const isBrokenByDishonesty = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>
+  coordinator === 'dishonest' && run !== undefined && inBaseline !== true;
+
+/** The name of the check that has the run of a claim. */
+export const checkOfClaim = (answer: ClaimAnswer, baseline: string): string =>
+  isUnderHonestCoordinator(answer) ? propertyCheckName(answer.property, baseline) : claimCheckName(answer.claim);
+
+const claimCheckName = (claim: string): string => `the claim "${claim}" is kept`;
+const propertyCheckName = (property: string, baseline: string): string =>
+  `${property} falls no sooner than in ${baseline}`;
+
+/** An interruption has come before the other properties were compared. */
+export const hasOnlyClaims = ({ claims, settings }: ComparisonResult): boolean =>
+  claims !== undefined && settings.length === 0;
+
+/** Scripts rely on the number of checks, so a claim gets one only if it says more than the check of its property. */
+function claimChecks(result: ComparisonResult): readonly Check[] {
+  const { drafts, claims = [] } = result;
+  const common = { suite: 'properties', subject: drafts[CHANGED] } as const;
+  const checks = claims
+    .filter((answer) => answer.required && (isBrokenByDishonesty(answer) || answer.verdict === 'undecided'))
+    .map(
+      ({ claim, detail, run }): Check => ({
+        ...common,
+        name: claimCheckName(claim),
+        required: true,
+        verdict: run === undefined ? 'not judged' : 'violated',
+        why: detail,
+        shows: run === undefined ? [] : [evidenceOfDifference(run, result)],
+      }),
+    );
+  const rest: Check = {
+    ...common,
+    name: 'all properties are compared',
+    required: true,
+    verdict: 'not judged',
+    why: 'it was interrupted',
+    shows: [],
+  };
+  return hasOnlyClaims(result) ? [...checks, rest] : checks;
+}
+
+/** `why` is set if the engine could not check the property, or has found it violated without a schedule. */
+export const isUnjudged = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
+
+/** Says where a draft violates a property, to complete the sentence "it falls …". */
+function whereViolated({ steps, verdict, why }: ComparedVerdict): string {
+  if (why !== undefined) return `${verdict === 'violated' ? 'at once' : 'nowhere that was judged'} (${why})`;
+  return steps === null ? 'nowhere' : `after ${counted(steps, 'step')}`;
+}
+
+/** The run of a claim was printed before a shorter one could be known. It is preferred, so that all formats agree. */
+function runsThatViolate(id: string, { claims = [], schedules }: ComparisonResult): readonly SeparatingSchedule[] {
+  const ofClaim = claims.find((each) => each.property === id && isUnderHonestCoordinator(each))?.run;
+  if (ofClaim !== undefined) return [ofClaim];
+  return schedules.filter(({ falls: failingSide, property }) => failingSide === CHANGED && property === id);
+}
+
+function propertyChecks(result: ComparisonResult): readonly Check[] {
+  const { drafts, properties, settings, accepted = [] } = result;
+  const [baseline, changed] = drafts;
+  // `upTo` has the depth at which the search of each draft was cut off, or null if that search has finished.
+  const isComplete = settings.every(({ upTo }) => upTo.every((depth) => depth === null));
+  return properties.map(({ property, verdicts, change }): Check => {
+    const [before, now] = verdicts;
+    const isWorse = change === 'broken' || change === 'sooner';
+    const caveat = isComplete ? '' : ', and not every schedule was seen';
+    const isCutOffWithoutFinding =
+      !isComplete && verdicts.every(({ steps, why }) => steps === null && why === undefined);
+    return {
+      suite: 'properties',
+      subject: changed,
+      name: propertyCheckName(property, baseline),
+      required: now.claimed && !accepted.includes(property),
+      verdict: isWorse ? 'violated' : isUnjudged(now) ? now.verdict : isComplete ? 'held' : 'not judged',
+      why: isCutOffWithoutFinding
+        ? 'no violation was found, but a search stopped at --max-states'
+        : `it falls ${whereViolated(now)}, and in ${baseline} ${whereViolated(before)}${caveat}`,
+      shows: isWorse ? runsThatViolate(property, result).map((run) => evidenceOfDifference(run, result)) : [],
+    };
+  });
+}
+
+export const settingText = ({ setting, composite }: SeparatingSchedule): string =>
+  composite === undefined ? setting : `${setting}; of several composites, only the steps of ${composite} are shown`;
+
+/** Both drafts take the first `parting.common` steps. The baseline then takes the steps `parting.instead`. */
+function evidenceOfDifference(run: SeparatingSchedule, { drafts, options }: ComparisonResult): Evidence {
+  const [baseline, changed] = drafts;
+  const { property, rule, clauses, schedule, parting, timeline } = run;
+  const instead = parting === null || parting.instead.length === 0 ? ['nothing of the kind'] : parting.instead;
+  return {
+    id: null,
+    label: property,
+    rule,
+    clauses,
+    where: { name: 'setting', value: settingText(run) },
+    seen: parting === null ? [] : [`${baseline}, after ${counted(parting.common, 'step')}: ${instead.join(', ')}`],
+    schedule,
+    fix: null,
+    file: null,
+    replay: commandWith(`finality compare ${quoted(baseline)} ${quoted(changed)}`, options),
+    ...(timeline === undefined ? {} : { timeline }),
+    other: { draft: baseline, common: parting?.common ?? schedule.length, instead: parting?.instead ?? [] },
+  };
+}
