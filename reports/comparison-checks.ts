@@ -22,8 +22,8 @@ export const comparisonChecks = (result: ComparisonResult): readonly Check[] => 
 ];
 
 /**
- * With `--sink`, a real service runs the test vectors that tell the two drafts apart. The vectors change with the draft,
- * whereas the policy of a CI gate lists checks by name. So all vectors share one check.
+ * With `--sink`, a real service runs the test vectors that tell the two drafts apart. The vectors change with the
+ * draft, whereas the policy of a CI gate lists checks by name. So all vectors share one check.
  */
 export const SINK_CHECK = 'the sink follows the changed draft in its vectors';
 

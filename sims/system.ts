@@ -131,7 +131,9 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   originals?(): readonly System<Act, Scenario>[];
   /** Every fault, in the order in which a simulation counts them. */
   faults(act: Act, scenarios: readonly Scenario[]): readonly CampaignFault[];
-  /** How often the runs have met notable situations, such as a restart after COMMIT. This shows they were not trivial. */
+  /**
+   * How often the runs have met notable situations, such as a restart after COMMIT. This shows they were not trivial.
+   */
   witnesses(counters: Counters): readonly WitnessCount[];
   /** Returns a warning if no run so far has reached anything that this draft changes in its original. */
   withoutEffect?(): string | undefined;

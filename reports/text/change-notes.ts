@@ -1,6 +1,6 @@
 /**
- * The sentences and table cells of a comparison that the terminal, the Markdown and the HTML share: a changed transition,
- * and the notes that qualify the answers on the claims.
+ * The sentences and table cells of a comparison that the terminal, the Markdown and the HTML share: a changed
+ * transition, and the notes that qualify the answers on the claims.
  */
 import {
   BASELINE,

@@ -7,16 +7,17 @@
  *     >  5  child 1 RELEASES its reservation                   claimRunLines
  *     Rules of the text that this departs from: …              departuresText, which ends with the clauses to rewrite
  *
- * Claims and "rules of the text" are both checked by properties. The difference is that `--accept` can allow a departure
- * from a rule, whereas a draft must give a claim up in its file.
+ * Claims and "rules of the text" are both checked by properties. The difference is that `--accept` can allow a
+ * departure from a rule, whereas a draft must give a claim up in its file.
  */
 
-import type {
-  ChangedRule,
-  ClaimAnswer,
-  ComparedProperty,
-  ComparisonResult,
-  TransitionChange,
+import {
+  CHANGED,
+  type ChangedRule,
+  type ClaimAnswer,
+  type ComparedProperty,
+  type ComparisonResult,
+  type TransitionChange,
 } from '../../properties/results/result.ts';
 import { counted, oneLine } from '../characters.ts';
 import { hasOnlyClaims, isBrokenByDishonesty } from '../comparison-checks.ts';
@@ -176,7 +177,7 @@ function adviceLines(
   departures: readonly ComparedProperty[],
   { properties, children, claims = [], accepted = [] }: ComparisonResult,
 ): readonly string[] {
-  const failsComparison = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[1].claimed;
+  const failsComparison = (each: ComparedProperty): boolean => isWorse(each) && each.verdicts[CHANGED].claimed;
   const brokenClaims = properties.filter((each) => failsComparison(each) && !departures.includes(each));
   const toAccept = [
     ...(claims.some((claim) => claim.required && isBrokenByDishonesty(claim)) ? [DISHONEST_COORDINATOR] : []),

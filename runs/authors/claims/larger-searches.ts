@@ -5,7 +5,6 @@
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
-import type { Theorem } from '../../../properties/theorems.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { faultSets } from '../../../sims/systems/composite/model-checked/fault-sets.ts';
@@ -70,7 +69,9 @@ export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly Se
   ];
 }
 
-/** Checks liveness with two children, under every two of the faults, then every three, and so on up to `mostTogether`. */
+/**
+ * Checks liveness with two children, under every two of the faults, then every three, and so on up to `mostTogether`.
+ */
 export function combinedFaults(faults: CompositeBounds, mostTogether = Infinity): readonly SettingGroup[] {
   const names = allowedNames(faults);
   const sizes = names.map((_, index) => index + 1).filter((size) => size >= 2 && size <= mostTogether);

@@ -180,8 +180,8 @@ class RepairCheck {
 }
 
 /**
- * Returns undefined unless the draft is a change of `reference` that keeps both claims. Two kinds of repairs stay: those
- * that the author has set, and the *basic* ones, without which even the unchanged protocol is not atomic.
+ * Returns undefined unless the draft is a change of `reference` that keeps both claims. Two kinds of repairs stay:
+ * those that the author has set, and the *basic* ones, without which even the unchanged protocol is not atomic.
  */
 export async function repairsAnswer(
   changed: Draft,

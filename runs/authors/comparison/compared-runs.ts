@@ -1,7 +1,7 @@
 /**
- * Gives two drafts of the commit protocol the same seeded runs of the simulator. Those runs have a clock and an end, and
- * they mix faults, so they can show what the model checker's searches cannot. A failing run is shrunk, and then replayed
- * on the other draft.
+ * Gives two drafts of the commit protocol the same seeded runs of the simulator. Those runs have a clock and an end,
+ * and they mix faults, so they can show what the model checker's searches cannot. A failing run is shrunk, and then
+ * replayed on the other draft.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -36,7 +36,9 @@ const RUNS_PER_DRAFT = 4_000;
 
 const isViolated = ({ verdict }: ComparedVerdict): boolean => verdict === 'violated';
 
-/** `open` holds the functions of a draft's own properties. They cannot be sent to a thread, and are not checked here. */
+/**
+ * `open` holds the functions of a draft's own properties. They cannot be sent to a thread, and are not checked here.
+ */
 const withoutOwnProperties = ({ open: _, ...draft }: Draft): Draft => draft;
 
 /** For each property: the runs that have violated it, and how often it was exercised. */

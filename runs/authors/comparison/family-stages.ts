@@ -9,7 +9,6 @@ import { judgementFor } from '../../../properties/property.ts';
 import { CHANGED } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
-import { isRequired } from '../../../sims/systems/composite/required.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import { answerClaims, type ClaimPlan } from '../claims/answers.ts';
 import { specialisedSearch } from '../claims/search.ts';
@@ -44,7 +43,8 @@ export function familyStages(
 ): Stages {
   const [baseline, changed] = drafts;
   const properties = [...new Set(settings.flatMap(propertiesCheckedIn))];
-  // These are the options of the monitors. They come from switches of the commit protocol, so a family has the defaults.
+  // These are the options of the monitors. They come from switches of the commit protocol, so a family has the
+  // defaults.
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const sideOf = (draft: FamilyDraft): ComparedDraft => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [sideOf(baseline), sideOf(changed)] as const;

@@ -1,7 +1,5 @@
 /** A party that never gets an answer retries until its run ends. A report shows such a loop once. */
 
-import type { Step } from '../../../properties/results/timeline-steps.ts';
-
 const LONGEST_LOOP = 8;
 const LEAST_REPEATS = 3;
 

@@ -15,7 +15,6 @@ import { divergenceOf } from '../../../sims/model-checker/counterexamples/diverg
 import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
 import type { CheckedSystem } from '../../../sims/model-checker/counterexamples/timeline.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
-import { isRequired } from '../../../sims/systems/composite/required.ts';
 import type { ViolatingPath } from '../search/search.ts';
 import { type NamedSetting, propertiesCheckedIn, searchableIn } from '../search/setting.ts';
 import type { Pair } from './options.ts';
@@ -48,7 +47,9 @@ export function separatingSchedule(
   };
 }
 
-/** Returns the observations that both drafts share, followed by those of the first step that `other` takes differently. */
+/**
+ * Returns the observations that both drafts share, followed by those of the first step that `other` takes differently.
+ */
 function replayedTrace(path: Path, other: ComparedDraft, setting: NamedSetting): readonly Observation[] {
   const model = searchableIn(other.draft, setting);
   const space = new StateSpace(model.assembly(propertiesCheckedIn(setting)));

@@ -5,8 +5,6 @@
 
 import { hasProperty } from '../../../properties/property-set.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import type { Act } from '../../../sims/composite/act.ts';
-import type { Scenario } from '../../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../../../sims/system.ts';

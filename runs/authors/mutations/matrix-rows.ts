@@ -18,12 +18,12 @@ const EMPTY = {
 
 export const rowOf = (row: RowOutcome & Pick<MatrixRow, 'mutation' | 'judgedBy'>): MatrixRow => ({ ...EMPTY, ...row });
 
-/** Its columns are those of `properties` that fall in some row. */
+/** The columns are those of `properties` that some mutation violates. */
 export function matrixOf(
   draft: string,
   properties: readonly PropertyId[],
   rows: readonly MatrixRow[],
 ): MutationMatrixResult {
-  const fallen = new Set(rows.flatMap(({ falls }) => falls.map(({ by }) => by)));
-  return { draft, properties: properties.filter((id) => fallen.has(id)), rows, controls: [], necessity: null };
+  const violated = new Set(rows.flatMap(({ falls }) => falls.map(({ by }) => by)));
+  return { draft, properties: properties.filter((id) => violated.has(id)), rows, controls: [], necessity: null };
 }

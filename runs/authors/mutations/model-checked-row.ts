@@ -99,7 +99,9 @@ export async function byModelChecker(cache: SearchCache, row: ExploredMutant, dr
   };
 }
 
-/** Liveness is checked for one composite with one coordinator. It assumes that no legal stop forbids a child to post. */
+/**
+ * Liveness is checked for one composite with one coordinator. It assumes that no legal stop forbids a child to post.
+ */
 function allowsLiveness({ composites, secondCoordinator, stops }: CompositeBounds): boolean {
   return composites === 1 && !secondCoordinator && stops === 0;
 }

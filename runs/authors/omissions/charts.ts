@@ -1,6 +1,6 @@
 /**
- * Says for each model which statecharts `finality mutate --omit` takes apart, and with how many runs. The models are the
- * commit protocol and the delegation gate.
+ * Says for each model which statecharts `finality mutate --omit` takes apart, and with how many runs. The models are
+ * the commit protocol and the delegation gate.
  */
 
 import { BUILT, type MachineKind, MACHINES } from '../../../model/composite/machines.ts';

@@ -8,7 +8,9 @@ import { omissionsOf } from '../../../model/machine/omissions.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
-/** A branch is named after its handler and its guard, as in `PREPARING.READ.EMPTY:otherwise`. The group is the handler. */
+/**
+ * A branch is named after its handler and its guard, as in `PREPARING.READ.EMPTY:otherwise`. The group is the handler.
+ */
 const NAME_OF_BRANCH = /^(.+):[^/:]+$/;
 
 /** Returns the names of the transitions by the name of the piece. A piece that never runs in this draft is left out. */

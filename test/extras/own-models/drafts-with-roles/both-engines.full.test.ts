@@ -25,7 +25,9 @@ describe.each(['reference', 'published'])('%s', (name) => {
 
 const MUTATION_IDS = MUTATIONS.map(({ id }) => id);
 
-/** test/runs/authors/mutations/judge-mutation.slow.test.ts catches every mutation, so this comparison takes a sample. */
+/**
+ * test/runs/authors/mutations/judge-mutation.slow.test.ts catches every mutation, so this comparison takes a sample.
+ */
 test.each(sampleOf(MUTATION_IDS, 5))('%s, with the faults that show it', (id) => {
   const { bounds = {}, under = '', optional = 0, liveness } = EXPLORED_MUTANTS.find((each) => each.id === id) ?? {};
   const draft = draftNamed(`reference+${id}${under}`);
