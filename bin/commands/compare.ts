@@ -18,10 +18,10 @@ import {
   departuresText,
 } from '../../reports/text/claims.ts';
 import type { Rereading } from '../../runs/authors/claims/repairs.ts';
-import type { ComparisonOptions, Pair } from '../../runs/authors/comparison/options.ts';
 import { compareInStages, type DraftChange, type Stages } from '../../runs/authors/comparison/comparison.ts';
 import { compositeStages } from '../../runs/authors/comparison/composite-stages.ts';
 import { familyStages } from '../../runs/authors/comparison/family-stages.ts';
+import type { ComparisonOptions, Pair } from '../../runs/authors/comparison/options.ts';
 import { propertiesCheckedIn } from '../../runs/authors/search/setting.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOf } from '../../runs/fingerprints/test-form.ts';

@@ -1,8 +1,8 @@
 /** Rows of the registry's mutation tables by their ids: which are asked for, and where the others are. */
 import { idOfAlias } from '../../model/mutation-aliases.ts';
 import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
-import { MATRIX_IDS } from '../../runs/authors/mutations/matrix.ts';
 import { TABLE_IDS } from '../../runs/authors/mutations/expectations.ts';
+import { MATRIX_IDS } from '../../runs/authors/mutations/matrix.ts';
 import { usageError } from '../../runs/input-error.ts';
 
 /** In the order of the table; all of them where nothing was asked for. */

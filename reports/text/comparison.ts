@@ -35,7 +35,8 @@ const LENGTHS =
   'This table counts registry steps. A run below may have more lines, such as its timers and its violation.';
 
 export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
-const isJudgedInOneOnly = ({ verdicts: [first, second] }: ComparedProperty): boolean => isUnjudged(first) !== isUnjudged(second);
+const isJudgedInOneOnly = ({ verdicts: [first, second] }: ComparedProperty): boolean =>
+  isUnjudged(first) !== isUnjudged(second);
 
 /** Whether a search has stopped at --max-states, at the depth `upTo`, without finding a violation. */
 const isUnfinished = ({ verdict, upTo }: ComparedVerdict): boolean => upTo !== null && verdict !== 'violated';
@@ -54,7 +55,9 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
     isUndecided(each) ? 'undecided' : { text: CHANGES[each.change], brush: isWorse(each) ? paint.red : paint.green },
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
-  const states = ([BASELINE, CHANGED] as const).map((side) => grouped(settings.reduce((sum, each) => sum + each.states[side], 0)));
+  const states = ([BASELINE, CHANGED] as const).map((side) =>
+    grouped(settings.reduce((sum, each) => sum + each.states[side], 0)),
+  );
   return [
     `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
     ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint), paint.dim(LENGTHS)]),
@@ -90,7 +93,9 @@ export function limitLines(result: ComparisonResult): readonly string[] {
 
 /** The summary, which says what the changed draft breaks and what it repairs. */
 export function lastLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
-  const open = properties.filter(({ change, verdicts: [, now] }) => change === 'same' && isUnjudged(now) && now.claimed);
+  const open = properties.filter(
+    ({ change, verdicts: [, now] }) => change === 'same' && isUnjudged(now) && now.claimed,
+  );
   const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
   const byLies = claims.filter((claim) => claim.required && isBrokenByDishonesty(claim));
   const broken = [

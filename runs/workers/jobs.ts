@@ -9,10 +9,10 @@ import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { BlockJob, ShrinkJob } from '../../sims/run/campaign/jobs.ts';
 import { type Counterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
 import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
-import { type ControlPlan, judgeControl, type JudgedControl } from '../authors/mutations/judge-control.ts';
-import { type DraftSearchOptions, searchDraft, type SearchResult } from '../authors/search/search.ts';
-import type { Setting } from '../authors/search/setting.ts';
+import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/mutations/judge-control.ts';
 import { runSelected, type SelectedRunsJob, type SelectedRunsResult } from '../authors/omissions/selected-runs.ts';
+import { type DraftSearchOptions, type SearchResult, searchDraft } from '../authors/search/search.ts';
+import type { Setting } from '../authors/search/setting.ts';
 import { systemOf } from '../kinds/engines.ts';
 
 export interface SearchJob extends DraftSearchOptions {

@@ -1,8 +1,8 @@
 /** Judges one simulated run: the monitors hear its lines, and the claims look at its states. */
 
+import type { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { RunVerdicts } from '../../../sims/run/observations/run-verdicts.ts';
-import type { Counters } from '../../../sims/run/counters.ts';
 import type { CompiledModel } from './compiled.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
 import { lateText } from './narration.ts';

@@ -1,9 +1,9 @@
 /** The open engine in time. A run is a function of the model, the scenario and the choices, and of nothing else. */
 import { eventText } from '../../../model/system/data.ts';
 import type { Choices } from '../../../sims/run/choices.ts';
+import { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
-import { Counters } from '../../../sims/run/counters.ts';
 import type { RunOutcome, Simulation } from '../../../sims/system.ts';
 import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';

@@ -9,11 +9,11 @@ import { type Claim, type Model, OrderMatters, SystemRefused } from '../../../mo
 import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
 import { CUT_BY_WITHIN, type WitnessCount } from '../../../properties/results/campaign-result.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
+import type { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
 import type { SystemKind } from '../../../sims/run/systems/kind.ts';
 import { PlainSystem } from '../../../sims/run/systems/plain-system.ts';
-import type { Counters } from '../../../sims/run/counters.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
 import { CompiledModel } from './compiled.ts';
 import { campaignFaults } from './faults.ts';

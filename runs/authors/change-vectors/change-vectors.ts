@@ -3,8 +3,8 @@
 import type { Draft } from '../../../model/composite/draft.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { ChangeVector, ChangeVectors } from '../../../properties/results/result.ts';
-import type { Pair } from '../compared-scenes.ts';
-import type { DraftChange } from '../comparison.ts';
+import type { DraftChange } from '../comparison/comparison.ts';
+import type { Pair } from '../comparison/options.ts';
 import { ChildMachine, type Position, positionsIn, TTL_MS } from './child-machine.ts';
 import { ExactChild } from './exact-child.ts';
 import { type Findings, summaryAndNotes } from './notes.ts';

@@ -1,7 +1,7 @@
 /** Searches the children of both drafts together, breadth first, for scripts after which their allowed outcomes differ. */
 
 import type { VectorStep } from '../../../properties/results/result.ts';
-import type { Pair } from '../compared-scenes.ts';
+import type { Pair } from '../comparison/options.ts';
 import { type Ending, type Possibilities, type Possible, TooManySituations } from './possibilities.ts';
 import { outcomeKey } from './situation.ts';
 import { limitsOf, MOST_STEPS, mayFollow } from './steps.ts';

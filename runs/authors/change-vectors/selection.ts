@@ -1,7 +1,7 @@
 /** The search finds thousands of scripts for one change, and most of them repeat another. This chooses the few that say something new. */
 
 import type { VectorStep } from '../../../properties/results/result.ts';
-import type { Pair } from '../compared-scenes.ts';
+import type { Pair } from '../comparison/options.ts';
 import type { ChildMachine } from './child-machine.ts';
 import { ExactChild } from './exact-child.ts';
 import { Possibilities, TooManySituations } from './possibilities.ts';

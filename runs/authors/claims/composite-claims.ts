@@ -31,7 +31,7 @@ import { type CompositeOptions, genericIn } from '../comparison/generic-comparis
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 import { answerClaims, type ClaimPlan } from './answers.ts';
-import { closureGroups, combinedFaults, safetyGroups, scopeOf, type SettingGroup } from './larger-searches.ts';
+import { closureGroups, combinedFaults, type SettingGroup, safetyGroups, scopeOf } from './larger-searches.ts';
 import { type ClaimSearch, specialisedSearch } from './search.ts';
 
 const { atomicityDespiteLies, ...UNDER_HONESTY } = COMPOSITE_THEOREMS;

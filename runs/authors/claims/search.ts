@@ -55,7 +55,10 @@ export const specialisedSearch = (
     );
     const { violations, exercised, upTo } = await interruptibly(slices, options);
     return {
-      violations: violations.map((each) => ({ steps: each.path.length, run: separatingSchedule(each, side, sides, setting) })),
+      violations: violations.map((each) => ({
+        steps: each.path.length,
+        run: separatingSchedule(each, side, sides, setting),
+      })),
       exercised,
       unfinished: upTo === null ? undefined : TOO_MANY_STATES,
     };

@@ -8,8 +8,8 @@
 
 import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import { MACHINES } from '../../../model/composite/machines.ts';
-import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import { rowsHeardIn } from '../../../model/machine/outline.ts';
+import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import { property } from '../../../properties/registry.ts';
 import { type ClaimAnswer, isKept, isUnderHonestCoordinator } from '../../../properties/results/result.ts';
 

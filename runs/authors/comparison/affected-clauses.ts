@@ -1,6 +1,6 @@
 /** Lists the clauses of the specification that a changed draft makes untrue, so that the author can rewrite them. */
 
-import { clause } from '../../../model/registry/index.ts';
+import { ambiguity, clause } from '../../../model/registry/index.ts';
 import { type AffectedClause, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
 
 /**
@@ -27,7 +27,8 @@ export function affectedClauses({
     const citedIds = [...new Set(causesOfClause.flatMap(({ clauses }) => clauses))];
     return {
       clause: id,
-      statement: clause(id)?.statement ?? '',
+      /** A rule may rest on a passage that the sources leave open, and not on a clause. */
+      statement: clause(id)?.statement ?? ambiguity(id)?.tension ?? '',
       because: [...new Set(causesOfClause.map(({ name }) => name))],
       related: citedIds.filter((each) => !affectedIds.includes(each)),
     };

@@ -121,7 +121,8 @@ export class ComparedRuns {
   private totalsOf(side: Side): Promise<RunTotals> {
     const { runner, drafts, plan, stop } = this;
     const ids = PROPERTIES.map(({ id }) => id);
-    const start = () => runUntilViolated(runner, new CompositeSystem(drafts[side]), plan, ids, RUNS_PER_DRAFT, { stop });
+    const start = () =>
+      runUntilViolated(runner, new CompositeSystem(drafts[side]), plan, ids, RUNS_PER_DRAFT, { stop });
     this.totalsBySide[side] ??= start();
     return this.totalsBySide[side];
   }

@@ -5,7 +5,7 @@ import { fairnessOf } from '../../../sims/systems/composite/fairness.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
-import { countKindsOfChildren, CUT_OFF } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import { CUT_OFF, countKindsOfChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 

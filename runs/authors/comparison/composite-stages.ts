@@ -5,14 +5,14 @@
 
 import { changedTransitions, idleText } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { machineOf, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINES, machineOf } from '../../../model/composite/machines.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { BASELINE, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
 import { CompositeSystem, sent } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import { compositeClaims, provableIn } from '../claims/composite-claims.ts';
 import { withClaims } from '../claims/merging.ts';
-import { repairsAnswer, type Rereading } from '../claims/repairs.ts';
+import { type Rereading, repairsAnswer } from '../claims/repairs.ts';
 import { ComparedRuns } from './compared-runs.ts';
 import { compareSearches, searchBoth } from './compared-searches.ts';
 import type { Stages } from './comparison.ts';

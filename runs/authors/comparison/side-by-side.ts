@@ -4,8 +4,8 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { judgementFor } from '../../../properties/property.ts';
 import type { SeparatingSchedule } from '../../../properties/results/result.ts';
-import { type Step, timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
+import { type Step, timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { withFoldedRepeats } from './folded-repeats.ts';
 

@@ -201,4 +201,3 @@ export const ALL_CONTROLS: readonly Control[] = [
   ...CONTROL_CASES,
   ...FAMILIES.flatMap(({ kind }) => CONTROLS_OF[kind]),
 ];
-

@@ -3,8 +3,8 @@
  * show the control's pattern. In those runs, no property that the draft claims may fail.
  */
 
-import { hasProperty } from '../../../properties/property-set.ts';
 import type { PropertyId } from '../../../properties/property.ts';
+import { hasProperty } from '../../../properties/property-set.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { AnyScenario, Simulation, System } from '../../../sims/system.ts';

@@ -4,7 +4,7 @@
  */
 
 import { trusted } from '../../../model/input.ts';
-import { expectedVerdict, type ExpectedVerdict } from '../../../model/registry/index.ts';
+import { type ExpectedVerdict, expectedVerdict } from '../../../model/registry/index.ts';
 import type { RunJobs } from '../../../sims/run/campaign/jobs.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { systemOf } from '../../kinds/engines.ts';
@@ -49,4 +49,3 @@ function familyHunt(id: string, { families, plan: { seed } }: Examples): Hunt {
   }
   throw new RangeError(`no machine reads ${id}`);
 }
-

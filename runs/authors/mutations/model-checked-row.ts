@@ -48,7 +48,11 @@ export class SearchCache {
   }
 }
 
-export async function byModelChecker(cache: SearchCache, row: ExploredMutant, draftWith: DraftWith): Promise<MatrixRow> {
+export async function byModelChecker(
+  cache: SearchCache,
+  row: ExploredMutant,
+  draftWith: DraftWith,
+): Promise<MatrixRow> {
   // Some mutations do harm only with certain switches, which `under` sets as a suffix of the draft's name.
   const { id, under = '' } = row;
   const { mutation, mutant, original } = mutantOf(id, (more) => draftWith(`${under}${more}`));
@@ -115,7 +119,8 @@ type PropertyFall = Fall & { readonly by: PropertyId };
 function brokenBy(ofMutant: SearchResult, ofOriginal: SearchResult): readonly PropertyFall[] {
   return ofMutant.violations.flatMap(({ property: by, path }): readonly PropertyFall[] => {
     // A violation of liveness has no length to compare, so it counts only if the original was seen to be live.
-    if (by === 'T2') return ofOriginal.exercised.includes('T2') && ofOriginal.violations.length === 0 ? [{ by, steps: null }] : [];
+    if (by === 'T2')
+      return ofOriginal.exercised.includes('T2') && ofOriginal.violations.length === 0 ? [{ by, steps: null }] : [];
     const known = ofOriginal.violations.find((each) => each.property === by)?.path.length ?? Number.POSITIVE_INFINITY;
     const isSeen = ofOriginal.upTo === null || path.length <= ofOriginal.upTo;
     return isSeen && path.length < known ? [{ by, steps: path.length }] : [];

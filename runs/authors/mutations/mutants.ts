@@ -25,4 +25,3 @@ export function mutantOf(
   const needed = Object.entries(mutation.setting ?? {}).map(([name, value]) => `+${name}=${value}`);
   return { mutation, mutant: draftWith(`+${id}`), original: draftWith(needed.join('')) };
 }
-

@@ -59,4 +59,3 @@ function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, 
   const property = properties.find(({ id }) => together.includes(id));
   return violation && violationTimeline(cutAt(run, violation), { property, properties, judgement, clock: 'ms' });
 }
-

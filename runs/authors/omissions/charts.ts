@@ -3,7 +3,7 @@
  * the commit protocol and the delegation gate.
  */
 
-import { BUILT, type MachineKind, MACHINES } from '../../../model/composite/machines.ts';
+import { BUILT, MACHINES, type MachineKind } from '../../../model/composite/machines.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import {
   builtForDelegation,
@@ -102,4 +102,3 @@ export function gateCharts(tasks: readonly Delegation[]): Charts {
     until: 'violated',
   };
 }
-

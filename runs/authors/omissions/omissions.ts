@@ -10,7 +10,7 @@ import type { MatrixRow } from '../../../properties/results/matrix-result.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import { type Concurrency, mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { rowOf, type RowOutcome } from '../mutations/matrix-rows.ts';
+import { type RowOutcome, rowOf } from '../mutations/matrix-rows.ts';
 import type { Charts } from './charts.ts';
 import { reachingRuns } from './reaching-runs.ts';
 import type { SelectedRunsResult } from './selected-runs.ts';

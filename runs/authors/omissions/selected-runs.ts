@@ -1,7 +1,7 @@
 /** Runs selected runs of a campaign, and reports what they show about a draft. */
 
-import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { PropertyId } from '../../../properties/property.ts';
+import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { Counters } from '../../../sims/run/counters.ts';

@@ -3,7 +3,7 @@
  * result is plain data, so that a worker thread can do the search and send the result back.
  */
 
-import { cameUp, type ChangedTransition, type Tables } from '../../../model/composite/changed-transitions.ts';
+import { type ChangedTransition, cameUp, type Tables } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';
@@ -17,7 +17,7 @@ import { exploring } from '../../../sims/model-checker/search/search.ts';
 import { finished, type Slices } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { fairnessOf } from '../../../sims/systems/composite/fairness.ts';
-import { propertiesCheckedIn, searchableIn, type Setting } from './setting.ts';
+import { propertiesCheckedIn, type Setting, searchableIn } from './setting.ts';
 
 export interface SearchResult {
   readonly states: number;

@@ -9,15 +9,15 @@ import { OPEN_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { property } from '../../../properties/registry.ts';
+import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
 import { sampling } from '../../../sims/run/campaign/sample.ts';
 import { cutAt } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
 import { type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
-import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import type { Setup } from '../../authors/comparison/generic-comparison.ts';
+import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import { sideBySide } from '../../authors/comparison/side-by-side.ts';
 import { telling } from './compared-systems.ts';
 

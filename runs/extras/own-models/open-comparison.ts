@@ -13,8 +13,8 @@ import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model
 import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { interruptibly } from '../../authors/claims/search.ts';
-import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import type { Setup } from '../../authors/comparison/generic-comparison.ts';
+import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import { changeBetween, comparingSystems } from './compared-systems.ts';
 
 /** A wrong draft may have endlessly many states that show nothing new. */

@@ -18,7 +18,7 @@ import type { MatrixRow, MutationMatrixResult } from '../../../properties/result
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { matrixOf, rowOf, type RowOutcome } from '../../authors/mutations/matrix-rows.ts';
+import { matrixOf, type RowOutcome, rowOf } from '../../authors/mutations/matrix-rows.ts';
 
 /** What the search of the whole or of a mutant has found. `doings`: of its parties, where counts alone could mislead. */
 interface Searched extends Verified {

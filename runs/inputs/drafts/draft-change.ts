@@ -10,9 +10,9 @@ import { outlineChanges } from '../../../model/machine/outline-changes.ts';
 import { ambiguity } from '../../../model/registry/index.ts';
 import type { RuleTable } from '../../../model/rule.ts';
 import type { ChangedRule } from '../../../properties/results/result.ts';
-import type { Pair } from '../../authors/comparison/options.ts';
 import type { DraftChange } from '../../authors/comparison/comparison.ts';
 import { needsGenericEngine } from '../../authors/comparison/composite-settings.ts';
+import type { Pair } from '../../authors/comparison/options.ts';
 import { FILE_DETAILS } from './file-details.ts';
 
 const editedIn = (draft: object): Outlines => FILE_DETAILS.get(draft)?.outlines ?? {};

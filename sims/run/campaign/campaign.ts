@@ -4,9 +4,9 @@
  * and threads or machines can do the blocks in any order.
  */
 import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import { Counters } from '../counters.ts';
 import type { AnyScenario, Simulation, System } from '../../system.ts';
 import { SeededChoices } from '../choices.ts';
+import { Counters } from '../counters.ts';
 import type { RunInput } from '../run.ts';
 import { type BlockResult, FAILING_RUNS_KEPT, type FailingRun } from './block-result.ts';
 

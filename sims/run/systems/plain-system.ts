@@ -2,8 +2,8 @@
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
 import type { WitnessCount } from '../../../properties/results/result.ts';
-import type { Counters } from '../counters.ts';
 import type { AnyScenario } from '../../system.ts';
+import type { Counters } from '../counters.ts';
 
 export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
   /** A judgement tells the monitors which switches a draft has. Only the monitors of composites read those, so any switches do. */

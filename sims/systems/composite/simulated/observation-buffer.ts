@@ -14,8 +14,8 @@ import {
 } from '../../../../properties/compiled/observation-records.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../../properties/property-set.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import type { FinishedRun } from '../../../simulator/plan-language.ts';
 import type { Counters } from '../../../run/counters.ts';
+import type { FinishedRun } from '../../../simulator/plan-language.ts';
 import { verdictsOn } from './chosen-monitors.ts';
 import { NO_CHILD } from './parties.ts';
 

@@ -60,7 +60,9 @@ export function verifyingDelegation(
   { closure, ...limits }: Limits & { readonly closure: ClosureScope['kind'] },
 ): Slices<Verified> {
   const closureBounds =
-    closure === 'small' ? LIVENESS_BOUNDS : [{ ...bounds, losses: Math.max(1, bounds.losses), ...NOT_NEEDED_FOR_CLOSURE }];
+    closure === 'small'
+      ? LIVENESS_BOUNDS
+      : [{ ...bounds, losses: Math.max(1, bounds.losses), ...NOT_NEEDED_FOR_CLOSURE }];
   const verifiable: Verifiable = {
     system: { ...new DelegationSystem(draft), ...draft },
     name: delegation.taskId,

@@ -52,8 +52,8 @@ export function expectSameVerdicts(draft: Draft, faults: Partial<CompositeBounds
 export function expectSameClosure(draft: Draft, faults: Partial<CompositeBounds>): boolean {
   const bounds = boundsOf(faults);
   const isViolated =
-    searchDraft(draft, { judgedBy: 'closure', act: plainAct(2), bounds }, { mostStates: MOST_STATES }).violations.length >
-    0;
+    searchDraft(draft, { judgedBy: 'closure', act: plainAct(2), bounds }, { mostStates: MOST_STATES }).violations
+      .length > 0;
   expect(onOpenEngine(draft, bounds, 'ends').violated.includes('T2')).toBe(isViolated);
   return isViolated;
 }

@@ -5,15 +5,15 @@ import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import { traceWords } from '../../../../properties/event-words.ts';
 import { judgementFor } from '../../../../properties/property.ts';
 import type { SeparatingSchedule } from '../../../../properties/results/result.ts';
+import { CHANGED } from '../../../../properties/results/result.ts';
 import { PLAIN } from '../../../../reports/paint.ts';
 import { scheduleLines } from '../../../../reports/text/comparison.ts';
-import { CHANGED } from '../../../../properties/results/result.ts';
 import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
 import { type ComparedDraft, separatingSchedule } from '../../../../runs/authors/comparison/separating-schedule.ts';
-import type { NamedSetting } from '../../../../runs/authors/search/setting.ts';
-import { searchDraft, type ViolatingPath } from '../../../../runs/authors/search/search.ts';
-import { propertiesCheckedIn } from '../../../../runs/authors/search/setting.ts';
 import { settingsOfTask } from '../../../../runs/authors/comparison/task-settings.ts';
+import { searchDraft, type ViolatingPath } from '../../../../runs/authors/search/search.ts';
+import type { NamedSetting } from '../../../../runs/authors/search/setting.ts';
+import { propertiesCheckedIn } from '../../../../runs/authors/search/setting.ts';
 import { usualSagaSettings } from '../../../../runs/extras/sagas/settings.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { ALL_MUTANTS, type Mutant } from '../../../sims/mutants.ts';
@@ -50,7 +50,8 @@ function isCaughtBySearch(mutant: Mutant): boolean {
         { ...judged, draft: mutant.draft },
       ];
       const { violations } = searchDraft(mutant.draft, setting, { mostStates, skipsCovered: true });
-      for (const each of violations) expectEndsWith(separatingSchedule(each, CHANGED, sides, setting), violatingWords(each));
+      for (const each of violations)
+        expectEndsWith(separatingSchedule(each, CHANGED, sides, setting), violatingWords(each));
       if (violations.length > 0) return true;
     }
   return false;

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { findingsText } from '../../../../reports/index.ts';
-import { UNSAFE_READINGS } from '../../../../runs/authors/findings/unsafe-readings.ts';
 import { findings } from '../../../../runs/authors/findings/findings.ts';
+import { UNSAFE_READINGS } from '../../../../runs/authors/findings/unsafe-readings.ts';
 import type { SearchResult, ViolatingPath } from '../../../../runs/authors/search/search.ts';
 import type { Job, JobResults, JobRunner, SearchJob } from '../../../../runs/workers/jobs.ts';
 

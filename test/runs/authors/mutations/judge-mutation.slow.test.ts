@@ -25,7 +25,9 @@ import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 import { fullTest } from '../../../level.ts';
 import { strictAct } from '../../../sims/act-fixture.ts';
 
-const golden: RecordedTable = JSON.parse(readFileSync(new URL('../../../golden/mutants.json', import.meta.url), 'utf8'));
+const golden: RecordedTable = JSON.parse(
+  readFileSync(new URL('../../../golden/mutants.json', import.meta.url), 'utf8'),
+);
 
 interface Kill {
   readonly by: string;

@@ -22,7 +22,9 @@ const MAX_STATES = sizeOf({ sample: 30_000, whole: 1_000_000 });
 /** Returns the states of the two searches. If the plain search does not end, the two are compared as deep as both have come. */
 function expectSameFindings({ draft, setting }: Pick<Mutant, 'draft' | 'setting'>): { plain: number; reduced: number } {
   const { assembly, nameOf } = searchableIn(draft, setting);
-  const space = new StateSpace(assembly(propertiesCheckedIn({ ...setting, judgedBy: 'steps' })), { deadMessages: true });
+  const space = new StateSpace(assembly(propertiesCheckedIn({ ...setting, judgedBy: 'steps' })), {
+    deadMessages: true,
+  });
   const states = { plain: 0, reduced: 0 };
   for (const symmetry of 'act' in setting ? [true, false] : [false]) {
     const options = { ...PLAIN_SEARCH, order: 'registry steps', symmetry, mostStates: MAX_STATES } as const;
