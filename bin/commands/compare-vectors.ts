@@ -10,7 +10,7 @@ import type { DraftChange } from '../../runs/authors/comparison/comparison.ts';
 import type { Pair } from '../../runs/authors/comparison/options.ts';
 import { headerWithSink, type SinkOptions, sinkOnVectors } from '../../runs/library/sink-on-vectors.ts';
 import { attended } from '../output/attended.ts';
-import { paint } from '../output/terminal.ts';
+import { note, paint } from '../output/terminal.ts';
 
 export interface VectorOptions extends SinkOptions {
   readonly vectors?: boolean;
@@ -42,9 +42,11 @@ export async function compareVectors(
   const options: SinkOptions = Object.fromEntries(given.filter(([, value]) => value !== undefined));
   const withSink = headerWithSink(header, target, options);
   const vectors = changeVectors(drafts, change);
-  return attended(async (control) => {
-    const sink = await sinkOnVectors(vectors, target, { ...options, ...control });
-    const lines = changeVectorLines(vectors, sink, paint());
-    return { header: withSink, result: { vectors, sink }, lines, interrupted: control.signal?.aborted === true };
-  });
+  const { sink, interrupted } = await attended(async (control) => ({
+    sink: await sinkOnVectors(vectors, target, { ...options, ...control }),
+    interrupted: control.signal?.aborted === true,
+  }));
+  /** An author who edits a sink need not wait for the claims each time. */
+  if (!interrupted) note(`note: ${sink.summary} The report ends with the vectors, also after Ctrl-C.`);
+  return { header: withSink, result: { vectors, sink }, lines: changeVectorLines(vectors, sink, paint()), interrupted };
 }

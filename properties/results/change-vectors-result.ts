@@ -45,6 +45,10 @@ const changeVectorSchema = z.object({
     .describe('Of the child among the children. It is `any` unless a draft has a `firstChild` or a `lastChild`.'),
   steps: z.array(vectorStepSchema),
   quietAfterMs: z.int().describe('For this long after the last step, a timer of a draft may still change the outcome.'),
+  waitsForHoldLimit: z
+    .literal(true)
+    .optional()
+    .describe('One of those timers is the limit of a HOLD, which is taken to be an hour at most.'),
   allowed: z
     .tuple([z.array(childOutcomeSchema), z.array(childOutcomeSchema)])
     .describe('The outcomes that each draft allows.'),

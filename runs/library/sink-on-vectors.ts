@@ -63,7 +63,7 @@ export async function sinkOnVectors(
         signal,
         nonce: randomBytes(4).toString('hex'),
         dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++folders}`),
-        started: ({ id }) => options.onProgress?.(`Running the vectors on the sink: ${id}`),
+        started: ({ title }) => options.onProgress?.(`Running the vectors on the sink (${title})`),
         ...(options.probe !== undefined && { probe: options.probe }),
       }).catch((error: unknown) => {
         if (!(error instanceof CouldNotRun)) throw error;

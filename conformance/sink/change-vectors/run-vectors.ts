@@ -7,7 +7,7 @@ import type { Player } from '../cases/steps/player.ts';
 import type { Row } from '../cases/steps/row.ts';
 import { SINK } from '../role.ts';
 import { type Sighting, sightingOf } from './outcome.ts';
-import { needsOf, type Script, ScriptRun, type Timing } from './script.ts';
+import { needsOf, type Script, ScriptRun } from './script.ts';
 
 /** What was seen after one vector, or why nothing was. */
 export type VectorRun = Sighting | { readonly whyNotJudged: string };
@@ -25,7 +25,7 @@ const idOf = (index: number): string => `vector-${index + 1}`;
 /** No clause judges these cases, because the suite's clauses are those of `reference`. */
 const rowOf = (id: string, script: Script, steps: Row['steps']): Row => ({
   id,
-  title: id,
+  title: id === PLAIN_ID ? 'first a plain commit' : id.replace('-', ' '),
   hint: '',
   clauses: [],
   unwatched: true,
@@ -33,11 +33,12 @@ const rowOf = (id: string, script: Script, steps: Row['steps']): Row => ({
   steps,
 });
 
-/** Runs one script, and says whether its outcome is one that the changed draft allows. */
-type Look = (player: Player) => Promise<{ readonly sighting: Sighting; readonly isExpected: boolean }>;
+/** Runs one script. `mayBeLate`: the changed draft does not allow the outcome, and more time could give another. */
+type Look = (player: Player) => Promise<{ readonly sighting: Sighting; readonly mayBeLate: boolean }>;
 
-async function sightingAfter(player: Player, script: Script, timing: Timing): Promise<Sighting> {
-  const run = new ScriptRun(player, script, timing);
+const UNEXPECTED = 'the outcome is none that B allows';
+
+async function sightingAfter(player: Player, run: ScriptRun): Promise<Sighting> {
   await run.run();
   return sightingOf(player, run.child);
 }
@@ -49,20 +50,23 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
 
   const caseOf = (id: string, script: Script, look: Look): Row =>
     rowOf(id, script, async (player) => {
-      const { sighting, isExpected } = await look(player).catch((error: unknown) => {
+      const { sighting, mayBeLate } = await look(player).catch((error: unknown) => {
         runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
         throw error;
       });
       runs.set(id, sighting);
-      /** Where real time has a part, the sink may only have been slow. The runner then repeats the case with more time. */
-      if (!isExpected && !player.trial.isExact) throw new NotReached('the outcome is none that B allows');
+      /** The runner then repeats the case with more time. */
+      if (mayBeLate) throw new NotReached(UNEXPECTED);
       /** A case without a check would be repeated too. */
       player.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
     });
 
   const afterPlainCommit: Look = async (player) => {
-    const sighting = await sightingAfter(player, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] });
-    if (sighting.outcome.child.startsWith('posted')) return { sighting, isExpected: true };
+    const sighting = await sightingAfter(
+      player,
+      new ScriptRun(player, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
+    );
+    if (sighting.outcome.child.startsWith('posted')) return { sighting, mayBeLate: false };
     throw new NotReached('the sink has not posted after a prepare and a COMMIT. `finality test sink` says why');
   };
 
@@ -71,9 +75,11 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
     async (player) => {
       const plain = runs.get(PLAIN_ID);
       if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
-      const sighting = await sightingAfter(player, vector, vectors);
+      const run = new ScriptRun(player, vector, vectors);
+      const sighting = await sightingAfter(player, run);
       const { child, log } = sighting.outcome;
-      return { sighting, isExpected: vector.allowed[1].some((each) => each.child === child && each.log === log) };
+      const isExpected = vector.allowed[1].some((each) => each.child === child && each.log === log);
+      return { sighting, mayBeLate: !isExpected && !player.trial.isExact && !run.waitsInRealTime };
     };
 
   const cases = [
@@ -90,7 +96,9 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
   }
   const runOf = (id: string): VectorRun => {
     const ofCase = result.cases.find((each) => each.id === id);
-    return runs.get(id) ?? { whyNotJudged: whyNotRun(ofCase) };
+    const run = runs.get(id);
+    const isStale = run !== undefined && 'outcome' in run && wasCutShort(ofCase);
+    return run === undefined || isStale ? { whyNotJudged: whyNotRun(ofCase) } : run;
   };
   const plain = runOf(PLAIN_ID);
   return vectors.list.map(({ needs }, index) => {
@@ -98,6 +106,10 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
     return 'whyNotJudged' in plain ? plain : runOf(idOf(index));
   });
 }
+
+/** The last run of the case did not come to an outcome, as when a repetition is interrupted. The outcome of an earlier run does not count. */
+const wasCutShort = (result: CaseResult | undefined): boolean =>
+  result !== undefined && 'why' in result.verdict && !result.verdict.why.includes(UNEXPECTED);
 
 function whyNotRun(result: CaseResult | undefined): string {
   if (result !== undefined && 'why' in result.verdict) return result.verdict.why;

@@ -2,13 +2,14 @@
 
 import type { ChangeVector, ChangeVectors, VectorStep } from '../../../properties/results/result.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { paceOf, SLOWER } from '../../io/clock.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink } from '../cases/steps/index.ts';
 import type { NeedName } from '../cases/steps/needs.ts';
 import type { Player, Steps } from '../cases/steps/player.ts';
 import { Subject } from '../cases/steps/subject.ts';
 
-export type Script = Pick<ChangeVector, 'position' | 'steps' | 'quietAfterMs'>;
+export type Script = Pick<ChangeVector, 'position' | 'steps' | 'quietAfterMs' | 'waitsForHoldLimit'>;
 
 /** The TTL and the timers for which the waits of a script are meant. */
 export type Timing = Pick<ChangeVectors, 'ttlMs' | 'addedTimersMs'>;
@@ -38,12 +39,29 @@ const MOST_ADVANCES = 500;
 /** Without added timers, every wait ends at least this share of a TTL before or after a deadline. */
 const MARGIN_IN_TTLS = 0.2;
 
-/** A child that stays in HOLD is watched for this long after the last timer of the drafts. */
+/** In real time, a timer of a sink that passes the suite may be this late. */
+const LATEST_TIMER_MS = paceOf(SLOWER).slackMs;
+
+/** With a shorter TTL, such a timer could fire after the step that follows a wait, and an unchanged sink could seem to follow a change. */
+const TTL_FOR_REAL_WAITS_MS = LATEST_TIMER_MS / MARGIN_IN_TTLS;
+
+/** A sink with a clock of its own that declares no `retryMs` asks the log again at least this often in HOLD (docs/adapter.md). */
+const RAREST_REAL_RETRY_MS = 60_000;
+
+/** A child that stays in HOLD is watched for so many of the suite's usual TTLs after the last timer of the drafts, and for two retries at least. */
 const WATCHED_HOLD_IN_TTLS = 6;
 
 const ENDED: readonly string[] = ['NEVER_PREPARED', 'REJECTED', 'RELEASED', 'EFFECTUATED'];
 
 const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : greatestCommonDivisor(b, a % b));
+
+const isWait = (step: VectorStep): boolean => step.do === 'advance';
+
+/** Whether a wait follows a step after which a retry of the child can succeed. The drafts have then retried before the next step. */
+function countsOnRetry({ steps }: Script): boolean {
+  const first = steps.findIndex((step) => step.do === 'log back' || step.do === 'fault');
+  return first >= 0 && steps.slice(first).some(isWait);
+}
 
 export const needsOf = ({ steps }: Script): readonly NeedName[] =>
   steps.flatMap((step): readonly NeedName[] => {
@@ -53,6 +71,8 @@ export const needsOf = ({ steps }: Script): readonly NeedName[] =>
 
 export class ScriptRun {
   readonly child: IssuedChild;
+  /** The script has waits, and they pass in real time. It then has all the time that the suite ever gives a sink. */
+  readonly waitsInRealTime: boolean;
   private readonly player: Player;
   private readonly script: Script;
   private readonly timing: Timing;
@@ -62,7 +82,12 @@ export class ScriptRun {
     this.player = player;
     this.script = script;
     this.timing = timing;
-    const wanted = { children: script.position === 'any' ? 1 : 3, ...(trial.isDriven && { ttlMs: timing.ttlMs }) };
+    this.waitsInRealTime = !trial.isDriven && script.steps.some(isWait);
+    const wanted = {
+      children: script.position === 'any' ? 1 : 3,
+      ...(trial.isDriven && { ttlMs: timing.ttlMs }),
+      ...(this.waitsInRealTime && { ttlMs: TTL_FOR_REAL_WAITS_MS }),
+    };
     this.child = trial.driver.issue(wanted).children[PLACES[script.position]] as IssuedChild;
     player.subject = new Subject(player, this.child);
   }
@@ -95,8 +120,23 @@ export class ScriptRun {
       throw new NotJudged(
         `a draft adds a timer, so the sink needs a virtual clock, and must take a TTL of ${timing.ttlMs} ms`,
       );
-    if (player.retryMs > child.ttlMs && script.steps.some((step) => step.do === 'log back' || step.do === 'fault'))
-      throw new NotJudged(`the sink retries only every ${player.retryMs} ms, and its TTL is ${child.ttlMs} ms`);
+    if (script.waitsForHoldLimit === true && !(player.trial.isDriven && child.ttlMs >= timing.ttlMs))
+      throw new NotJudged(
+        `the limit of a HOLD may be an hour, so the sink needs a virtual clock, and must take a TTL of at least ${timing.ttlMs} ms`,
+      );
+    if (this.waitsInRealTime && child.ttlMs < TTL_FOR_REAL_WAITS_MS)
+      throw new NotJudged(
+        `a timer in real time may be ${LATEST_TIMER_MS} ms late, so the sink needs a virtual clock, or must take a TTL of ${TTL_FOR_REAL_WAITS_MS} ms`,
+      );
+    if (this.rarestRetryMs > child.ttlMs && countsOnRetry(script))
+      throw new NotJudged(
+        `the sink may retry only every ${this.rarestRetryMs} ms, and its TTL is ${child.ttlMs} ms. It can declare a shorter retryMs`,
+      );
+  }
+
+  private get rarestRetryMs(): number {
+    const { trial } = this.player;
+    return trial.isDriven ? trial.retryMs : (trial.capabilities.retryMs ?? RAREST_REAL_RETRY_MS);
   }
 
   private stepsOf(step: VectorStep): Steps {
@@ -159,7 +199,8 @@ export class ScriptRun {
   private async owesNothing(waitedMs: number): Promise<boolean> {
     const { trial } = this.player;
     const { state } = await trial.driver.status(this.child);
-    if (state === 'HOLD') return waitedMs >= WATCHED_HOLD_IN_TTLS * this.child.ttlMs;
+    const usualTtlMs = trial.driver.time.ttlMs(trial.capabilities, undefined);
+    if (state === 'HOLD') return waitedMs >= Math.max(WATCHED_HOLD_IN_TTLS * usualTtlMs, 2 * this.rarestRetryMs);
     const hasEnded = state === 'CANNOT_POST' || (ENDED.includes(state) && !this.player.isReserved(this.child));
     return hasEnded && !trial.isDriven;
   }

@@ -78,6 +78,7 @@ function vectorOf({ steps, endings: [a, b] }: EndedScript, position: Position): 
     position,
     steps,
     quietAfterMs: Math.max(a.quietAfterMs, b.quietAfterMs),
+    ...((a.waitsForHoldLimit || b.waitsForHoldLimit) && { waitsForHoldLimit: true }),
     allowed: [a.outcomes, b.outcomes],
     ...(b.missingMessage !== undefined && { needs: b.missingMessage }),
     text: { steps: scriptTexts(steps, position), allowed: [outcomesText(a.outcomes), outcomesText(b.outcomes)] },

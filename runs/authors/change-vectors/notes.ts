@@ -56,6 +56,9 @@ const PERMITTED =
   `A promise has a TTL of ${secondsText(TTL_MS)}. An outcome is taken after the last step, once the timers have fired and a sink has had the contract's time for deferred work. ` +
   'A draft allows several outcomes where the contract leaves a sink free: to poll the log, to retry at its own pace, or to write ABORT early.';
 
+const HOLD_LIMIT =
+  'A sink chooses how long a HOLD may last. These vectors take that limit to be an hour at most, and do not show what a sink does later.';
+
 const POSITIONS =
   'The wire does not tell a sink the position of its child. In these vectors, the id of a child ends in 1, 2 or 3.';
 
@@ -91,6 +94,7 @@ export function summaryAndNotes(
     notes: [
       ...ofWire,
       { label: 'Outcomes', text: PERMITTED },
+      ...(list.some(({ waitsForHoldLimit }) => waitsForHoldLimit) ? [{ label: 'HOLD', text: HOLD_LIMIT }] : []),
       ...(list.some(({ position }) => position !== 'any') ? [{ label: 'Positions', text: POSITIONS }] : []),
       { label: 'Searched', text: searchedText(searchedSteps) },
       ...(others === ''

@@ -4,7 +4,7 @@ import type { ChildOutcome, VectorStep } from '../../../properties/results/resul
 import type { ExactChild } from './exact-child.ts';
 import { permittedAfterStep, permittedAtAnyTime } from './permitted-child.ts';
 import { keyOf, outcomeKey, outcomesOf, type Situation, situationAtStart } from './situation.ts';
-import { nextTicks, nextTickToTheEnd, withTimePassed } from './time.ts';
+import { nextTicks, nextTickToTheEnd, type Tick, withTimePassed } from './time.ts';
 
 /** The search has met more situations than it may keep. */
 export class TooManySituations extends Error {}
@@ -26,6 +26,8 @@ export interface Ending {
   readonly outcomes: readonly ChildOutcome[];
   /** For this long, a timer may still change the outcome. */
   readonly quietAfterMs: number;
+  /** One of those timers is the limit of a HOLD, whose length a sink chooses. */
+  readonly waitsForHoldLimit: boolean;
   /** A message that the child may have sent by then, and that the wire lacks. */
   readonly missingMessage: string | undefined;
 }
@@ -33,6 +35,7 @@ export interface Ending {
 interface Rest {
   readonly situation: Situation;
   readonly afterMs: number;
+  readonly waitsForHoldLimit: boolean;
 }
 
 function remembered<Key, Value>(known: Map<Key, Value>, key: Key, compute: () => Value): Value {
@@ -93,6 +96,7 @@ export class Possibilities {
       return {
         outcomes: [...outcomes.keys()].sort().map((key) => outcomes.get(key) as ChildOutcome),
         quietAfterMs: rests.reduce((latest, { afterMs }) => Math.max(latest, afterMs), 0),
+        waitsForHoldLimit: rests.some(({ waitsForHoldLimit }) => waitsForHoldLimit),
         missingMessage: rests.map(({ situation }) => situation.missingMessage).find((name) => name !== null),
       };
     });
@@ -124,18 +128,19 @@ export class Possibilities {
 
   /** Where one run ends in which the child only does what it must. The run has ended when no timer is left, or when it repeats itself. */
   private restOf(start: number): Rest {
-    const run = new Map<number, number>();
+    const run = new Map<number, Tick | undefined>();
     let number = start;
     while (!this.rests.has(number) && !run.has(number)) {
       const tick = nextTickToTheEnd(this.child, this.situationOf(number));
-      run.set(number, tick?.ms ?? 0);
+      run.set(number, tick);
       if (tick !== undefined) number = this.numberOf(tick.after);
     }
-    let rest = this.rests.get(number) ?? { situation: this.situationOf(number), afterMs: 0 };
+    let rest = this.rests.get(number) ?? { situation: this.situationOf(number), afterMs: 0, waitsForHoldLimit: false };
     const lookOf = (situation: Situation): string => outcomesOf(situation).map(outcomeKey).join();
-    for (const [each, ms] of [...run].reverse()) {
+    for (const [each, tick] of [...run].reverse()) {
       const isAtRest = rest.afterMs === 0 && lookOf(this.situationOf(each)) === lookOf(rest.situation);
-      rest = isAtRest ? rest : { ...rest, afterMs: rest.afterMs + ms };
+      const waitsForHoldLimit = rest.waitsForHoldLimit || tick?.endsHold === true;
+      rest = isAtRest ? rest : { ...rest, afterMs: rest.afterMs + (tick?.ms ?? 0), waitsForHoldLimit };
       this.rests.set(each, rest);
     }
     return rest;

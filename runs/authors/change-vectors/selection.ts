@@ -7,7 +7,7 @@ import { ExactChild } from './exact-child.ts';
 import { Possibilities, TooManySituations } from './possibilities.ts';
 import { type EndedScript, endingsKey } from './search.ts';
 import { isAmong } from './situation.ts';
-import { isPlain } from './steps.ts';
+import { isPlain, SHORT_WAIT_MS } from './steps.ts';
 
 /** No outcome is allowed by both drafts, so every sink shows which of them it follows. */
 const isDecisive = ({ endings: [a, b] }: EndedScript): boolean => !a.outcomes.some((each) => isAmong(each, b.outcomes));
@@ -22,18 +22,36 @@ function extendsScript(longer: EndedScript, shorter: EndedScript): boolean {
   return shorter.steps.map(kindOf).every((kind) => countIn(longer, kind) >= countIn(shorter, kind));
 }
 
+/** The other steps as a script, if each draft allows the same outcomes after them as after `script`. */
+function endingAlike(
+  script: EndedScript,
+  steps: readonly VectorStep[],
+  [a, b]: Pair<Possibilities>,
+): EndedScript | undefined {
+  try {
+    const endings = [a.endingOf(a.afterScript(steps)), b.endingOf(b.afterScript(steps))] as const;
+    return endingsKey({ endings }) === endingsKey(script) ? { steps, endings } : undefined;
+  } catch (error) {
+    if (error instanceof TooManySituations) return undefined;
+    throw error;
+  }
+}
+
 /** Whether the script ends in the same way without one of its steps. */
-function hasIdleStep(script: EndedScript, [a, b]: Pair<Possibilities>): boolean {
-  return script.steps.some((_, index) => {
-    const shorter = script.steps.toSpliced(index, 1);
-    try {
-      const endings = [a.endingOf(a.afterScript(shorter)), b.endingOf(b.afterScript(shorter))] as const;
-      return endingsKey({ endings }) === endingsKey(script);
-    } catch (error) {
-      if (error instanceof TooManySituations) return false;
-      throw error;
-    }
-  });
+const hasIdleStep = (script: EndedScript, possibilities: Pair<Possibilities>): boolean =>
+  script.steps.some((_, index) => endingAlike(script, script.steps.toSpliced(index, 1), possibilities) !== undefined);
+
+/**
+ * If B takes a permission away, a sink that still uses it may do so a little later, such as on its next tick. The last step of the script
+ * would forestall that. So the script gets a twin with a wait before its last step, if the drafts allow the same outcomes then.
+ */
+function patientTwinOf(script: EndedScript, possibilities: Pair<Possibilities>): EndedScript | undefined {
+  const { steps, endings } = script;
+  const takesPermissionAway =
+    !isDecisive(script) && endings[0].outcomes.some((each) => !isAmong(each, endings[1].outcomes));
+  const waitsAlready = steps.slice(-2).some((step) => step.do === 'advance');
+  if (!takesPermissionAway || waitsAlready || steps.length < 2) return undefined;
+  return endingAlike(script, steps.toSpliced(-1, 0, { do: 'advance', ms: SHORT_WAIT_MS }), possibilities);
 }
 
 /**
@@ -83,5 +101,6 @@ export function selectVectors(
     vectors.push(script);
     for (const name of transitions) taken.add(name);
   }
-  return vectors.toSorted((one, other) => one.steps.length - other.steps.length);
+  const twins = vectors.flatMap((script) => patientTwinOf(script, possibilities) ?? []);
+  return [...vectors, ...twins].toSorted((one, other) => one.steps.length - other.steps.length);
 }

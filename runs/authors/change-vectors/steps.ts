@@ -28,6 +28,9 @@ export const isPlain = (step: VectorStep): boolean => PLAIN.includes(step.do);
 
 const isFaultAtTheLog = (step: VectorStep): boolean => step.do === 'fault' && FAULTS_AT_THE_LOG.includes(step.fault);
 
+/** A wait that ends well before a reservation timer that has just been started. */
+export const SHORT_WAIT_MS: number = 0.6 * TTL_MS;
+
 /**
  * One wait ends before the reservation timer fires, and two such waits end after it. Each timer also gets a wait that ends just after
  * it: so soon that a timer of another length has not fired yet.
@@ -36,7 +39,7 @@ function waitsFor(addedTimersMs: readonly number[]): readonly number[] {
   const lengths = [...new Set([TTL_MS, ...addedTimersMs])].sort((a, b) => a - b);
   const smallestGap = Math.min(...lengths.map((ms, index) => ms - (lengths[index - 1] ?? 0)));
   const margin = Math.max(1, Math.floor(Math.min(0.2 * TTL_MS, smallestGap / 4)));
-  return [...new Set([0.6 * TTL_MS, ...lengths.map((ms) => ms + margin)])];
+  return [...new Set([SHORT_WAIT_MS, ...lengths.map((ms) => ms + margin)])];
 }
 
 /** Plain steps come first, so that the search finds a plain script before another of the same length. */

@@ -8,6 +8,8 @@ import { keyOf, runningTimers, type Situation, withTimer } from './situation.ts'
 export interface Tick {
   readonly ms: number;
   readonly after: Situation;
+  /** The timer is the limit of a HOLD, and does more than raise an alert. */
+  readonly endsHold?: boolean;
 }
 
 /** A sink chooses the limit of a HOLD. It is taken to be an hour at most. */
@@ -52,5 +54,5 @@ export function nextTickToTheEnd(child: ExactChild, now: Situation): Tick | unde
   const after = child.afterTimer(now, 'hold_limit');
   /** A real sink is waited for only if its limit does more than raise an alert. */
   const onlyAlerts = after.state === now.state;
-  return { ms: onlyAlerts ? 0 : LONGEST_HOLD_LIMIT_MS, after };
+  return { ms: onlyAlerts ? 0 : LONGEST_HOLD_LIMIT_MS, after, endsHold: !onlyAlerts };
 }

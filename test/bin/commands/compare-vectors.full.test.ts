@@ -18,8 +18,9 @@ const OLD_SINK = ['--sink', 'builtin:reference+changesWhatIsPrepared'];
 
 describe('a sink that follows the old rule', () => {
   it('fails the comparison, and all forms of the report say why', () => {
-    const { code, out } = finality([...CHANGE, ...OLD_SINK, '--html', 'report.html', '--events', 'old.ndjson']);
+    const { code, out, err } = finality([...CHANGE, ...OLD_SINK, '--html', 'report.html', '--events', 'old.ndjson']);
     expect(code).toBe(1);
+    expect(err).toMatch(/note: The sink must change to follow B.*compared in/s);
     expect(out).toMatch(/Vector 1 +prepare; stage another act; .*\n.*\n.*\n +the sink +follows A: posted another act/);
     const stored = (format: string): string => finality(['report', 'old.ndjson', '--format', format]).out;
     const markdown = stored('markdown');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { referenceSink } from '../../../../conformance/sink/builtin.ts';
-import type { ChangeVectors } from '../../../../properties/results/result.ts';
+import type { ChangeVector, ChangeVectors } from '../../../../properties/results/result.ts';
 import { sinkOnVectors } from '../../../../runs/library/sink-on-vectors.ts';
 import { KNOWN } from '../../../known.ts';
 import { gracePeriod, ONLY_THE_FIRST_ABORTS, vectorsOf } from '../../../runs/authors/change-vectors/drafts.ts';
@@ -92,6 +92,96 @@ test('a sink in real time runs a vector again with more time before its outcome 
   expect(verdict?.follows).toBe('A');
   /** Twice for the plain commit, which shows that the sink has a clock of its own, and twice for the vector. */
   expect(starts).toBeGreaterThanOrEqual(4);
+});
+
+describe.concurrent('a sink with a clock of its own', () => {
+  /** The starter on the machine's clock. It looks for timers that are due only every `seconds`. */
+  const sweeping = (seconds: number, source = STARTER): string =>
+    starterWith(
+      '    def turn(self, key):\n',
+      `    now = property(lambda self: int(time.time() * 1000), lambda self, value: None)
+
+    def sweep(self):
+        while True:
+            time.sleep(${seconds})
+            for key in list(self.journal.state["children"]):
+                self.fires(key)
+
+    def turn(self, key):
+`,
+      source
+        .replace('import threading\n', 'import threading\nimport time\n')
+        .replace('"virtualClock": True', '"virtualClock": False')
+        .replace('self.now = p["now"]', 'threading.Thread(target=self.sweep, daemon=True).start()'),
+    );
+
+  const RESTART = vectorsOf('reference', 'reference+ttl_on_reprepare=restart');
+  const FIRST_OF_RESTART = { ...RESTART, list: RESTART.list.slice(0, 1) };
+
+  test('is not taken for a changed sink because its timers are late', { timeout: 180_000 }, async () => {
+    expect(await followedBy(FIRST_OF_RESTART, sweeping(4))).toEqual(['A']);
+  });
+
+  test('is watched in HOLD until it must have retried', { timeout: 180_000 }, async () => {
+    const vectors = vectorsOf('reference+M-27', 'reference');
+    const [vector] = vectors.list;
+    const steps = [
+      { do: 'prepare' },
+      { do: 'decide', value: 'COMMIT' },
+      { do: 'log away' },
+      { do: 'tell', value: 'COMMIT' },
+      { do: 'log back' },
+    ] as const;
+    const allowed = [[{ child: 'posted', log: 'COMMIT' }], [{ child: 'reserved', log: 'COMMIT' }]] as const;
+    const list = [{ ...(vector as ChangeVector), steps, allowed }];
+    const retriesRarely = STARTER.replace(' "retryMs": RETRY_MS,', '').replace('RETRY_MS = 1000', 'RETRY_MS = 15000');
+    expect(await followedBy({ ...vectors, list }, sweeping(0.1, retriesRarely))).toEqual(['A']);
+  });
+
+  test('is not judged on a wait if its TTL must be short', async () => {
+    const short = STARTER.replace('"prepare": True,', '"prepare": True, "ttl": {"minMs": 1000, "maxMs": 5000},');
+    const { vectors } = await sinkOnVectors(FIRST_OF_RESTART, sweeping(0.1, short));
+    expect(vectors).toEqual([{ follows: 'not judged', text: expect.stringContaining('must take a TTL of 30000 ms') }]);
+  });
+
+  test('is not judged on the limit of a HOLD, which does not shrink with the TTL', async () => {
+    const ofLimit = vectorsOf('reference+M-25', 'reference');
+    const { vectors } = await sinkOnVectors(ofLimit, sweeping(0.1));
+    expect(vectors).toEqual([{ follows: 'not judged', text: expect.stringContaining('the limit of a HOLD') }]);
+    expect(ofLimit.notes.map(({ label }) => label)).toContain('HOLD');
+    expect(await followedBy(ofLimit, 'builtin:reference')).toEqual(['B']);
+  });
+
+  test('is not blamed for its first run if the second one is interrupted', async () => {
+    const vectors = vectorsOf('reference', 'reference+late_prepare=accept');
+    const end = new AbortController();
+    const create = referenceSink('keepsItsOwnTime');
+    let lateVotes = 0;
+    const interrupting: typeof create = async (host) => {
+      if (lateVotes > 0) end.abort();
+      const sink = await create(host);
+      const handle: typeof sink.handle = async (method, params) => {
+        const result = await sink.handle(method, params);
+        if (Object(result).reasonCode === 'LATE_PREPARE') lateVotes++;
+        return result;
+      };
+      return { ...sink, handle };
+    };
+    const first = { ...vectors, list: vectors.list.slice(0, 1) };
+    const result = await sinkOnVectors(first, interrupting, { signal: end.signal });
+    expect([lateVotes, result.vectors]).toEqual([1, [{ follows: 'not judged', text: 'the run was interrupted' }]]);
+  });
+});
+
+test('a sink that uses a permission of A only on its next tick does not follow B', async () => {
+  const vectors = vectorsOf('reference', 'reference+revoke_window=ignore');
+  const REVOKES = '            self.journal.state["revoked"].append(p["handleId"])\n';
+  const abortsSoon = `${REVOKES}            for key, child in self.journal.state["children"].items():
+                if child["handleId"] == p["handleId"]:
+                    child["deadline"] = min(child["deadline"], self.now + 1000)
+`;
+  expect(await followedBy(vectors, starterWith(REVOKES, abortsSoon))).toEqual(['both', 'A']);
+  expect(await followedBy(vectors, starterWith())).toEqual(['both']);
 });
 
 describe('the vectors of a switch tell its mutant from the reference sink', () => {
