@@ -7,7 +7,7 @@
  * million states. With `--release FOLDER`, `symmetry`, `memory` and `examples` compare the two builds. Prints a line of JSON a row.
  * `reference` has `verify` of the reference beside Spin on its exported Promela.
  * Each of our runs is a process of its own, so that nothing is warm; filling the tables is included, and of Spin only the
- * verifier's own run counts.
+ * verifier's own run counts in a ratio.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

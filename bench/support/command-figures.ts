@@ -72,7 +72,8 @@ export function ewdFigures(runs: number, median: (all: readonly number[]) => num
 
 /**
  * The reference with two children under the usual faults. Our side is the whole command, with its seeded runs, its proofs and its reductions.
- * Spin's side is its compiled verifier on our export, which has the monitor of Theorem 1 alone.
+ * Spin's side is its compiled verifier on our export, which has the monitor of Theorem 1 alone. The row also has our side without the
+ * seeded runs, and Spin's side with the time to generate and compile its verifier.
  */
 export function referenceFigures(runs: number, median: (all: readonly number[]) => number): object {
   const children = 2;
@@ -81,6 +82,7 @@ export function referenceFigures(runs: number, median: (all: readonly number[]) 
   const exported = pathToFileURL(written('reference.pml', measured(`export promela ${bounds}`).out));
   const rounds = Array.from({ length: runs }, () => ({
     ours: measured(`verify ${bounds} --json`),
+    withoutRuns: measured(`verify ${bounds} --runs 0 --json`),
     spin: spinOnFile(exported, children),
   }));
   remove();
@@ -92,7 +94,9 @@ export function referenceFigures(runs: number, median: (all: readonly number[]) 
     },
     processorSeconds: {
       ours: median(rounds.map(({ ours }) => ours.seconds)),
+      oursWithoutRuns: median(rounds.map(({ withoutRuns }) => withoutRuns.seconds)),
       spin: median(rounds.map(({ spin }) => spin.processorSeconds)),
+      spinWithBuild: median(rounds.map(({ spin }) => spin.processorSeconds + spin.buildSeconds)),
       ratio: median(rounds.map(({ ours, spin }) => ours.seconds / spin.processorSeconds)),
     },
   };

@@ -15,6 +15,8 @@ export interface SpinCount {
   /** Of the verifier's own run, without generating and compiling it. */
   readonly seconds: number;
   readonly processorSeconds: number;
+  /** The processor time for generating and compiling the verifier. */
+  readonly buildSeconds: number;
 }
 
 /** `isReduced`: with Spin's partial-order reduction, which is its default. */
@@ -27,8 +29,8 @@ export function spinOnFile(file: URL, children: number, isReduced = false, hashB
   try {
     const name = 'model.pml';
     cpSync(fileURLToPath(file), join(folder, name));
-    run(folder, 'spin', `-DN=${children}`, '-a', name);
-    run(folder, 'cc', '-O2', '-DSAFETY', ...(isReduced ? [] : ['-DNOREDUCE']), '-w', '-o', 'pan', 'pan.c');
+    const compile = `cc -O2 -DSAFETY ${isReduced ? '' : '-DNOREDUCE'} -w -o pan pan.c`;
+    const built = run(folder, 'sh', '-c', `spin -DN=${children} -a ${name} && ${compile} && times`);
     const started = process.hrtime.bigint();
     const out = run(folder, 'sh', '-c', `./pan -m1000000 -w${hashBits} && times`);
     const seconds = Number(process.hrtime.bigint() - started) / 1e9;
@@ -38,6 +40,7 @@ export function spinOnFile(file: URL, children: number, isReduced = false, hashB
       transitions: numberBefore('transitions (= stored+matched)', out) - 1,
       seconds,
       processorSeconds: secondsOfTimes(out),
+      buildSeconds: secondsOfTimes(built),
     };
   } finally {
     rmSync(folder, { recursive: true, force: true });
