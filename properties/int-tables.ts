@@ -6,37 +6,43 @@
 /** `IntMap.get` returns this for a key without a value. */
 export const ABSENT = -1;
 /** A slot is four integers: the three parts of the key, and the value plus 1. That last integer is 0 in a free slot. */
-const SLOT = 4;
+const SLOT_SIZE = 4;
+/** This is the offset of the value within a slot. */
+const VALUE = 3;
+const INITIAL_SLOTS = 256;
 
 /** This maps a key of three 32-bit integers to a natural number, by open addressing. A caller with a shorter key passes zeros. */
 export class IntMap {
-  private slots = new Int32Array(SLOT << 8);
+  private slots = new Int32Array(SLOT_SIZE * INITIAL_SLOTS);
   private size = 0;
 
   get(a: number, b: number, c: number): number {
-    return ((this.slots[this.slotOf(a, b, c) + 3] as number) - 1) | 0;
+    return ((this.slots[this.slotOf(a, b, c) + VALUE] as number) - 1) | 0;
   }
 
+  /** Stores the value, and returns it. */
   set(a: number, b: number, c: number, value: number): number {
-    if (this.size * 3 * SLOT > this.slots.length * 2) this.grow();
+    const isOverTwoThirdsFull = this.size * 3 * SLOT_SIZE > this.slots.length * 2;
+    if (isOverTwoThirdsFull) this.grow();
     const { slots } = this;
     const at = this.slotOf(a, b, c);
-    if (slots[at + 3] === 0) this.size++;
+    if (slots[at + VALUE] === 0) this.size++;
     slots[at] = a;
     slots[at + 1] = b;
     slots[at + 2] = c;
-    slots[at + 3] = value + 1;
+    slots[at + VALUE] = value + 1;
     return value;
   }
 
   /** Returns the offset of the slot with this key, or else of the free slot in which the key belongs. */
   private slotOf(a: number, b: number, c: number): number {
     const { slots } = this;
-    const mask = slots.length - SLOT;
+    const mask = slots.length - SLOT_SIZE;
     const hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
+    // The shift by 2 multiplies by `SLOT_SIZE`, which turns the index of a slot into its offset.
     let at = ((hash ^ (hash >>> 15)) << 2) & mask;
-    while (slots[at + 3] !== 0 && (slots[at] !== a || slots[at + 1] !== b || slots[at + 2] !== c))
-      at = (at + SLOT) & mask;
+    while (slots[at + VALUE] !== 0 && (slots[at] !== a || slots[at + 1] !== b || slots[at + 2] !== c))
+      at = (at + SLOT_SIZE) & mask;
     return at;
   }
 
@@ -44,10 +50,10 @@ export class IntMap {
     const old = this.slots;
     const slots = new Int32Array(old.length * 2);
     this.slots = slots;
-    for (let from = 0; from < old.length; from += SLOT) {
-      if (old[from + 3] === 0) continue;
+    for (let from = 0; from < old.length; from += SLOT_SIZE) {
+      if (old[from + VALUE] === 0) continue;
       const at = this.slotOf(old[from] as number, old[from + 1] as number, old[from + 2] as number);
-      for (let word = 0; word < SLOT; word++) slots[at + word] = old[from + word] as number;
+      for (let word = 0; word < SLOT_SIZE; word++) slots[at + word] = old[from + word] as number;
     }
   }
 }

@@ -12,13 +12,20 @@
 export type JointTransition = number;
 export const NOT_FOUND: JointTransition = -1;
 
+/** These are the offsets within an entry, whose first key has the offset 0. */
+const SECOND_KEY = 1;
+const NEXT_GLOBAL = 2;
+const EFFECT_AND_NEXT_LOCAL = 3;
 const ENTRY_SIZE = 4;
-const CACHE_SIZE = ENTRY_SIZE << 13;
+const CACHED_ENTRIES = 1 << 13;
+const CACHE_SIZE = ENTRY_SIZE * CACHED_ENTRIES;
+const INITIAL_ENTRIES = 1 << 10;
 const LOCAL_BITS = 12;
 const MAX_LOCAL_STATES = 1 << LOCAL_BITS;
 const MAX_LETTERS = 4096;
 const MAX_EFFECTS = 2 ** (32 - LOCAL_BITS);
 
+/** Packs a letter or an effect into one integer with a local state, which gets the lowest bits. */
 function withLocal(upperPart: number, local: number): number {
   return (upperPart << LOCAL_BITS) | local;
 }
@@ -32,7 +39,8 @@ function hashOf(firstKey: number, secondKey: number): number {
 function offsetIn(table: Int32Array, firstKey: number, secondKey: number): number {
   const mask = table.length - ENTRY_SIZE;
   let at = hashOf(firstKey, secondKey) & mask;
-  while (table[at] !== 0 && (table[at] !== firstKey || table[at + 1] !== secondKey)) at = (at + ENTRY_SIZE) & mask;
+  while (table[at] !== 0 && (table[at] !== firstKey || table[at + SECOND_KEY] !== secondKey))
+    at = (at + ENTRY_SIZE) & mask;
   return at;
 }
 
@@ -42,7 +50,7 @@ function copyEntry(source: Int32Array, from: number, target: Int32Array, to: num
 
 export class JointTransitions {
   count = 0;
-  private table = new Int32Array(ENTRY_SIZE << 10);
+  private table = new Int32Array(ENTRY_SIZE * INITIAL_ENTRIES);
   private readonly cache = new Int32Array(CACHE_SIZE);
 
   find(global: number, local: number, letter: number): JointTransition {
@@ -50,19 +58,20 @@ export class JointTransitions {
     const firstKey = global + 1;
     const secondKey = withLocal(letter, local);
     const at = hashOf(firstKey, secondKey) & (CACHE_SIZE - ENTRY_SIZE);
-    return cache[at] === firstKey && cache[at + 1] === secondKey ? at : this.loadIntoCache(at, firstKey, secondKey);
+    const isCached = cache[at] === firstKey && cache[at + SECOND_KEY] === secondKey;
+    return isCached ? at : this.loadIntoCache(at, firstKey, secondKey);
   }
 
   nextGlobalOf(transition: JointTransition): number {
-    return this.cache[transition + 2] as number;
+    return this.cache[transition + NEXT_GLOBAL] as number;
   }
 
   nextLocalOf(transition: JointTransition): number {
-    return (this.cache[transition + 3] as number) & (MAX_LOCAL_STATES - 1);
+    return (this.cache[transition + EFFECT_AND_NEXT_LOCAL] as number) & (MAX_LOCAL_STATES - 1);
   }
 
   effectOf(transition: JointTransition): number {
-    return (this.cache[transition + 3] as number) >>> LOCAL_BITS;
+    return (this.cache[transition + EFFECT_AND_NEXT_LOCAL] as number) >>> LOCAL_BITS;
   }
 
   add(
@@ -76,13 +85,14 @@ export class JointTransitions {
     if (letter >= MAX_LETTERS) throw new RangeError('more letters than a key has room for');
     if (nextLocal >= MAX_LOCAL_STATES) throw new RangeError('more local states than a key has room for');
     if (effect >= MAX_EFFECTS) throw new RangeError('more effects than a transition has room for');
+    // The table stays at most half full.
     if (++this.count * 2 * ENTRY_SIZE > this.table.length) this.grow();
     const { table } = this;
     const at = offsetIn(table, global + 1, withLocal(letter, local));
     table[at] = global + 1;
-    table[at + 1] = withLocal(letter, local);
-    table[at + 2] = nextGlobal;
-    table[at + 3] = withLocal(effect, nextLocal);
+    table[at + SECOND_KEY] = withLocal(letter, local);
+    table[at + NEXT_GLOBAL] = nextGlobal;
+    table[at + EFFECT_AND_NEXT_LOCAL] = withLocal(effect, nextLocal);
     return this.find(global, local, letter);
   }
 
@@ -104,7 +114,8 @@ export class JointTransitions {
     this.table = new Int32Array(old.length * 2);
     for (let from = 0; from < old.length; from += ENTRY_SIZE) {
       if (old[from] === 0) continue;
-      copyEntry(old, from, this.table, offsetIn(this.table, old[from] as number, old[from + 1] as number));
+      const to = offsetIn(this.table, old[from] as number, old[from + SECOND_KEY] as number);
+      copyEntry(old, from, this.table, to);
     }
   }
 }

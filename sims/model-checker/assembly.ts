@@ -88,7 +88,7 @@ export interface Assembly {
   readonly outcomes: (caller: Caller, access: LogAccess) => readonly Outcome[];
   /** Returns the reply that the caller's machine gets if no answer arrives. */
   readonly timeoutReply: (access: LogAccess) => LogReply;
-  /** Whether two composites share one register of the log (AMB-22). */
+  /** Whether two composites share one register of the log, as they do if they have the same id (the ambiguity AMB-22). */
   readonly sharedRegister?: boolean;
 }
 

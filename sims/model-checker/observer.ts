@@ -13,6 +13,25 @@ export type ObservationId = number;
 /** Takes the place of an id where the monitors of a system do not observe such an event. */
 export const NOT_OBSERVED: ObservationId = -1;
 
+/** These are the values of an argument `isAboutChild`. An observation is about one child, or about the whole composite. */
+export const ABOUT_CHILD = true;
+export const ABOUT_COMPOSITE = false;
+
+/** These are the values of an argument `isEndOfTrace`, which says whether further observations follow. */
+export const AT_END_OF_TRACE = true;
+export const WITHIN_TRACE = false;
+
+/** These two facts about the end of a run decide what the monitors of liveness may demand there. */
+export interface EndOfRun {
+  /** The assumption A7 has held: a coordinator has started and restarted until a child was prepared or the log had decided. */
+  readonly A7: boolean;
+  /** A coordinator is running at the end. */
+  readonly up: boolean;
+}
+
+/** At such an end, no missing coordinator excuses unfinished work. */
+export const END_WITH_COORDINATOR: EndOfRun = { A7: true, up: true };
+
 /** An observation comes from a machine, or from the engine if it reports a fault. */
 export type ObservationSource = 'head' | 'leg' | 'child' | 'log' | 'operator' | 'engine';
 
@@ -56,8 +75,8 @@ export interface Observer {
   readonly initialMemory: number;
   /** Advances the monitors. `localMemory` is that of the child that the observation is about, or else 0. */
   step(globalMemory: number, localMemory: number, id: ObservationId): MonitorResult;
-  /** Tells the monitors that the run ends here, with these assumptions, and with all others met. */
-  ended(globalMemory: number, assumptions: { readonly A7: boolean; readonly up: boolean }): MonitorResult;
+  /** Tells the monitors that the run ends here. All assumptions that `end` does not mention count as met. */
+  ended(globalMemory: number, end: EndOfRun): MonitorResult;
   /** The reduction of covered states needs this. */
   readonly memories?: MonitorMemories;
   /** Returns what one monitor remembers. The prover needs this. */

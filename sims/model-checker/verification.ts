@@ -28,6 +28,10 @@ import {
   whyClosureIsNotJudged,
 } from './verification-result.ts';
 
+/** The prologue is the observation that announces the act. It begins every trace, so the monitors remember nothing before it. */
+const INDEX_OF_PROLOGUE = 0;
+const EMPTY_MEMORY = 0;
+
 /** What is to be verified. */
 export interface Verifiable {
   readonly system: NamedDraft & CheckedSystem;
@@ -65,13 +69,14 @@ export function* verifyingAssembly(
 
   // The search checks steps, so it does not see a property that the initial state already violates.
   const { observer } = space.assembly;
-  const inPrologue = observer?.step(0, 0, observer.prologue).violated ?? NO_PROPERTIES;
+  const inPrologue = observer?.step(EMPTY_MEMORY, EMPTY_MEMORY, observer.prologue).violated ?? NO_PROPERTIES;
   const violatedInitially = safety.filter((_, index) => hasProperty(inPrologue, index));
+  const prologueAlone = (): Path => pathOfSteps(space, [], searched.nameOf, INDEX_OF_PROLOGUE);
 
   const failures = [
     ...counterexamples.map(({ property, path }) => failureOf(system, searched.setting, property, path, [])),
     ...violatedInitially.map((property) =>
-      failureOf(system, searched.setting, property, pathOfSteps(space, [], searched.nameOf, 0), ['at the start']),
+      failureOf(system, searched.setting, property, prologueAlone(), ['at the start']),
     ),
     ...[...closures].flatMap(([property, checked]) => failuresOfClosure(system, property, checked)),
   ];

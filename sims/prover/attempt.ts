@@ -60,6 +60,7 @@ export function* attempting(
   let isInterrupted = false;
   for (const { name, problems } of settings)
     for (const [index, problem] of problems.entries())
+      // `open` has the properties of the problem that have not failed yet. Each failure removes at least one, so the loop ends.
       for (let open = restricted(problem, isOpen); propertyIdsOf(open).length > 0; open = restricted(problem, isOpen)) {
         const moves = new Moves(open);
         const outcome: Outcome = isInterrupted ? 'interrupted' : yield* counting(name, solving(moves, maxViews));

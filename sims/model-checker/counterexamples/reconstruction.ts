@@ -5,7 +5,7 @@
  */
 import { hasProperty } from '../../../properties/property-set.ts';
 import type { Searchable } from '../assembly.ts';
-import type { Observer } from '../observer.ts';
+import { AT_END_OF_TRACE, type Observer, WITHIN_TRACE } from '../observer.ts';
 import { representativeOf, sortedOrderOf } from '../reductions/symmetry.ts';
 import type { Violation } from '../search/result.ts';
 import { areEqual } from '../state/int-arrays.ts';
@@ -27,7 +27,7 @@ export function pathToViolation(
   for (const target of violation.states.slice(1)) {
     const leadsToTarget = ({ next }: Successor) => areEqual(symmetry ? representativeOf(next) : next, target);
     const candidates = stepsWhere(space, lastState(), leadsToTarget);
-    const step = shortestOf(candidates, ({ observations }) => lengthOf(observer, observations, false));
+    const step = shortestOf(candidates, ({ observations }) => lengthOf(observer, observations, WITHIN_TRACE));
     if (step === undefined)
       throw new RangeError(`no step leads to state ${steps.length + 1} of a path to ${violation.id}`);
     steps.push(step);
@@ -43,7 +43,7 @@ export function pathToViolation(
     return index === undefined ? [] : step.observations.slice(0, index - earlier.length + 1);
   };
   const violating = stepsWhere(space, lastState(), (step) => upToViolation(step).length > 0);
-  const last = shortestOf(violating, (step) => lengthOf(observer, upToViolation(step), true));
+  const last = shortestOf(violating, (step) => lengthOf(observer, upToViolation(step), AT_END_OF_TRACE));
   if (last === undefined) throw new RangeError(`the last step of a path to ${violation.id} does not violate it`);
   const prologues = space.machines.compositeCount;
   return pathOfSteps(space, [...steps, last], nameOf, prologues + (violationsWith(last)[0] as number));

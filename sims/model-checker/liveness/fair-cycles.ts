@@ -29,8 +29,8 @@ export function findFairLasso(graph: Graph, isClosed: readonly boolean[], fairne
     edgesFrom(graph, node).filter(({ step }) => mayRepeatForEver(step, fairness));
   const components = componentsOf(graph.states.length, (node) => repeatableEdges(node).map(({ to }) => to), mayRecur);
 
-  const isPastA7 = nodesAfterPromiseOrDecision(graph);
-  const isA7InForce = (component: Component) => fairness.A7 && component.every((node) => isPastA7[node] === 0);
+  const hasA7Expired = nodesAfterPromiseOrDecision(graph);
+  const isA7InForce = (component: Component) => fairness.A7 && component.every((node) => hasA7Expired[node] === 0);
   const fairComponents = components
     .filter((component) => !fairness.A5 || !starvesAnAction(graph, component, fairness, isA7InForce(component)))
     .toSorted((a, b) => entryOf(a) - entryOf(b));
@@ -85,8 +85,8 @@ function timersRestartedForEver(innerSteps: readonly Successor[]): readonly Acti
 }
 
 /**
- * Returns 1 for each node that a path can reach after a required child has promised, or after the log has decided. From
- * then on A7 asks nothing of a coordinator (AMB-07).
+ * Returns 1 for each node that a path can reach after a required child has prepared, or after the log has decided. From
+ * then on the assumption A7 no longer obliges a coordinator to start or restart.
  */
 function nodesAfterPromiseOrDecision(graph: Graph): Uint8Array {
   const { observer, kinds } = graph.space.assembly;

@@ -17,6 +17,10 @@ import { FutureReactions, NO_REACTION, type Signature } from './future-reactions
 /** The built-in child has these events, but only a fault or an operator causes them. */
 const FAULT_EVENTS = ['STOP', 'REVOKED', 'IMPATIENT', 'UNDO', 'COMPENSATE.unverified', 'EFFECT.changed', 'OPERATOR'];
 
+/** These are the values of an argument `isRevoked`. A child's handle is its permission to prepare. */
+const VALID_HANDLE = false;
+const REVOKED_HANDLE = true;
+
 export class DeadMessages {
   private readonly machines: Machines;
   private readonly child: FutureReactions;
@@ -82,10 +86,12 @@ export class DeadMessages {
       machines.eventsAtChild(message, kind, isRevoked).map((event) => machines.child.event(event));
     // The handle may be revoked later, and then the message arrives as other events.
     const signaturesOf = (message: Message) =>
-      [...eventsOf(message, false), ...eventsOf(message, true)].map((event) => this.child.signatureOf(child, event));
+      [...eventsOf(message, VALID_HANDLE), ...eventsOf(message, REVOKED_HANDLE)].map((event) =>
+        this.child.signatureOf(child, event),
+      );
     const live = this.liveMessages(machines.toChild, toChild, signaturesOf);
     for (const dead of machines.toChild.messagesOf(withoutMessages(toChild, live)))
-      this.child.noteDropped(child, eventsOf(dead, false));
+      this.child.noteDropped(child, eventsOf(dead, VALID_HANDLE));
     return this.knownLiveToChild.set(kind, child, toChild, live);
   }
 

@@ -114,7 +114,12 @@ export class Expansion {
   }
 
   /** Applies follow-ups to `next`. Then the step ends, or a trigger is due and the step goes on with each result of the reaction. */
-  private continueCompound(next: StateVector, followUps: readonly FollowUp[], before: Tally, triggers: number): void {
+  private continueCompound(
+    next: StateVector,
+    followUps: readonly FollowUp[],
+    before: Tally,
+    triggersSoFar: number,
+  ): void {
     const { space } = this;
     const tally = followUps.length === 0 ? before : this.applyFollowUps(next, followUps, before);
     const due = space.triggers.dueIn(next);
@@ -123,16 +128,17 @@ export class Expansion {
       return;
     }
     const reactions = this.compounds.reactionsTo(due, globalIdIn(next));
-    if (triggers === MAX_TRIGGERS_PER_STEP)
+    if (triggersSoFar === MAX_TRIGGERS_PER_STEP)
       throw new MachineRefused(`coordinator-head: it never comes to rest in ${space.describe(next)}`);
-    this.scratch[triggers] ??= { branch: next.slice(), facts: this.facts.slice() };
-    const { branch, facts } = this.scratch[triggers];
+    this.scratch[triggersSoFar] ??= { branch: next.slice(), facts: this.facts.slice() };
+    const { branch, facts } = this.scratch[triggersSoFar];
     space.triggers.factsByComposite(next, facts);
     for (const reaction of reactions) {
       if (!guardHolds(reaction.guard, facts)) continue;
       copyInto(next, branch);
       branch[GLOBAL_FIELD] = reaction.globalId;
-      this.continueCompound(branch, reaction.followUps, this.findings.addPart(tally, reaction.summary), triggers + 1);
+      const tallyAfter = this.findings.addPart(tally, reaction.summary);
+      this.continueCompound(branch, reaction.followUps, tallyAfter, triggersSoFar + 1);
     }
   }
 

@@ -3,7 +3,7 @@
  * long the step is, and which transitions it has taken. Few summaries are distinct, so the tables refer to them by id.
  */
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
-import type { Observer } from '../observer.ts';
+import { type Observer, WITHIN_TRACE } from '../observer.ts';
 import { Interner } from '../state/interner.ts';
 import type { PartialStep } from '../successors/partial-step.ts';
 
@@ -30,7 +30,7 @@ export class StepSummaries {
   }
 
   idOf({ exercised, violated, unjudged, lengthToViolation, observations, transitions }: PartialStep): SummaryId {
-    const length = this.observer?.countRegistrySteps(observations, false) ?? 0;
+    const length = this.observer?.countRegistrySteps(observations, WITHIN_TRACE) ?? 0;
     return this.summaries.idOf({ exercised, violated, unjudged, length, lengthToViolation, transitions });
   }
 

@@ -40,6 +40,8 @@ const NEXT_LOCAL = 2;
 const FOLLOW_UPS = 3;
 const SUMMARY = 4;
 export const ENTRY_SIZE = 5;
+/** The summary comes last, so the integers before it say when the step is enabled and where it leads. */
+const INTS_BEFORE_SUMMARY = SUMMARY;
 
 const SIMPLE = -1;
 
@@ -107,8 +109,8 @@ export class StepTable {
     const { data } = this;
     for (let other = first; other < end; other += ENTRY_SIZE) {
       let equalInts = 0;
-      while (equalInts < SUMMARY && data[other + equalInts] === data[entry + equalInts]) equalInts++;
-      if (equalInts === SUMMARY) return true;
+      while (equalInts < INTS_BEFORE_SUMMARY && data[other + equalInts] === data[entry + equalInts]) equalInts++;
+      if (equalInts === INTS_BEFORE_SUMMARY) return true;
     }
     return false;
   }

@@ -5,6 +5,7 @@
  */
 import { MachineRefused } from '../../../model/machine/table.ts';
 import type { Message } from '../../../model/outputs.ts';
+import { indexOfBit } from './int-arrays.ts';
 
 /** A set of messages. Only the `Channel` that has made it knows which messages the bits stand for. */
 export type MessageSet = number;
@@ -40,7 +41,7 @@ export class Channel {
     const messages: Message[] = [];
     for (let rest = set; rest !== 0; rest &= rest - 1) {
       const lowestBit = rest & -rest;
-      messages.push(this.messages[31 - Math.clz32(lowestBit)] as Message);
+      messages.push(this.messages[indexOfBit(lowestBit)] as Message);
     }
     return messages;
   }

@@ -9,6 +9,7 @@
 import type { Group } from '../../../model/outputs.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import type { Count, Fact } from '../assembly.ts';
+import { indexOfBit } from './int-arrays.ts';
 import { FIRST_CHILD_FIELD, type StateVector } from './state-vector.ts';
 
 /** A set of facts, with one bit for each index in `Assembly.facts`. */
@@ -87,7 +88,7 @@ export class Facts {
     if (holding === ABSENT) holding = this.holdingExceptForRanges(byAll, bySome);
     for (let unchecked = holding & this.factsWithRanges; unchecked !== 0; unchecked &= unchecked - 1) {
       const lowestBit = unchecked & -unchecked;
-      const { ranges } = this.compiled[31 - Math.clz32(lowestBit)] as CompiledFact;
+      const { ranges } = this.compiled[indexOfBit(lowestBit)] as CompiledFact;
       for (const range of ranges) if (!isWithin(range, state, passedTests)) holding &= ~lowestBit;
     }
     return holding;

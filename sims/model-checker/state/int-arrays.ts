@@ -1,4 +1,4 @@
-/** The model checker keeps its large tables in typed arrays. These functions grow, copy and compare such arrays. */
+/** The model checker keeps its large tables in typed arrays. These functions grow, copy and compare such arrays, and read their bits. */
 
 /** Returns a longer copy. It grows by only half, so that little memory is unused. */
 export function grown(data: Int32Array, minimumLength: number): Int32Array<ArrayBuffer> {
@@ -17,3 +17,6 @@ export function areEqual(a: Int32Array, b: Int32Array): boolean {
   for (let index = 0; index < a.length; index++) if (a[index] !== b[index]) return false;
   return true;
 }
+
+/** Returns the position of the one bit that is set, counted from the lowest bit. */
+export const indexOfBit = (bit: number): number => 31 - Math.clz32(bit);

@@ -5,7 +5,7 @@
  * A large table does not fit into the processor's cache, and three things hide the wait for memory:
  * - A slot holds the state itself, and not a pointer to it.
  * - States are inserted in batches. All slots of a batch are read once beforehand, so that these reads overlap.
- * - Most duplicates follow soon after the original, so a small cache of recent states is batchIndexes before the table.
+ * - Most duplicates follow soon after the original, so a small cache of recent states is checked before the table.
  */
 import { grown } from './int-arrays.ts';
 
@@ -39,6 +39,7 @@ export class StateStore {
   constructor(words: number, numbered: boolean, room = 1024) {
     this.words = words;
     this.data = new Int32Array(room * words);
+    // The number of slots is the first power of two that holds `room` states without exceeding `MAX_LOAD`.
     const slots = 2 ** (32 - Math.clz32(Math.ceil(room / MAX_LOAD)));
     this.slots = new Int32Array(slots * words);
     this.mask = slots - 1;

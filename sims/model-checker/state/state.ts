@@ -81,7 +81,7 @@ export interface PendingAccess {
   readonly reply?: LogReply;
   /** The composite whose register is accessed. */
   readonly composite: number;
-  /** An orphaned write of COMMIT has this flag if a child sent it, since the log may refuse it for that (AMB-21). */
+  /** An orphaned write of COMMIT has this flag if a child sent it, since a draft may let only the coordinator write COMMIT. */
   readonly isFromChild?: true;
 }
 

@@ -3,7 +3,7 @@
  * budget, so that a fault can happen only so often on one path, and it applies effects such as a crash or an outage.
  */
 import type { Spontaneous } from '../assembly.ts';
-import { headOfParty, type Party } from '../observer.ts';
+import { ABOUT_CHILD, ABOUT_COMPOSITE, headOfParty, type Party } from '../observer.ts';
 import { NO_TIMERS } from '../state/timers.ts';
 import { guardThat } from './guard.ts';
 import type { Machines } from './machines.ts';
@@ -64,11 +64,11 @@ export function applyEffect(
     case 'restart':
       return monitoring.restarted(withParty(step, party, { down: false }), party);
     case 'revoke handle':
-      return monitoring.fault(withLocal(step, { revoked: true }), { type: 'revoked' }, true);
+      return monitoring.fault(withLocal(step, { revoked: true }), { type: 'revoked' }, ABOUT_CHILD);
     case 'revoke composite':
-      return monitoring.fault(withCompositeState(step, { revoked: true }), { type: 'revoked' }, false);
+      return monitoring.fault(withCompositeState(step, { revoked: true }), { type: 'revoked' }, ABOUT_COMPOSITE);
     case 'stop':
-      return monitoring.fault(step, { type: 'stopped' }, true);
+      return monitoring.fault(step, { type: 'stopped' }, ABOUT_CHILD);
     case 'log down':
       return monitoring.logFault(withGlobal(step, { logDown: true }), 'engine', { type: 'log.down' });
     case 'log up':

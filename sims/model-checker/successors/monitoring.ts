@@ -7,7 +7,15 @@ import type { ObservationBody } from '../../../model/observation.ts';
 import type { LogAccess, LogReply, Output } from '../../../model/outputs.ts';
 import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { MachineRole } from '../assembly.ts';
-import { NOT_OBSERVED, type ObservationId, type ObservationSource, type Observer, type Party } from '../observer.ts';
+import {
+  ABOUT_COMPOSITE,
+  AT_END_OF_TRACE,
+  NOT_OBSERVED,
+  type ObservationId,
+  type ObservationSource,
+  type Observer,
+  type Party,
+} from '../observer.ts';
 import type { Machines } from './machines.ts';
 import {
   changed,
@@ -18,6 +26,9 @@ import {
   withFollowUp,
   withLocal,
 } from './partial-step.ts';
+
+/** The observer asks which coordinator an observation belongs to. One that belongs to neither counts as the first one's. */
+const FIRST_HEAD: number = 0;
 
 export class Monitoring {
   private readonly machines: Machines;
@@ -48,16 +59,18 @@ export class Monitoring {
       exercised: step.exercised | result.exercised,
       violated: step.violated | result.violated,
       unjudged: step.unjudged | result.unjudged,
-      lengthToViolation: isFirstViolation ? observer.countRegistrySteps(observations, true) : step.lengthToViolation,
+      lengthToViolation: isFirstViolation
+        ? observer.countRegistrySteps(observations, AT_END_OF_TRACE)
+        : step.lengthToViolation,
       observations,
     });
   }
 
   /** Records an output of a machine, if that output is an observation. `head` is the coordinator of a head or a leg. */
-  output(step: PartialStep, role: MachineRole, output: Output, head = 0): PartialStep {
+  output(step: PartialStep, role: MachineRole, output: Output, head = FIRST_HEAD): PartialStep {
     if (output.type !== 'observe') return step;
     const isAboutChild = role === 'leg' || role === 'child' || role === 'operator';
-    const observedHead = this.machines.compositeCount === 1 ? head : 0;
+    const observedHead = this.machines.compositeCount === 1 ? head : FIRST_HEAD;
     return this.record(
       step,
       this.observer?.emitted(role, observedHead, output.observation, isAboutChild),
@@ -67,15 +80,15 @@ export class Monitoring {
 
   /** Records a fault that no machine reports. */
   fault(step: PartialStep, body: ObservationBody, isAboutChild: boolean): PartialStep {
-    return this.record(step, this.observer?.emitted('engine', 0, body, isAboutChild), isAboutChild);
+    return this.record(step, this.observer?.emitted('engine', FIRST_HEAD, body, isAboutChild), isAboutChild);
   }
 
   /** Records a fault of the log, which all composites observe. */
   logFault(step: PartialStep, source: ObservationSource, body: ObservationBody): PartialStep {
-    const id = this.observer?.emitted(source, 0, body, false);
+    const id = this.observer?.emitted(source, FIRST_HEAD, body, ABOUT_COMPOSITE);
     let recorded = step;
     for (let composite = 0; composite < this.machines.compositeCount; composite++)
-      recorded = this.record(inComposite(recorded, composite), id, false);
+      recorded = this.record(inComposite(recorded, composite), id, ABOUT_COMPOSITE);
     return inComposite(recorded, step.composite);
   }
 
@@ -85,9 +98,11 @@ export class Monitoring {
     let recorded = this.output(step, 'log', output);
     if (machines.assembly.sharedRegister !== true || observer === undefined || output.type !== 'observe')
       return recorded;
-    const foreignWrite = observer.asForeignWrite(observer.emitted('log', 0, output.observation, false));
+    const write = observer.emitted('log', FIRST_HEAD, output.observation, ABOUT_COMPOSITE);
+    const foreignWrite = observer.asForeignWrite(write);
     for (let composite = 0; composite < machines.compositeCount; composite++)
-      if (composite !== step.composite) recorded = this.record(inComposite(recorded, composite), foreignWrite, false);
+      if (composite !== step.composite)
+        recorded = this.record(inComposite(recorded, composite), foreignWrite, ABOUT_COMPOSITE);
     return inComposite(recorded, step.composite);
   }
 

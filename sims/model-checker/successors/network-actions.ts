@@ -6,13 +6,15 @@
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Message } from '../../../model/outputs.ts';
-import { NOT_OBSERVED } from '../observer.ts';
+import { ABOUT_CHILD, NOT_OBSERVED } from '../observer.ts';
 import { cached } from '../state/interner.ts';
 import { type Action, deliveryName, headName, plainAction } from './action.ts';
 import type { Budgets } from './faults.ts';
 import { isIgnored, type Machines } from './machines.ts';
 import { type PartialStep, withFollowUp, withLocal } from './partial-step.ts';
 import type { Reactions } from './reactions.ts';
+
+const IS_FAULT = true;
 
 /** One way in which a message arrives: the event of the receiver's table, and the name of the action. */
 interface Arrival {
@@ -86,8 +88,8 @@ export class NetworkActions {
     if (step === undefined) return [];
     const lossOf = (message: Message, to: 'child' | 'leg'): Action => {
       const lost = this.withoutMessage(step, to, message);
-      const observed = this.reactions.monitoring.fault(lost, { type: 'fault', fault: 'message lost' }, true);
-      return plainAction(`${message.type} to ${to} is lost`, [observed], true);
+      const observed = this.reactions.monitoring.fault(lost, { type: 'fault', fault: 'message lost' }, ABOUT_CHILD);
+      return plainAction(`${message.type} to ${to} is lost`, [observed], IS_FAULT);
     };
     return [
       ...toChild.messagesOf(start.local.toChild).map((message) => lossOf(message, 'child')),
@@ -99,13 +101,13 @@ export class NetworkActions {
   private childReceives(before: PartialStep, event: number): readonly PartialStep[] {
     const { reactions } = this;
     const observations = this.machines.assembly.observer?.delivered(event) ?? [];
-    const step = observations.reduce((soFar, id) => reactions.monitoring.record(soFar, id, true), before);
+    const step = observations.reduce((soFar, id) => reactions.monitoring.record(soFar, id, ABOUT_CHILD), before);
     const results = reactions.ofParty(step, 'child', event);
     const [decisionReceived = NOT_OBSERVED] = observations;
     return decisionReceived === NOT_OBSERVED ? results : results.map((result) => this.misapply(result, event));
   }
 
-  /** A sink with the fault PY-01a also applies the decision to its pending act of the other composite. */
+  /** A faulty sink (the known mistake PY-01a) also applies the decision to its pending act of the other composite. */
   private misapply(step: PartialStep, decision: number): PartialStep {
     const { assembly, compositeCount, kinds, followUps } = this.machines;
     const sink = kinds[step.local.kind]?.sink;

@@ -8,7 +8,7 @@
 import { heardByChild } from '../../../model/composite/heard-events.ts';
 import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { Group, LogAccess, Output } from '../../../model/outputs.ts';
-import { headOfParty, type Party, partyOfHead } from '../observer.ts';
+import { ABOUT_CHILD, ABOUT_COMPOSITE, headOfParty, type Party, partyOfHead } from '../observer.ts';
 import type { FollowUp } from './follow-ups.ts';
 import { type AccessTiming, LogAccesses } from './log-accesses.ts';
 import type { Machines } from './machines.ts';
@@ -86,7 +86,7 @@ export class Reactions {
   toFollowUp(step: PartialStep, followUp: FollowUp): PartialStep {
     switch (followUp.kind) {
       case 'observation':
-        return this.monitoring.record(inComposite(step, followUp.composite), followUp.observation, false);
+        return this.monitoring.record(inComposite(step, followUp.composite), followUp.observation, ABOUT_COMPOSITE);
       case 'misapplied decision':
         return this.toMisappliedDecision(step, followUp.event);
       case 'order':
@@ -98,7 +98,8 @@ export class Reactions {
   private toMisappliedDecision(step: PartialStep, event: number): PartialStep {
     if (step.local.down) return step;
     const decisionReceived = this.machines.assembly.observer?.delivered(event)[0];
-    const [result, ...others] = this.ofChild(this.monitoring.record(step, decisionReceived, true), event, 'later step');
+    const observed = this.monitoring.record(step, decisionReceived, ABOUT_CHILD);
+    const [result, ...others] = this.ofChild(observed, event, 'later step');
     if (result === undefined || others.length > 0)
       throw new RangeError('a mistaken decision has more than one outcome');
     return result;

@@ -5,6 +5,7 @@
  */
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
 import type { Assembly } from '../assembly.ts';
+import { END_WITH_COORDINATOR } from '../observer.ts';
 import { DeadMessages } from '../reductions/dead-messages.ts';
 import { NO_MESSAGES } from '../state/channel.ts';
 import { Interner } from '../state/interner.ts';
@@ -101,7 +102,7 @@ export class StateSpace {
   /** A state is closed if a run could end in it, and each of these properties would then hold. */
   isClosed(state: StateVector, properties = ALL_PROPERTIES): boolean {
     return this.globalStateIn(state).composites.every(({ memory }) => {
-      const end = this.assembly.observer?.ended(memory, { A7: true, up: true });
+      const end = this.assembly.observer?.ended(memory, END_WITH_COORDINATOR);
       return end === undefined || ((end.violated | end.unjudged) & properties) === NO_PROPERTIES;
     });
   }

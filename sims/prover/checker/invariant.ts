@@ -11,6 +11,7 @@ import { type Edge, rankChecker } from './ranks.ts';
 import { demand } from './wrong-proof.ts';
 
 const VIEWS_BETWEEN_YIELDS = 20_000;
+const OF_ANOTHER_CHILD = true;
 
 /** `table[heads][shared]` maps each local state to the index of its view. So each map has the views of one global state. */
 type ViewTable = readonly (readonly ReadonlyMap<number, number>[])[];
@@ -67,7 +68,7 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
       // Rule 2: a head or the log moves.
       for (const move of moves.ofGlobalState(view)) follow(move, move.heads, view);
       // Rule 3: another child moves. It may have any view of this global state, even the same one.
-      for (const move of movesOfOthers) follow(move, view.heads, view, true);
+      for (const move of movesOfOthers) follow(move, view.heads, view, OF_ANOTHER_CHILD);
       // Rule 4: a head reacts to a fold.
       for (const { move, possibleIn } of foldMoves) if (possibleIn.has(view)) follow(move, move.heads, view);
       checkRanks?.(indexes[position] as number, edges);

@@ -63,9 +63,13 @@ type Visitor = (
 
 const VIEWS_BETWEEN_YIELDS = 20_000;
 
-/** Two moves with the same next shared state and the same key do the same to another child. A guard lies between -64 and 63. */
+/** A guard lies between -64 and 63. */
+const LOWEST_GUARD = -64;
+const GUARD_VALUES = 128;
+
+/** Two moves with the same next shared state and the same key do the same to another child. */
 const interferenceKeyOf = ({ broadcast, guard, isFaultFree }: Move): number =>
-  (broadcast * 128 + guard + 64) * 2 + Number(isFaultFree);
+  (broadcast * GUARD_VALUES + guard - LOWEST_GUARD) * 2 + Number(isFaultFree);
 
 export class Fixpoint {
   readonly views: FoundView[] = [];

@@ -9,6 +9,9 @@ import type { Moves } from '../views/moves.ts';
 import type { Obstacle, Ranking, Rankings, View } from '../views/view.ts';
 import type { Fixpoint } from './fixpoint.ts';
 
+/** A view that a ranking does not cover keeps this value, which is below every rank. */
+const NO_RANK = -1;
+
 /** Views are given by their indexes in the fixpoint throughout. */
 export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: Claim): Rankings | Obstacle {
   const viewAt = (index: number): View => fixpoint.views[index] as View;
@@ -40,7 +43,7 @@ export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: Claim): 
   function rankingOf(which: keyof Rankings): Ranking | Obstacle {
     const needsRank = (index: number): boolean => which === 'started' || states.awaitsStart(viewAt(index));
     const components = componentsOf(fixpoint.views.length, faultFreeSuccessors, needsRank);
-    const ranks = new Int32Array(fixpoint.views.length).fill(-1);
+    const ranks = new Int32Array(fixpoint.views.length).fill(NO_RANK);
     const helpfulActions = new Map<number, string>();
     for (const [rank, component] of components.entries()) {
       for (const index of component) ranks[index] = rank;

@@ -2,7 +2,7 @@
  * A proof needs three kinds of global actions that the model checker does not list. Each function gets a step that has just begun in some
  * global state, and returns the actions from that state.
  */
-import { partyOfHead } from '../../model-checker/observer.ts';
+import { END_WITH_COORDINATOR, partyOfHead } from '../../model-checker/observer.ts';
 import { type Action, plainAction } from '../../model-checker/successors/action.ts';
 import { applyEffect } from '../../model-checker/successors/faults.ts';
 import { isIgnored } from '../../model-checker/successors/machines.ts';
@@ -51,6 +51,6 @@ export function ignoredCrashes(
 
 /** Some monitors also check the end of a run, which may come at any moment. It counts as a fault, so liveness cannot rely on it. */
 export function endOfRun({ machines }: StateSpace, step: PartialStep): Action {
-  const verdicts = machines.assembly.observer?.ended(compositeStateOf(step).memory, { A7: true, up: true });
+  const verdicts = machines.assembly.observer?.ended(compositeStateOf(step).memory, END_WITH_COORDINATOR);
   return plainAction('the run ends', [{ ...step, violated: verdicts?.violated ?? step.violated }], IS_FAULT);
 }

@@ -207,7 +207,7 @@ export class Moves {
 
 /** An action is fair only if a single view can show that the action stays enabled. */
 function fairnessOf({ name, results, isFault }: Action): Move['fairness'] {
-  /** Some outcome needs no fact, or there is an outcome both for a fact and for its negation. No guard is its own negation. */
+  /** Some outcome needs no fact, or there is an outcome both for a fact and for its negation. `NO_GUARD` is its own negation. */
   const isEnabledUnderAllFacts = results.some(({ guard }) => results.some((other) => other.guard === negated(guard)));
   /** A leg's timer may never fire, since a broadcast can start it anew. */
   if (!isEnabledUnderAllFacts || isFault || isTimerActionOf(name, 'leg')) return 'none';

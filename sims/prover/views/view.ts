@@ -1,14 +1,14 @@
-/** This file defines what a proof consists of: views, the moves between them, and ranks. `ViewStates` gives states their numbers. */
+/** This file defines what a proof consists of: views, the moves between them, and ranks. `ViewStates` gives states their integer ids. */
 import type { MessageSet } from '../../model-checker/state/channel.ts';
 import type { Guard } from '../../model-checker/successors/guard.ts';
 
 /** A view is what one child sees of a state. It has the global state, which is `heads` and `shared`, and that child's local state. */
 export interface View {
-  /** This is the number of the states of the coordinators' heads. No child reads or changes them. */
+  /** This id stands for the states of all heads together. No child reads or changes them. */
   readonly heads: number;
-  /** This is the number of the shared state: the log, the operator, and the monitors' global state. */
+  /** This is the id of the shared state: the log, the operator, and the monitors' global state. */
   readonly shared: number;
-  /** This is the number of the local state: the child, its legs, and the monitors' state for that child. */
+  /** This is the id of the local state: the child, its legs, and the monitors' state for that child. */
   readonly local: number;
   /** These messages may be in flight. The view stands for every subset of them, so any message may be lost, or arrive again and again. */
   readonly toChild: MessageSet;
@@ -22,7 +22,7 @@ export const NO_MONITORS: MonitorSet = 0;
 export const monitorsIn = <Monitor>(set: MonitorSet, monitors: readonly Monitor[]): readonly Monitor[] =>
   monitors.filter((_, index) => ((set >> index) & 1) === 1);
 
-/** A broadcast is the number of a list of things that every child's leg does within one step. `Moves.receive` applies it to one child. */
+/** A broadcast is the id of a list of things that every child's leg does within one step. `Moves.receive` applies it to one child. */
 export type Broadcast = number;
 export const NO_BROADCAST: Broadcast = 0;
 

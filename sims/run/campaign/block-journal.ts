@@ -32,11 +32,12 @@ export function journaled(runner: RunJobs, journal: Journal): RunJobs {
 }
 
 const BYTES_PER_HASH = 8;
+const LITTLE_ENDIAN = true;
 
 /** Returns the JSON in which a block is stored. Its hashes are little-endian doubles in base64, which is shorter than decimal numbers. */
 export function blockValue({ hashes, ...block }: BlockResult): unknown {
   const bytes = new DataView(new ArrayBuffer(BYTES_PER_HASH * hashes.length));
-  for (const [index, hash] of hashes.entries()) bytes.setFloat64(BYTES_PER_HASH * index, hash, true);
+  for (const [index, hash] of hashes.entries()) bytes.setFloat64(BYTES_PER_HASH * index, hash, LITTLE_ENDIAN);
   return { ...block, hashes: base64Of(new Uint8Array(bytes.buffer)) };
 }
 
@@ -74,7 +75,8 @@ export function readBlock(
   const hashCount = wantHashes ? runs : 0;
   if (bytes.length !== BYTES_PER_HASH * hashCount) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset);
-  const hashes = Float64Array.from({ length: hashCount }, (_, index) => view.getFloat64(BYTES_PER_HASH * index, true));
+  const hashAt = (index: number): number => view.getFloat64(BYTES_PER_HASH * index, LITTLE_ENDIAN);
+  const hashes = Float64Array.from({ length: hashCount }, (_, index) => hashAt(index));
   return { ...read.data, hashes };
 }
 

@@ -34,6 +34,9 @@ export function inputOf<Act, Scenario extends AnyScenario>(
   return { act: plan.act, scenario: scenarioOf(plan, run), tape };
 }
 
+/** This is the argument `wantHashes` of `Campaign.block` for a caller that does not count distinct runs. */
+export const WITHOUT_HASHES = false;
+
 type Violations = { readonly violations: number[]; readonly failing: FailingRun[] };
 
 export class Campaign<Act, Scenario extends AnyScenario> {

@@ -6,9 +6,9 @@ import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { failureOf } from '../failures/failure.ts';
 import { summaryOf } from '../failures/summary.ts';
-import { QUICK_SHRINK_BUDGET, shrink } from '../shrinking/shrink.ts';
+import { QUICK_SHRINK_BUDGET, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
 import type { FailingRun } from './block-result.ts';
-import { Campaign, type CampaignPlan, inputOf } from './campaign.ts';
+import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign.ts';
 
 /** So many runs find the bug of most wrong drafts, and take a fraction of a second under a right one. */
 const RUNS_FOR_FAILURE = 400;
@@ -30,7 +30,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
   /** Makes the first runs of the plan, until one violates a required property. */
   firstFailure(): FailureSummary | undefined {
     for (let from = 0; from < RUNS_FOR_FAILURE; from += BLOCK_RUNS) {
-      const found = this.firstFailureAmong(this.campaign.block(from, BLOCK_RUNS, false).failing);
+      const found = this.firstFailureAmong(this.campaign.block(from, BLOCK_RUNS, WITHOUT_HASHES).failing);
       if (found !== undefined) return found;
     }
     return undefined;
@@ -42,7 +42,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
     const required = system.properties.filter((property) => system.isRequired(property)).map(({ id }) => id);
     const first = failing.find(({ property }) => required.includes(property));
     if (first === undefined) return undefined;
-    const shrunk = shrink(system, inputOf(plan, first), first.property, false, QUICK_SHRINK_BUDGET);
+    const shrunk = shrink(system, inputOf(plan, first), first.property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
     return shrunk && summaryOf(system as System, shrunk, first.run, failureOf(system, shrunk));
   }
 
@@ -50,7 +50,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
   warningIfChangeHasNoEffect(plannedRuns: number): string | undefined {
     for (let from = 0; from < Math.min(plannedRuns, RUNS_FOR_EFFECT); from += BLOCK_RUNS) {
       if (this.system.withoutEffect?.() === undefined) return undefined;
-      this.campaign.block(from, BLOCK_RUNS, false);
+      this.campaign.block(from, BLOCK_RUNS, WITHOUT_HASHES);
     }
     return this.system.withoutEffect?.();
   }

@@ -4,9 +4,9 @@
  */
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type Counterexample, QUICK_SHRINK_BUDGET, shrink } from '../shrinking/shrink.ts';
+import { type Counterexample, QUICK_SHRINK_BUDGET, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
 import { addBlocks, type BlockResult, EMPTY_BLOCK, type FailingRun, failingRunsOf } from './block-result.ts';
-import { Campaign, type CampaignPlan, inputOf } from './campaign.ts';
+import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign.ts';
 
 /** A sample may consist of several plans, for example one for each number of participants. */
 export interface SamplePart<Act, Scenario extends AnyScenario> {
@@ -76,12 +76,12 @@ function blockUpToLimit<Act, Scenario extends AnyScenario>(
   isLimit: IsLimit,
 ): { readonly block: BlockResult; readonly endedBy?: Error } {
   try {
-    return { block: campaign.block(from, runs, false) };
+    return { block: campaign.block(from, runs, WITHOUT_HASHES) };
   } catch (error) {
     if (!isLimit(error)) throw error;
     let block = EMPTY_BLOCK;
     try {
-      while (block.runs < runs) block = addBlocks(block, campaign.block(from + block.runs, 1, false));
+      while (block.runs < runs) block = addBlocks(block, campaign.block(from + block.runs, 1, WITHOUT_HASHES));
     } catch (repeatedError) {
       if (!isLimit(repeatedError)) throw repeatedError;
     }
@@ -99,11 +99,11 @@ function counterexampleOf<Act, Scenario extends AnyScenario>(
   const input = inputOf(plan, failing);
   let shrunk: Counterexample<Act, Scenario> | undefined;
   try {
-    shrunk = shrink(system, input, property, false, QUICK_SHRINK_BUDGET);
+    shrunk = shrink(system, input, property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
   } catch (error) {
     if (!isLimit(error)) throw error;
     /** The failing run has stayed within the limit before, and a budget of one run repeats only that run. */
-    shrunk = shrink(system, input, property, false, 1);
+    shrunk = shrink(system, input, property, WITHOUT_POLISH, 1);
   }
   if (shrunk === undefined) throw new Error(`run ${run} of ${system.name} violated ${property} once and not again`);
   return shrunk;

@@ -8,6 +8,15 @@ import { hasProperty, NO_PROPERTIES, withProperty } from '../../../properties/pr
 import { Counters } from '../counters.ts';
 import type { Recorder } from './recorder.ts';
 
+/** The high half of a run's hash is FNV-1a, and the low half uses two constants of MurmurHash3. */
+const HIGH_HASH_SEED = 0x811c9dc5 | 0;
+const HIGH_HASH_FACTOR = 0x01000193;
+const LOW_HASH_SEED = 0x1b873593 | 0;
+const LOW_HASH_FACTOR = 0x85ebca6b;
+
+/** A run's hash has all 32 bits of the high half, and so many bits of the low half. */
+const LOW_HASH_BITS = 21;
+
 export class RunVerdicts {
   violated = NO_PROPERTIES;
   /** For each property, this has the `seq` of the observation that completed its first violation, or -1. */
@@ -28,7 +37,7 @@ export class RunVerdicts {
 
   /** The hash has 53 bits, which is the most that a number can hold. */
   get hash(): number {
-    return (this.highHash >>> 0) * 2 ** 21 + (this.lowHash >>> 11);
+    return (this.highHash >>> 0) * 2 ** LOW_HASH_BITS + (this.lowHash >>> (32 - LOW_HASH_BITS));
   }
 
   /** Begins a run. `counters` belong to the campaign, and add up many runs. */
@@ -40,14 +49,14 @@ export class RunVerdicts {
     this.violated = NO_PROPERTIES;
     this.unjudged = [];
     this.observationCount = 0;
-    this.highHash = 0x811c9dc5 | 0;
-    this.lowHash = 0x1b873593 | 0;
+    this.highHash = HIGH_HASH_SEED;
+    this.lowHash = LOW_HASH_SEED;
   }
 
   /** Adds one observation. Its `effect` lists the properties that the observation exercises, violates or leaves unjudged. */
   protected add(observationHash: number, effect: Effect | undefined): void {
-    this.highHash = Math.imul(this.highHash ^ observationHash, 0x01000193);
-    this.lowHash = Math.imul(this.lowHash ^ observationHash, 0x85ebca6b) ^ (this.lowHash >>> 13);
+    this.highHash = Math.imul(this.highHash ^ observationHash, HIGH_HASH_FACTOR);
+    this.lowHash = Math.imul(this.lowHash ^ observationHash, LOW_HASH_FACTOR) ^ (this.lowHash >>> 13);
     if (effect !== undefined) {
       for (const property of effect.exercised) this.count('exercised', property);
       for (const property of effect.unjudged) this.count('unjudged', property);

@@ -19,6 +19,9 @@ export interface Counterexample<Act = unknown, Scenario extends AnyScenario = An
 const FULL_SHRINK_BUDGET = 12_000;
 export const QUICK_SHRINK_BUDGET = 800;
 
+/** This is the argument `polish` of `shrink` for a caller that skips the costly last pass. */
+export const WITHOUT_POLISH = false;
+
 /**
  * Returns undefined if `start` does not violate the property. With `polish`, shrinking also tries to add an early fault that shortens
  * the run. That needs many candidates, so callers ask for it only on runs that are short already.
