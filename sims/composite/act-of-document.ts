@@ -7,6 +7,10 @@ import type { Act } from './act.ts';
 
 type Child = CompositeDocument['children'][number];
 
+/** These are the specification's error codes for a handle that is invalid, and for one that is expired or revoked. */
+const INVALID_HANDLE = 'EF-040' as const;
+const EXPIRED_HANDLE = 'EF-041' as const;
+
 const isStrict = (document: CompositeDocument): boolean => document.claim.profile === 'ef-composite-strict';
 
 /**
@@ -27,8 +31,8 @@ export function profileOf(document: CompositeDocument): SwitchValue<'profile'> {
 /** The children in R: under QUORUM(k) and BEST_EFFORT all of them, because any child may be missing (AMB-11). */
 function requiredChildrenOf(document: CompositeDocument): readonly Child[] {
   const { kind } = joinRuleOf(document);
-  const everybody = kind === 'QUORUM' || kind === 'BEST_EFFORT';
-  return document.children.filter(({ required }) => everybody || required);
+  const areAllRequired = kind === 'QUORUM' || kind === 'BEST_EFFORT';
+  return document.children.filter(({ required }) => areAllRequired || required);
 }
 
 /** The act of a composite. Handles are verified at the document's `issued_at`, when virtual time begins. */
@@ -69,17 +73,19 @@ export function actOfDocument(document: CompositeDocument): Parsed<Act> {
     ...(child.sink.provider_expiry_ms === undefined ? {} : { providerExpiryMs: child.sink.provider_expiry_ms }),
     required: isRequired,
     ...(isRequired && child.sink.no_prepare ? { noPrepare: true } : {}),
-    verification: verdicts.get(child.child_id) ?? ('EF-040' as const),
+    verification: verdicts.get(child.child_id) ?? INVALID_HANDLE,
   });
+  const asRequired = childOfAct(true);
+  const asOptional = childOfAct(false);
   return parsed({
     compositeId: document.candidate_act_id,
     joinRule: document.join_rule,
     children: [
-      ...preparing.map(childOfAct(true)),
-      ...required.filter(({ sink }) => sink.no_prepare).map(childOfAct(true)),
-      ...optional.map(childOfAct(false)),
+      ...preparing.map(asRequired),
+      ...required.filter(({ sink }) => sink.no_prepare).map(asRequired),
+      ...optional.map(asOptional),
     ],
     deadlineMs: document.deadline_ms,
-    compositeHandle: verificationOfCoordinator(document, document.issued_at)?.verification ?? 'EF-041',
+    compositeHandle: verificationOfCoordinator(document, document.issued_at)?.verification ?? EXPIRED_HANDLE,
   });
 }

@@ -18,6 +18,10 @@ export type Side = (typeof SIDE)[keyof typeof SIDE];
 /** Each side has its role at its index. */
 const ROLES: readonly Role[] = ['coordinator', 'child', 'coordinator', 'operator'];
 
+/** An observation is about one child, or about the whole composite. */
+const ABOUT_CHILD = true;
+const ABOUT_COMPOSITE = false;
+
 const known = new WeakMap<CompiledDraft, EngineLetters>();
 
 /** All simulations of a draft share one instance. */
@@ -72,10 +76,11 @@ export class EngineLetters {
     this.replyLost = fault('reply lost after the write');
     this.logGone = fault('log gone for good');
     this.skewed = fault('clock skewed');
-    this.logCrashed = compiled.letter('log', { type: 'crashed' }, false);
-    this.handleRevoked = compiled.letter('engine', { type: 'revoked' }, false);
-    this.childRevoked = compiled.letter('engine', { type: 'revoked' }, true);
-    this.stopped = compiled.letter('engine', { type: 'stopped' }, true);
+    this.logCrashed = compiled.letter('log', { type: 'crashed' }, ABOUT_COMPOSITE);
+    this.handleRevoked = compiled.letter('engine', { type: 'revoked' }, ABOUT_COMPOSITE);
+    this.childRevoked = compiled.letter('engine', { type: 'revoked' }, ABOUT_CHILD);
+    this.stopped = compiled.letter('engine', { type: 'stopped' }, ABOUT_CHILD);
+    // The time bounds for closing a composite and for collecting its votes are about no single child.
     this.bounds = Int32Array.from(BOUNDS, (bound) =>
       compiled.letter('engine', { type: 'bound.passed', bound }, bound !== 'T_close' && bound !== 'T_collect'),
     );
@@ -93,7 +98,7 @@ export class EngineLetters {
     );
     const arrivals = (type: string) =>
       Int32Array.from(compiled.child.events.map(receivedBody), (body) =>
-        body?.type === type ? compiled.letter('child', body, true) : NO_LETTER,
+        body?.type === type ? compiled.letter('child', body, ABOUT_CHILD) : NO_LETTER,
       );
     this.received = arrivals('decision.received');
     this.presented = arrivals('prepare.received');
@@ -101,7 +106,8 @@ export class EngineLetters {
 
   /** Returns the letter of a composite's first observation. */
   issued(children: ObservationOf<'composite.issued'>['children'], joinRule: string): number {
-    return this.compiled.letter('engine', { type: 'composite.issued', children: [...children], joinRule }, false);
+    const body: ObservationBody = { type: 'composite.issued', children: [...children], joinRule };
+    return this.compiled.letter('engine', body, ABOUT_COMPOSITE);
   }
 
   timerFired(side: Side, timer: number): number {
@@ -143,7 +149,7 @@ export class EngineLetters {
     if (known !== undefined) return known;
     const { quiet, A4, A6, A7, up } = end;
     const body = { quiet, assumptions: { A4, A5: true, A6, A7 }, coordinator: up ? 'up' : 'gone' } as const;
-    const letter = this.compiled.letter('engine', { type: 'run.ended', ...body }, false);
+    const letter = this.compiled.letter('engine', { type: 'run.ended', ...body }, ABOUT_COMPOSITE);
     this.ended.set(bits, letter);
     return letter;
   }

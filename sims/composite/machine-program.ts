@@ -7,6 +7,8 @@ import type { MachineTable } from '../../model/machine/table.ts';
 /**
  * An output of a machine, whose argument is a number. That is the receiver's event for `send` and `tell`, the access to the log for
  * `call` and `later`, the log's reply for `answer`, the observation's letter for `observe`, and otherwise the timer.
+ * With `tell`, a head gives an order to its legs. With `later`, a faulty log postpones a write. A timer that is
+ * started by `resume` keeps its earlier deadline.
  */
 export interface Operation {
   readonly type: 'send' | 'tell' | 'call' | 'later' | 'answer' | 'observe' | 'start' | 'resume' | 'disarm';

@@ -11,7 +11,9 @@ import { refusedWith } from '../../model/json/schema-problems.ts';
 import { TOTAL_WEIGHT } from '../run/choices.ts';
 import { type FaultKey, SIMULATED_FAULTS } from './faults.ts';
 
-const weight = z.int().min(0).max(48);
+/** No fault is injected more often than in 48 of 64 cases. */
+const MAX_WEIGHT = 48;
+const weight = z.int().min(0).max(MAX_WEIGHT);
 
 export const faultsSchema = z.strictObject(
   Object.fromEntries(SIMULATED_FAULTS.map(({ key, about }) => [key, weight.describe(about)])) as Record<
@@ -23,7 +25,7 @@ export type Faults = z.infer<typeof faultsSchema>;
 export const FAULT_CLASSES: readonly FaultKey[] = SIMULATED_FAULTS.map(({ key }) => key);
 
 export const scenarioSchema = z.strictObject({
-  /** Of the format of scenario files. `readScenario` removes it, so it changes no plan and no id. */
+  /** This is the version of the file format. `readScenario` removes it, so it changes no plan and no id. */
   version: z.literal(OPTIONAL_VERSION).optional(),
   name: z.string().min(1).max(320),
   about: z.string().max(256),
@@ -59,11 +61,11 @@ export const scenarioSchema = z.strictObject({
   maximumEvents: z.int().min(100).max(1_000_000),
 });
 
-/** The ways in which a sink can refuse, which the one weight `refusal` stands for. */
+/** The weight `refusal` covers three faults: a sink refuses, its store is down, or its provider posts at once. */
 export type RefusalKind = 'refusals' | 'storeDown' | 'atOnce';
 
 export type Scenario = z.infer<typeof scenarioSchema> & {
-  /** Absent: all kinds. No file has this field: it serves runs that must stay within the faults of a proof. */
+  /** Limits the kinds of refusals, for runs that must stay within the faults of a proof. No file has this field. */
   readonly refusalKinds?: readonly RefusalKind[];
   /** No file has this field either. Only a child that has promised can be stopped, and a fault plan records no other stop. */
   readonly stopsOnlyPromises?: true;
@@ -72,7 +74,7 @@ export type Scenario = z.infer<typeof scenarioSchema> & {
 export const NO_FAULTS = Object.fromEntries(FAULT_CLASSES.map((name) => [name, 0])) as Faults;
 
 /** Each of these lists has the faults that share the 64 choices of one choice point. */
-const SHARING = (['message', 'log access', 'prepare'] as const).map((point) =>
+const FAULTS_BY_CHOICE_POINT = (['message', 'log access', 'prepare'] as const).map((point) =>
   SIMULATED_FAULTS.filter((each) => each.choicePoint === point).map(({ key }) => key),
 );
 
@@ -84,7 +86,7 @@ export function readScenario(value: unknown): Parsed<Scenario> {
   if (!result.success)
     return refusedWith(result.error.issues, '`finality list scenarios --json` prints complete scenarios to start from');
   const { faults } = result.data;
-  for (const names of SHARING) {
+  for (const names of FAULTS_BY_CHOICE_POINT) {
     const sum = names.reduce((all, name) => all + faults[name], 0);
     if (sum < TOTAL_WEIGHT) continue;
     const reason = `${names.slice(0, -1).join(', ')} and ${names.at(-1)} add up to ${sum} of ${TOTAL_WEIGHT}`;

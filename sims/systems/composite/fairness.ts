@@ -6,7 +6,10 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import type { Fairness } from '../../model-checker/liveness/fairness.ts';
 import { FAIR } from '../../model-checker/liveness/fairness.ts';
 
-/** `asked` has the assumptions that the user has not dropped on the command line. */
+/**
+ * `asked` has the assumptions that the user has not dropped on the command line. Under `A6_scope=global`, every outage
+ * of the log ends, but a single child may still go without answers for ever (`owesNoAnswer`).
+ */
 export const fairnessOf = ({ switches }: Pick<Draft, 'switches'>, asked: Fairness = FAIR): Fairness => ({
   ...asked,
   A7: asked.A7 && switches.A7 === 'on',

@@ -1,4 +1,7 @@
-/** The entries of a fault plan for a composite. docs/generated/plan-entries.md says what each does. */
+/**
+ * This file lists the entries that a fault plan for a composite may have. For each field, it says which values are
+ * allowed, and from which of them a random plan is drawn. docs/generated/plan-entries.md says what each entry does.
+ */
 import { type Act, groupOf, resized, withChildren } from '../../composite/act.ts';
 import { SECOND } from '../../composite/engine-letters.ts';
 import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
@@ -20,7 +23,7 @@ export const AT_SINK = [
 const AT_CHILD = ['child handle revoked', 'early abort', 'effect changed', 'undo with a used handle'] as const;
 const BY_OPERATOR = ['operator aborts', 'operator decides'] as const;
 const AT_LOG = ['log restarts', 'log collects old decisions'] as const;
-/** A saved tape names a rogue coordinator's act by its place in these two lists. */
+/** A saved choice sequence names a rogue coordinator's act by its index in these two lists. */
 export const ROGUE_MESSAGES = ['rogue sends prepare', 'rogue sends COMMIT', 'rogue sends ABORT'] as const;
 export const ROGUE_ACTS = [
   'rogue writes COMMIT',
@@ -71,15 +74,20 @@ export type CompositeSetting = Readonly<
 
 export type CompositePlanEntry = CountedFault | TimedFault | CompositeSetting;
 
-/** In thousandths of the smallest TTL. A message takes 1, so the short ones fall between the steps of a run without faults. */
+/**
+ * Random plans draw from these times, which are in thousandths of the smallest TTL. A message takes 1, so the short
+ * times fall between the steps of a run without faults.
+ */
 const DELAYS = [2, 4, 10, 50, 200, 450, 900, 980, 1000, 1020, 1100, 1300, 1600];
 const MOMENTS = [1, 2, 3, 4, 5, 6, 10, 50, 200, 450, 1000, 1100];
 const OUTAGES = [20, 60, 150, 700, 1100, 1500, 3000];
 const MOST_ADDED_CHILDREN = 8;
+/** No duration in a plan exceeds this multiple of the longest TTL. */
+const MOST_TTLS = 4;
 
 const ttlsOf = (act: Act): readonly number[] => act.children.map(({ ttlMs }) => ttlMs);
 export const shortestTtl = (act: Act): number => Math.min(...ttlsOf(act));
-export const longestDuration = (act: Act): number => 4 * Math.max(...ttlsOf(act));
+export const longestDuration = (act: Act): number => MOST_TTLS * Math.max(...ttlsOf(act));
 
 const preparingIn = (act: Act): Act['children'] => act.children.filter((child) => groupOf(child) === 'preparing');
 const namesOf = (children: Act['children']): readonly string[] => children.map(({ child }) => child);
@@ -102,6 +110,7 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
   const inMs = (thousandths: number): number => Math.max(1, Math.round((thousandths * shortestTtl(act)) / 1000));
   const duration = (drawn: readonly number[]) => wholeNumber(1, longestDuration(act), drawn.map(inMs));
 
+  // `oneOf` takes the allowed values, and then the drawn ones. A value that is listed twice is drawn twice as often.
   const child = oneOf(allChildren, children);
   const preparingChild = oneOf(namesOf(preparingIn(largest)), namesOf(preparingIn(act)));
   const party = oneOf(['coordinator', ...allChildren, SECOND], ['coordinator', 'coordinator', ...children]);
@@ -111,6 +120,7 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
   const [delayMs, atMs, forMs] = [duration(DELAYS), duration(MOMENTS), duration(OUTAGES)];
 
   type Fields = EntryKind['fields'];
+  /** A random plan has at most `mostDrawn` such entries. A field `ordinal(n)` is drawn from 1 to n. */
   const faults = (
     mostDrawn: number,
     names: readonly (CountedFault | TimedFault)['fault'][],

@@ -1,6 +1,6 @@
 /**
- * What each engine makes of each switch of composites. An engine that cannot follow a value must not pass the properties that
- * depend on it. A new switch does not compile without its row, and the test of this file runs every cell.
+ * This table says for each switch whether each engine models it. An engine that does not model a value must not pass the
+ * properties that depend on that value. A new switch does not compile without its row, and the test of this file runs every cell.
  */
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { CompositeSwitchName, SwitchValue } from '../../../model/composite/switches.ts';
@@ -12,6 +12,7 @@ export type Engine = (typeof ENGINES)[number];
 
 type Properties = readonly PropertyId[] | 'all';
 
+/** With `not judged`, the engine does not model the switch's `value`, and so cannot pass these `properties`. */
 export type Support<Value extends string = string> =
   | { readonly kind: 'modelled' }
   | { readonly kind: 'irrelevant'; readonly why: string }
@@ -33,49 +34,49 @@ const inAll = (support: Support<never>): Row<never> => ({
   generic: support,
 });
 
-const EVERYWHERE = inAll({ kind: 'modelled' });
+const MODELLED_BY_ALL = inAll({ kind: 'modelled' });
 const ONLY_LINT = inAll(irrelevant('it changes only which documents the lint accepts'));
 
 export const SWITCH_SUPPORT: { readonly [Name in CompositeSwitchName]: Row<SwitchValue<Name>> } = {
-  decision_trust: EVERYWHERE,
-  late_prepare: EVERYWHERE,
-  coordinator: EVERYWHERE,
-  commit_guard: EVERYWHERE,
-  abort_tombstone: EVERYWHERE,
-  abort_writers: EVERYWHERE,
-  A7: EVERYWHERE,
-  stalled_state: EVERYWHERE,
-  drive_all: EVERYWHERE,
-  optional_when: EVERYWHERE,
+  decision_trust: MODELLED_BY_ALL,
+  late_prepare: MODELLED_BY_ALL,
+  coordinator: MODELLED_BY_ALL,
+  commit_guard: MODELLED_BY_ALL,
+  abort_tombstone: MODELLED_BY_ALL,
+  abort_writers: MODELLED_BY_ALL,
+  A7: MODELLED_BY_ALL,
+  stalled_state: MODELLED_BY_ALL,
+  drive_all: MODELLED_BY_ALL,
+  optional_when: MODELLED_BY_ALL,
   ato_claim: ONLY_LINT,
-  quorum_outcome: EVERYWHERE,
-  abort_by_child_code: EVERYWHERE,
-  ehc_check: EVERYWHERE,
+  quorum_outcome: MODELLED_BY_ALL,
+  abort_by_child_code: MODELLED_BY_ALL,
+  ehc_check: MODELLED_BY_ALL,
   ehc_required: ONLY_LINT,
-  revoke_window: EVERYWHERE,
-  early_abort: EVERYWHERE,
-  cannotpost: EVERYWHERE,
+  revoke_window: MODELLED_BY_ALL,
+  early_abort: MODELLED_BY_ALL,
+  cannotpost: MODELLED_BY_ALL,
   A6_scope: {
-    ...EVERYWHERE,
+    ...MODELLED_BY_ALL,
     generic: notJudged('global', ['T2', 'CLOSE'], 'in the generic engine every party reaches the log in the end'),
   },
-  operator_writes: EVERYWHERE,
-  commit_writers: EVERYWHERE,
+  operator_writes: MODELLED_BY_ALL,
+  commit_writers: MODELLED_BY_ALL,
   cdl_key: {
-    ...EVERYWHERE,
+    ...MODELLED_BY_ALL,
     prove: notJudged('id', 'all', 'one composite can decide another, and a view has only one'),
     generic: notJudged('id', ['EXTRA', 'BIND'], 'the generic engine runs only one composite'),
   },
-  log_gc: EVERYWHERE,
-  effect_frozen: EVERYWHERE,
-  provider_autovoid: EVERYWHERE,
-  restart_policy: EVERYWHERE,
-  effect_def: { ...EVERYWHERE, prove: irrelevant('it changes only RCPT, which the prover leaves to verify') },
-  ttl_on_reprepare: EVERYWHERE,
-  contained: EVERYWHERE,
-  reissue: EVERYWHERE,
-  profile: EVERYWHERE,
-  post_atomic: EVERYWHERE,
+  log_gc: MODELLED_BY_ALL,
+  effect_frozen: MODELLED_BY_ALL,
+  provider_autovoid: MODELLED_BY_ALL,
+  restart_policy: MODELLED_BY_ALL,
+  effect_def: { ...MODELLED_BY_ALL, prove: irrelevant('it changes only RCPT, which the prover leaves to verify') },
+  ttl_on_reprepare: MODELLED_BY_ALL,
+  contained: MODELLED_BY_ALL,
+  reissue: MODELLED_BY_ALL,
+  profile: MODELLED_BY_ALL,
+  post_atomic: MODELLED_BY_ALL,
 };
 
 /** Why the engine cannot pass a property under this draft. Undefined if it can. A violation that it finds counts anyway. */

@@ -1,4 +1,7 @@
-/** A composite act under a draft, as a system that can be run. */
+/**
+ * This file implements `System` for composites under one draft. Campaigns, shrinking and replay know a composite only
+ * through that interface.
+ */
 
 import { cameUp, changedTransitions, idleText, startOf } from '../../../model/composite/changed-transitions.ts';
 import { type Draft, originalsOf, parseDraft } from '../../../model/composite/draft.ts';
@@ -24,7 +27,7 @@ import { countWitnesses } from './witnesses.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/failure', version: 1 } as const;
 
-/** A draft in a form that can be sent to a thread. */
+/** A built-in draft is sent to a thread by its name. A draft from a file is sent as data, without its part `open`. */
 export const sent = ({ open: _, ...draft }: Draft): string | Draft =>
   draft.written === undefined ? draft.name : draft;
 
@@ -38,8 +41,8 @@ export class CompositeSystem implements System<Act, Scenario> {
   readonly failureFile = FAILURE_FILE;
   readonly properties = PROPERTIES;
   readonly judgement: Judgement;
-  private made: CompiledDraft | undefined;
-  private known: readonly CompositeSystem[] | undefined;
+  private compiledDraft: CompiledDraft | undefined;
+  private knownOriginals: readonly CompositeSystem[] | undefined;
   private changes: ReturnType<typeof changedTransitions> | undefined;
 
   constructor(draft: Draft) {
@@ -53,8 +56,8 @@ export class CompositeSystem implements System<Act, Scenario> {
 
   /** The machines as tables, compiled on first use. */
   get compiled(): CompiledDraft {
-    this.made ??= new CompiledDraft(this.draft, PROPERTIES);
-    return this.made;
+    this.compiledDraft ??= new CompiledDraft(this.draft, PROPERTIES);
+    return this.compiledDraft;
   }
 
   isRequired(property: Property): boolean {
@@ -108,8 +111,8 @@ export class CompositeSystem implements System<Act, Scenario> {
   }
 
   originals(): readonly CompositeSystem[] {
-    this.known ??= originalsOf(this.draft).map((draft) => new CompositeSystem(draft));
-    return this.known;
+    this.knownOriginals ??= originalsOf(this.draft).map((draft) => new CompositeSystem(draft));
+    return this.knownOriginals;
   }
 
   nameOf({ compositeId }: Act): string {
@@ -130,16 +133,17 @@ export class CompositeSystem implements System<Act, Scenario> {
     return countWitnesses(this.compiled, counters);
   }
 
+  /** Returns a warning if no run has taken any transition in which the draft differs from its original. */
   withoutEffect(): string | undefined {
-    const from = startOf(this.draft);
-    if (from === undefined) return undefined;
-    this.changes ??= changedTransitions(this.draft, from);
+    const original = startOf(this.draft);
+    if (original === undefined) return undefined;
+    this.changes ??= changedTransitions(this.draft, original);
     if (this.changes.length === 0 || cameUp(this.changes, this.compiled)) return undefined;
-    return idleText(this.draft, from, this.changes);
+    return idleText(this.draft, original, this.changes);
   }
 }
 
-/** The recorded observations with a `seq` below `end`. */
+/** Turns the recorded letters before the index `end` back into observations, with their times and names. */
 export function traceOf(
   recorder: Recorder,
   compiled: CompiledDraft,
@@ -166,6 +170,7 @@ export function traceOf(
   });
 }
 
+/** Tells the reader of failure files how to parse those of a composite. `misfit` says why a run is impossible. */
 export const COMPOSITE: SystemKind<Act, Scenario> = {
   name: 'composite',
   failureFile: FAILURE_FILE,

@@ -1,6 +1,6 @@
 /**
- * Counters of interesting situations, as data: a campaign without them proves little. They are counted from the letters
- * of a campaign, so they cost nothing per run.
+ * A *witness* is a notable situation, such as a child that loses the race at the log. A campaign that meets none proves
+ * little. This file lists the witnesses, and counts them from the campaign's totals for each letter, at no cost per run.
  */
 import type { CompositeState } from '../../../model/names.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
@@ -11,10 +11,11 @@ import type { Counters } from '../../run/counters.ts';
 interface Witness {
   readonly id: string;
   readonly about: string;
+  /** Selects the letters that show the situation. No letter shows a restart on COMMIT, so the simulator counts that. */
   readonly counts: ((letter: Letter) => boolean) | 'restarts on COMMIT';
 }
 
-const answered =
+const casAnswered =
   (role: Letter['role'], outcome: string, value?: string) =>
   ({ role: from, body }: Letter) =>
     from === role &&
@@ -31,13 +32,13 @@ const rejected =
   ({ body }: Letter) =>
     body.type === 'rejected' && body.code === code;
 
-const DONE: readonly CompositeState[] = ['EFFECTUATED', 'QUORUM_MET', 'ATTEMPTED'];
+const SUCCESSFUL_ENDS: readonly CompositeState[] = ['EFFECTUATED', 'QUORUM_MET', 'ATTEMPTED'];
 
 export const WITNESSES: readonly Witness[] = [
   {
     id: 'effectuated',
     about: 'receipt EFFECTUATED, QUORUM_MET or ATTEMPTED',
-    counts: ({ body }) => body.type === 'receipt' && DONE.includes(body.state),
+    counts: ({ body }) => body.type === 'receipt' && SUCCESSFUL_ENDS.includes(body.state),
   },
   {
     id: 'aborted',
@@ -50,33 +51,33 @@ export const WITNESSES: readonly Witness[] = [
     about: 'a reservation timer fired',
     counts: ({ role, body }) => role === 'child' && body.type === 'timer.fired' && body.timer === 'reservation',
   },
-  { id: 'child won', about: 'a child won the CAS of ABORT', counts: answered('child', 'won') },
+  { id: 'child won', about: 'a child won the CAS of ABORT', counts: casAnswered('child', 'won') },
   {
     id: 'child lost to COMMIT',
     about: "a child's CAS was refused with COMMIT",
-    counts: answered('child', 'refused', 'COMMIT'),
+    counts: casAnswered('child', 'refused', 'COMMIT'),
   },
   {
     id: 'child lost to ABORT',
     about: "a child's CAS was refused with ABORT",
-    counts: answered('child', 'refused', 'ABORT'),
+    counts: casAnswered('child', 'refused', 'ABORT'),
   },
   {
     id: 'coordinator lost to ABORT',
     about: "the coordinator's CAS was refused with ABORT",
-    counts: answered('coordinator', 'refused', 'ABORT'),
+    counts: casAnswered('coordinator', 'refused', 'ABORT'),
   },
   {
     id: 'coordinator found COMMIT',
     about: "the coordinator's CAS was refused with COMMIT",
-    counts: answered('coordinator', 'refused', 'COMMIT'),
+    counts: casAnswered('coordinator', 'refused', 'COMMIT'),
   },
   {
     id: 'coordinator in doubt',
     about: "the outcome of the coordinator's CAS was unknown",
-    counts: answered('coordinator', 'unknown'),
+    counts: casAnswered('coordinator', 'unknown'),
   },
-  { id: 'child in doubt', about: "the outcome of a child's CAS was unknown", counts: answered('child', 'unknown') },
+  { id: 'child in doubt', about: "the outcome of a child's CAS was unknown", counts: casAnswered('child', 'unknown') },
   {
     id: 'refused without value',
     about: 'a CAS was refused without the value',

@@ -1,4 +1,7 @@
-/** The entries of a fault plan for a delegated task. docs/generated/plan-entries.md says what each does. */
+/**
+ * This file lists the entries that a fault plan for a delegated task may have. docs/generated/plan-entries.md says
+ * what each does.
+ */
 import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/words.ts';
 import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
 import { CALL, ROLES } from './timing.ts';
@@ -7,6 +10,7 @@ const LINKS = ['delegator -> organization', 'organization -> delegator'] as cons
 const AT_WORK = ['call has no effect', 'message to a delegate lost', 'answer follows the end'] as const;
 const REFUSALS = ['undo refused', 'undo refused in part'] as const;
 const FAILURES = ['task fails', 'task rejected'] as const;
+/** In a visit, a person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
 const VISITS = ['release requested', 'archive job', 'reconciliation'] as const;
 const ACCIDENTS = ['identity revoked', 'unasked write-off', 'late answer', 'run repeats'] as const;
 const FORGERIES = ['forged acknowledgement', 'forged declaration'] as const;
@@ -54,6 +58,7 @@ const faults = (
   fields: EntryKind['fields'],
 ): EntryKind => ({ key: 'fault', names, fields, mostDrawn });
 
+/** A field `ordinal(n)` is drawn from 1 to n. Most drawn plans get the entry that `isUsual`. */
 export const TASK_ENTRY_KINDS: readonly EntryKind[] = [
   { ...faults(1, ['cancel'], { atMs: afterStart(WHILE_IT_RUNS) }), isUsual: true },
   faults(3, ['crash'], { party: oneOf(ROLES), afterMessage: ordinal(4), forMs }),

@@ -1,6 +1,7 @@
 /**
- * This file describes the delegation gate to the prover, which shows its rules of release for any number of crashes and retries. A task is
- * modelled as one child with its leg, so a view is a whole state.
+ * This file describes the delegation gate to the prover, which shows its rules of release for any number of crashes and retries. The prover
+ * was made for a coordinator with children, and its *view* is one child together with the shared state. The delegator
+ * is modelled as the only child, so here a view is a whole state.
  */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import type { Summary } from '../../prover/attempt.ts';
@@ -14,8 +15,10 @@ import { SAFETY, searchableTask } from './model-checked/verification.ts';
 import { DELEGATION_SCENARIOS } from './scenario.ts';
 import { DelegationSystem } from './system.ts';
 
+/** Only these properties, which say when the budget may be released, are proved. */
 const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
 
+/** The report lists the states that the obligation can have for each state of the budget. */
 const summarize: Summary = (states, view) => {
   const paths = childStatePaths(states, view).map((path) => path.split('.'));
   const stateOf = (region: string): string => paths.find(([name]) => name === region)?.at(-1) ?? 'absent';
@@ -41,6 +44,7 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
       name,
       problems: [{ assembly, conditions: [], hasOneChild: true, monitors: RELEASE, claims: [] }],
     })),
+    // Every draft of the gate claims all properties, and adds none of its own.
     unclaimed: () => null,
     own: [],
     unchecked: draft.written?.unchecked,

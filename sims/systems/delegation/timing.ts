@@ -21,6 +21,8 @@ const OVERSIGHT = 6_000;
 const APPROVAL = 80;
 /** A call of the organization takes this long to have its effect. */
 export const CALL = 60;
+/** The organization takes this long to complete the task after its calls. */
+const FINISHING = 30;
 /** A run is quiet, and ends, once it has made no progress for this long. */
 export const QUIET = 30_000;
 
@@ -30,13 +32,14 @@ export const QUIET = 30_000;
  */
 export const AUTOMATIC_EVENTS: readonly (readonly [Side, DelegatorEvent | OrganizationEvent, number])[] = [
   [ORGANIZATION, { type: 'CALL.lands' }, CALL],
+  // A call is `unseen` if the organization has not recorded it.
   [ORGANIZATION, { type: 'CALL.lands.unseen' }, CALL],
   // A delegate's call takes longer, because the work is first handed on.
   [ORGANIZATION, { type: 'DELEGATES.land' }, 2 * CALL],
   [ORGANIZATION, { type: 'DELEGATES.reverse', act: 'possible' }, 2 * LATENCY],
   [ORGANIZATION, { type: 'DELEGATES.report' }, LATENCY],
   [ORGANIZATION, { type: 'APPROVAL' }, APPROVAL],
-  [ORGANIZATION, { type: 'FINISH' }, 30],
+  [ORGANIZATION, { type: 'FINISH' }, FINISHING],
   [DELEGATOR, { type: 'WRITE_OFF' }, OVERSIGHT],
 ];
 

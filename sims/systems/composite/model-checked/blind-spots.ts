@@ -13,6 +13,9 @@ import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { EXPLORED_MUTANTS, type ExploredMutant } from './mutants.ts';
 import { isStepProperty } from './observer.ts';
 
+/** A mutant needs so many required children, unless it names another number. */
+const USUAL_CHILDREN = 2;
+
 /** Returns, for each property that cannot be trusted in this search, the reason for the report. */
 export function blindSpots(
   draft: Draft,
@@ -57,6 +60,7 @@ function note(found: Map<PropertyId, string>, ids: readonly PropertyId[], reason
 
 /** Returns what the user must add so that the search can find the mutation, or undefined if nothing is missing. */
 function missingOptions(mutant: ExploredMutant, draft: Draft, act: Act, bounds: CompositeBounds): string | undefined {
+  // `under` is a suffix of a draft's name, such as `+coordinator=rogue`. The hint leaves out the plus sign.
   if (mutant.under !== undefined && draft.rules.coordinator !== 'rogue')
     return `the draft's switch ${mutant.under.slice(1)}`;
   const isVisible = Object.entries(mutant.bounds).every(([key, wanted]) =>
@@ -65,7 +69,8 @@ function missingOptions(mutant: ExploredMutant, draft: Draft, act: Act, bounds: 
   // The hint lists all faults of the mutant and not only the missing ones, because `--allow` replaces the defaults.
   const options = isVisible ? [] : boundOptions(mutant.bounds);
   const required = act.children.filter((child) => groupOf(child) !== 'optional').length;
-  if (required < (mutant.children ?? 2)) options.push(`--children ${mutant.children ?? 2}`);
+  const neededChildren = mutant.children ?? USUAL_CHILDREN;
+  if (required < neededChildren) options.push(`--children ${neededChildren}`);
   if (act.children.length - required < (mutant.optional ?? 0)) options.push('a document with an optional child');
   return options.length === 0 ? undefined : options.join(' ');
 }

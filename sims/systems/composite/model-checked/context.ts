@@ -24,6 +24,7 @@ export function compositeContext(draft: Draft, act: Act, bounds: CompositeBounds
   const { observer } = space.assembly;
   const required = propertySet(UNTIMED_PROPERTIES.flatMap((each, index) => (isRequired(each, draft) ? [index] : [])));
   const isLostAnswer = (id: number) => {
+    // Only the type and the outcome matter here, so any position in the trace, child and composite will do.
     const observation = observer?.observation(id, 0, undefined, 0);
     return observation?.type === 'log.answered' && ['unknown', 'refused_no_value'].includes(observation.outcome);
   };

@@ -41,6 +41,10 @@ const SIDES = {
   operator: SIDE.operator,
 } as const;
 
+/** A memory is the number of a joint state of the monitors. This one is the state before any observation. */
+const EMPTY_MEMORY = 0;
+const SECOND_HEAD = 1;
+
 function indexOfAccess(access: LogAccess): number {
   if (access.operation === 'read') return READ;
   return access.value === 'ABORT' ? CAS_ABORT : CAS_COMMIT;
@@ -67,11 +71,11 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
   const observation = observationDecoder(compiled, act);
   return {
     properties: properties.map(({ id }) => id),
-    initialMemory: step(0, 0, prologue).globalMemory,
+    initialMemory: step(EMPTY_MEMORY, EMPTY_MEMORY, prologue).globalMemory,
     prologue,
     step,
     ended: (globalMemory, { A7, up }) =>
-      step(globalMemory, 0, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
+      step(globalMemory, EMPTY_MEMORY, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
     memories: judge,
     statesOf: (monitor, globalMemory, localMemory) => judge.statesOf(monitor, globalMemory, localMemory),
     emitted: observationEncoder(compiled),
@@ -104,7 +108,7 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
       id = compiled.letter(ROLES[source], body, isAboutChild);
       cache?.set(body, id);
     }
-    return head === 1 ? compiled.bySecond(id, SECOND) : id;
+    return head === SECOND_HEAD ? compiled.bySecond(id, SECOND) : id;
   };
 }
 
@@ -138,6 +142,7 @@ const sendingOf = (received: Observation): Observation =>
 
 /** `registrySteps` expects a full trace, so the observations of one step get as much of a trace around them as it needs. */
 function registryStepCounter(observation: Observer['observation']): Observer['countRegistrySteps'] {
+  // The counts are cached. `keys` gives each distinct list of integers a number, and one such list describes a step.
   const keys = new IntLists();
   const knownCounts: number[] = [];
   return (observations, isEndOfTrace) => {

@@ -61,6 +61,7 @@ function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Sc
   const promised = new Set(trace.filter(({ type }) => type === 'prepared').map(({ party }) => party));
   return {
     ...FAULT_FREE,
+    // The simulator's `atomic` access has its effect one step after the request, which the model checker calls `late`.
     logAccess: logAccess === 'split' ? 'split' : 'late',
     coordinatorCrashes: crashes('coordinator'),
     childCrashes: crashes('child'),
@@ -74,6 +75,7 @@ function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Sc
     revocations: happened('revoked'),
     stops: happened('stopped'),
     operatorActs: happened('operator.act'),
+    // Any write of ABORT by a child may have come before its timer, so each one adds to this budget.
     impatience: count((each) => each.type === 'log.invoked' && each.role === 'child' && each.value === 'ABORT'),
     attacks: count(
       (each) => (each.type === 'prepare.received' && each.presented !== undefined) || ATTACKS.has(each.type),

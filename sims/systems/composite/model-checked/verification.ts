@@ -58,7 +58,10 @@ export interface VerificationOptions
   readonly searchAlone?: true;
 }
 
-/** It has no tables, because a transition that only this proof reaches has not been searched for the other properties. */
+/**
+ * This is the result if the prover has shown Theorem 2. `tables` would record the transitions that were reached. It is
+ * empty, because a transition that only this proof reaches has not been searched for the other properties.
+ */
 const PROVED_CLOSURE: Closure = { verdict: 'held', setting: {}, tables: [], states: 0, stuck: null, lasso: null };
 const PROVED_CLOSURE_TEXT = 'proved for any number of children, with crashes, outages, lost messages and refusals';
 
@@ -86,11 +89,13 @@ export function* verifying(
   const claimed = monitors.filter((monitor) => isRequired(monitor, draft)).map(({ id }) => id);
   const mainSearch = yield* exploring(space, {
     ...options,
+    // There are no invariants on states besides the monitors.
     never: [],
     // A search that cannot fit stops after its first state, and the report gives the estimate as the reason.
     mostStates: estimate === undefined ? options.mostStates : 0,
     stopIfViolated: { afterStates: MAX_STATES_OF_WRONG_DRAFT, properties: claimed },
-    // Grouping suits a search that runs to its end, which is likely if the draft has passed the seeded runs.
+    // A large level of the search is expanded faster in groups that share their global state. That suits a search
+    // that runs to its end, which is likely if the draft has passed the seeded runs.
     groupedFrom: seededRuns.runs > 0 && !failsInRuns ? LARGE_LEVEL : undefined,
   });
   const search: SearchResult = {

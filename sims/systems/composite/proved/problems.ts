@@ -23,16 +23,21 @@ const claim = (id: keyof typeof OF_EVERY_CHILD): Claim => ({ id, holds: OF_EVERY
 /** Atomicity holds vacuously until some child has posted. */
 const claimAboutPosts = (id: 'T1' | 'NoSplit'): Claim => ({ ...claim(id), isExercised: hasPosted as Claim['holds'] });
 
-/** Returns an act with the same join rule and a child of each kind. Three prepare, because the first and the last may have machines of their own. */
+/** Three children prepare, because the first and the last may have machines of their own. */
+const PREPARING_CHILDREN = 3;
+const OPTIONAL_CHILDREN = 1;
+
+/** Returns an act with the same join rule and a child of each kind. */
 export function everyKindOf({ joinRule, children }: Act): Act {
-  const plain = plainAct(4, 1);
+  const plain = plainAct(PREPARING_CHILDREN + 1, OPTIONAL_CHILDREN);
   const hasUnprepared = children.some((child) => groupOf(child) === 'unprepared');
   return {
     ...plain,
     joinRule,
     children: plain.children.flatMap((child, index) => {
       /** The fourth required child becomes the one that cannot prepare, or is dropped. */
-      if (index === 3) return hasUnprepared ? [{ ...child, child: 'last child', noPrepare: true }] : [];
+      if (index === PREPARING_CHILDREN)
+        return hasUnprepared ? [{ ...child, child: 'last child', noPrepare: true }] : [];
       return [child.required ? child : { ...child, child: 'optional child' }];
     }),
   };
@@ -47,7 +52,7 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
     monitors: [],
     claims: [],
   });
-  /** With split accesses, A3 says that no two replies in flight both say "won". That is about two children, so views cannot show it. */
+  /** With split accesses, the property A3 (only one write to the log wins) says that no two replies in flight both say "won". That is about two children, so views cannot show it. */
   const isProvable = (each: Property): boolean =>
     isRequired(each, draft) && !(each.id === 'A3' && bounds.logAccess === 'split');
   const atomicity = { ...modelWith(bounds), ghost: GHOST, claims: [claimAboutPosts('T1'), claimAboutPosts('NoSplit')] };

@@ -34,6 +34,7 @@ const CHILDREN = {
 /** The report lists the states that each kind of child can have for each content of the log, without their substates. */
 const summarize: Summary = (states, view) => {
   const [global, , group] = states.ghostStateOf(view);
+  // `byHand` says that there is no log, and that an operator has intervened in its place.
   const { log, byHand } = global as GhostWhole;
   const topStates = childStatePaths(states, view).map((path) => path.replace(/\..*/, ''));
   return [`${byHand ? 'after an act by hand' : `log ${log}`}, ${CHILDREN[group]}`, topStates.join(' and ')];
@@ -66,10 +67,12 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
       ...(hasSweeper(draft) ? ['The sweeper goes on trying to write ABORT until the log holds a decision.'] : []),
     ],
     settings: faults.map((bounds) => ({ name: faultsText(bounds), problems: problemsOf(draft, act, bounds) })),
+    // `beyond` says why views cannot model the draft. No proof is attempted then.
     ...(mixesComposites(draft) && {
       beyond: { why: 'under this draft one composite can decide another, and a view has only one', view: null },
     }),
     unclaimed: (each) => (isRequired(each, draft) ? null : whyNotClaimed(each, draft)),
+    // The properties that a user's draft file adds are left to `finality verify`.
     own: Object.keys(draft.open?.properties ?? {}),
     summarize,
     searches: searchesFor(draft, act, faults),

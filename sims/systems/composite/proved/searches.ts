@@ -16,6 +16,7 @@ import { eachUpTo, USUAL } from './faults.ts';
 
 const MAX_CHILDREN = 8;
 const MAX_FAULTS = 5;
+const WITH_OPTIONAL_CHILD = true;
 const BOUND_NAMES = Object.keys(FAULT_FREE) as readonly (keyof CompositeBounds)[];
 
 /** `act` has children of every kind, and `faults` has the proof's sets of faults. Each inner list of the result is one round. */
@@ -70,10 +71,13 @@ export function searchesFor(
     'count' in quantifier && quantifier.count < MAX_CHILDREN ? [quantifier.count + 1] : [],
   );
   return [
+    // The first round has no faults, the second one kind at a time, and the third many kinds together.
     searchesWith(2, [...withoutFaults, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
-    [...searchesWith(2, withOneKindOfFault), ...searchesWith(fewestChildren, withoutFaults, true)],
+    [...searchesWith(2, withOneKindOfFault), ...searchesWith(fewestChildren, withoutFaults, WITH_OPTIONAL_CHILD)],
     [...searchesWith(2, restrictedTo(USUAL)), ...searchesWith(fewestChildren, faults)],
+    // This round has each pair of the usual faults and a lost message.
     searchesWith(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(restrictedTo)),
+    // These rounds have more children, and the last round repeats each kind of fault.
     ...[3, 4, ...sizesBeyondCounts].map((children) =>
       searchesWith(children, restrictedTo({ ...FAULT_FREE, refusals: true })),
     ),

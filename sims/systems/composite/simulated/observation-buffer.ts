@@ -1,6 +1,8 @@
 /**
  * This class keeps the observations of one run, and checks them after the run has ended. No party depends on the monitors, and one tight loop
  * over all observations is faster than a call for each. `observation-records.ts` of the compiled monitors describes the records and the slots.
+ * In short, a *record* is one observation as a few integers, and a *slot* is an index into `monitorStates`. The monitors
+ * write the number of an *effect* into each record, which says what the observation has exercised or violated.
  */
 
 import type { Effect } from '../../../../properties/compiled/effects.ts';
@@ -25,6 +27,14 @@ const MAX_KEPT_SIZE = RECORD_SIZE * 1_024;
 /** These primes give the same letter another hash in each composite and at each child. */
 const COMPOSITE_HASH_FACTOR = 8191;
 const CHILD_HASH_FACTOR = 31;
+
+/** A run's hash joins two 32-bit hashes. The high one is FNV-1a, and the low one uses constants of MurmurHash3. */
+const HIGH_HASH_SEED = 0x811c9dc5 | 0;
+const HIGH_HASH_FACTOR = 0x01000193;
+const LOW_HASH_SEED = 0x1b873593;
+const LOW_HASH_FACTOR = 0x85ebca6b;
+/** A number holds 53 bits exactly, which leaves so many for the low hash. */
+const LOW_HASH_BITS = 21;
 
 export class ObservationBuffer {
   /** For each monitor, this has the index of the observation that completed its first violation in the last run, or -1. */
@@ -75,8 +85,8 @@ export class ObservationBuffer {
     const { violating } = monitor;
     const letterCounts = counters.forLetters(letters.length);
     const effectCounts = counters.forEffects(monitor.effects);
-    let highHash = 0x811c9dc5 | 0;
-    let lowHash = 0x1b873593;
+    let highHash = HIGH_HASH_SEED;
+    let lowHash = LOW_HASH_SEED;
     let violations = 0;
     for (let at = 0; at < RECORD_SIZE * count; at += RECORD_SIZE) {
       const letter = records[at + LETTER] as number;
@@ -85,13 +95,13 @@ export class ObservationBuffer {
         (hashOffsets[records[at + GLOBAL_SLOT] as number] as number) +
         (hashOffsets[records[at + LOCAL_SLOT] as number] as number);
       const hash = ((letterHashes[letter] as number) + offset) | 0;
-      highHash = Math.imul(highHash ^ hash, 0x01000193);
-      lowHash = (Math.imul(lowHash ^ hash, 0x85ebca6b) + 1) | 0;
+      highHash = Math.imul(highHash ^ hash, HIGH_HASH_FACTOR);
+      lowHash = (Math.imul(lowHash ^ hash, LOW_HASH_FACTOR) + 1) | 0;
       (letterCounts[letter] as number)++;
       (effectCounts[effect] as number)++;
       violations += violating[effect] as number;
     }
-    this.hash = (highHash >>> 0) * 2 ** 21 + (lowHash >>> 11);
+    this.hash = (highHash >>> 0) * 2 ** LOW_HASH_BITS + (lowHash >>> (32 - LOW_HASH_BITS));
     if (this.violated !== NO_PROPERTIES) this.violatedAt.fill(-1);
     this.violated = violations === 0 ? NO_PROPERTIES : this.findViolations(count);
     return this.violated;

@@ -25,38 +25,47 @@ export interface Timing {
   readonly durations: readonly (readonly number[])[];
 }
 
+/** Unless the act says otherwise, a provider lets a reservation expire after this multiple of its TTL. */
+const PROVIDER_EXPIRY_IN_TTLS = 1.2;
+
 /** `added` has the timers that a user's draft file adds. They are numbered after the built-in timers. */
 export function timingOf(act: Act, scenario: Scenario, added: Readonly<Record<string, Duration>> = {}): Timing {
   const ttls = act.children.map((child) => child.ttlMs);
   const shortestTtl = Math.min(...ttls);
   const longestTtl = Math.max(...ttls);
   const inMs = (thousandths: number) => Math.max(1, Math.round((shortestTtl * thousandths) / 1000));
+  const latency = inMs(1);
   const retry = inMs(100);
   const deadline = scenario.deadline === null ? act.deadlineMs : inMs(scenario.deadline);
   const namesProviderExpiry = act.children.some(({ providerExpiryMs }) => providerExpiryMs !== undefined);
   const durationsOf = (reservation: number, expiry?: number): Readonly<Record<Timer, number>> => ({
     reservation,
     retry,
+    // A child that reads the log before it reserves makes its reservation after this time.
     reserve: inMs(20),
     deadline,
+    // The coordinator repeats unanswered prepares after `resend`, and its decision after `redrive`.
     resend: Math.max(1, Math.round(deadline / 3)),
     redrive: inMs(80),
+    // A child raises an alert after so long in HOLD.
     hold_limit: inMs(400),
+    // A child that posts in two steps first makes the effect real, and then records that.
     post: inMs(10),
     record: inMs(10),
     /**
      * The provider's own expiry (AMB-25). If an act names it for some children, the others have none. If it names none,
      * every child has one shortly after its TTL.
      */
-    provider: expiry ?? (namesProviderExpiry ? Number.POSITIVE_INFINITY : Math.round(reservation * 1.2)),
+    provider:
+      expiry ?? (namesProviderExpiry ? Number.POSITIVE_INFINITY : Math.round(reservation * PROVIDER_EXPIRY_IN_TTLS)),
   });
   const addedFor = (ttl: number): readonly number[] =>
     Object.values(added).map((each) => (typeof each === 'number' ? each : Math.max(1, Math.round(each.ttls * ttl))));
   /** One added timer may start the next. */
   const allAddedTimers = addedFor(longestTtl).reduce((sum, each) => sum + each, 0);
   return {
-    latency: inMs(1),
-    responseTime: 6 * inMs(1) + inMs(20),
+    latency,
+    responseTime: 6 * latency + inMs(20),
     retry,
     longestTtl,
     delays: scenario.delays.map(inMs),

@@ -42,6 +42,10 @@ export const LIVENESS_BOUNDS: readonly DelegationBounds[] = [
   ...faults,
 }));
 
+/** This list has only the second of those settings, in which the task is revoked. */
+const BOUNDS_WITH_REVOCATION = LIVENESS_BOUNDS.slice(1, 2);
+
+/** `nameOf` names the only child in reports. That child is the delegator's record of the task. */
 export const searchableTask = (
   draft: DelegationDraft,
   delegation: Delegation,
@@ -74,7 +78,7 @@ export function verifyingDelegation(
       // GATE-ALERT asks for an alert even if the organization falls silent. It is checked in the setting with a revocation.
       closesByTimers: {
         property: GATE_ALERT,
-        settings: LIVENESS_BOUNDS.slice(1, 2).map((each) => searchableTask(draft, delegation, each)),
+        settings: BOUNDS_WITH_REVOCATION.map((each) => searchableTask(draft, delegation, each)),
       },
     }),
     closure: {
@@ -82,6 +86,7 @@ export function verifyingDelegation(
       where: closure === 'small' ? 'with one kind of fault at a time' : 'within the same bounds',
       mostStates: MOST_GRAPH_STATES,
     },
+    // An excuse says why a property need not be exercised for a pass. It is null if the property must be.
     excuse: ({ id, kind }) => {
       if (id === 'GATE-CLOSE') return closure === 'left out' ? NO_CLOSURE : null;
       return kind === 'safety'

@@ -26,6 +26,11 @@ const SCENARIO: DelegationScenario = {
   maximumEvents: 20_000,
 };
 
+/** A plan runs a single task, which has this index. */
+const ONLY_TASK = 0;
+/** A run asks only once about each outside event and about the departure, so their `nth` is always 1. */
+const FIRST_TIME = 1;
+
 const POINT_OF = {
   'work delayed': POINT.work,
   'call has no effect': POINT.call,
@@ -68,14 +73,17 @@ function faultsOf(plan: readonly TaskPlanEntry[], slots: readonly ReadonlySet<st
     const slot = slots.findIndex((keys, place) => keys.has(key) && !usedSlots.has(place));
     if (slot < 0) return;
     usedSlots.add(slot);
-    faults.add(pointOfTask(POINT.outside(slot), 0), 1, { atMs: entry.atMs, event });
+    faults.add(pointOfTask(POINT.outside(slot), ONLY_TASK), FIRST_TIME, { atMs: entry.atMs, event });
   }
 
   for (const entry of plan) {
-    if (entry.fault === 'organization gone') faults.add(POINT.departure, 1, entry);
+    if (entry.fault === 'organization gone') faults.add(POINT.departure, FIRST_TIME, entry);
     else if (entry.fault === 'crash') faults.add(stepOf(entry.party), entry.afterMessage, entry);
     else if ('atMs' in entry) addOutside(entry);
-    else faults.add(pointOfTask('link' in entry ? messageOn(entry.link) : POINT_OF[entry.fault], 0), entry.nth, entry);
+    else {
+      const point = 'link' in entry ? messageOn(entry.link) : POINT_OF[entry.fault];
+      faults.add(pointOfTask(point, ONLY_TASK), entry.nth, entry);
+    }
   }
   return faults;
 }

@@ -218,7 +218,8 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   }
 
   /**
-   * Closure can only be judged once both sides answer, so an organization that is gone returns when the run stands still. It stays away
+   * Closure, the property that every obligation ends, can only be checked once both sides answer. So an
+   * organization that is gone returns when the run stands still. It stays away
    * if ending the run here violates a property, because its return would hide that.
    */
   goesOnAtStandstill(): boolean {
@@ -242,14 +243,17 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   private eventAfterFaults({ party, task, table }: TaskMachine, event: MachineEvent): MachineEvent {
     if (party.side !== ORGANIZATION) return event;
     const intended = table.events[event] as OrganizationEvent;
-    const idle = withoutEffect(intended);
-    if (idle !== undefined) return this.world.faultAt(task.points.call) === undefined ? event : table.event(idle);
+    const callWithoutEffect = withoutEffect(intended);
+    if (callWithoutEffect !== undefined)
+      return this.world.faultAt(task.points.call) === undefined ? event : table.event(callWithoutEffect);
     const refusals = refusalsOf(intended);
     if (refusals.length === 0) return event;
     task.isUndoDivisible = refusals.length > 1;
     const due = this.world.faultAt(task.points.undo);
     if (due === undefined) return event;
-    return table.event(refusals.at(due.fault === 'undo refused in part' ? 0 : -1) as OrganizationEvent);
+    // A partial refusal comes first in the list, and a complete one last.
+    const refusal = refusals.at(due.fault === 'undo refused in part' ? 0 : -1);
+    return table.event(refusal as OrganizationEvent);
   }
 
   // ---- reactions ----------------------------------------------------------------------------------------------------
@@ -317,7 +321,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     if (outcome === 'on its way' && party.side === ORGANIZATION) this.misrouteIfDue(task, message);
   }
 
-  /** Evidence of one task also reaches the record of its neighbour. */
+  /** If several tasks run, a fault may also deliver the evidence of one task to the delegator's machine for the next. */
   private misrouteIfDue(task: Task, message: DelegationMessage): void {
     const { tasks, world } = this;
     const wouldFreeBudget = message.type === 'EVIDENCE' && (message.says === 'reversed' || message.says === 'nothing');
