@@ -58,8 +58,8 @@ export function* attempting(
   };
   const isOpen = ({ id }: { readonly id: string }): boolean => wanted.includes(id) && !attempt.unproved.has(id);
   let isInterrupted = false;
+  // `open` has the properties of the problem that have not failed yet. Each failure removes at least one, so the loop ends.
   for (const { name, problems } of settings)
-    // `open` has the properties of the problem that have not failed yet. Each failure removes at least one, so the loop ends.
     for (const [index, problem] of problems.entries())
       for (let open = restricted(problem, isOpen); propertyIdsOf(open).length > 0; open = restricted(problem, isOpen)) {
         const moves = new Moves(open);
