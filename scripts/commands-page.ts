@@ -22,6 +22,16 @@ A few mutations show only under a certain switch, and set it whatever the name s
 /** In a table, a bar would end the cell. */
 const cell = (text: string): string => text.replaceAll('|', '\\|');
 
+/** What the help of a command prints after its options. */
+function textBelowOptions(command: Command): string {
+  let printed = '';
+  const writeOut = (text: string): void => {
+    printed += text;
+  };
+  command.configureOutput({ writeOut }).outputHelp();
+  return printed.slice(command.helpInformation().length).trim();
+}
+
 /** The section of a command, and those of its subcommands. `line` is what one types to run it. */
 function sectionsOf(command: Command, line: string): readonly string[] {
   const help = command.createHelp();
@@ -30,8 +40,10 @@ function sectionsOf(command: Command, line: string): readonly string[] {
     .map((option) => `| \`${cell(option.flags)}\` | ${cell(help.optionDescription(option))} |`);
   const table = ['| flag | meaning |', '| --- | --- |', ...rows].join('\n');
   const own = [`### \`${line}\``, `\`${line} ${command.usage()}\``, ...(rows.length > 0 ? [table] : [])];
+  const refersToText = rows.some((row) => row.includes('see below'));
   return [
     ...own,
+    ...(refersToText ? [`\`\`\`text\n${textBelowOptions(command)}\n\`\`\``] : []),
     ...help
       .visibleCommands(command)
       .filter((each) => each.name() !== 'help')

@@ -19,7 +19,7 @@ export function verifyCommand(): Command {
   const subject = new Command('verify')
     .argument(
       '[file]',
-      'composite document, delegated task (*.task.json), workflow (*.workflow.json) or your system (*.ts); default: the strict example',
+      'composite document, delegated task (*.task.json), workflow (*.workflow.json) or your system (*.ts); default: the strict example, with three children',
     )
     .option('--draft <name>', 'reference or published, then +switch=value or +M-nn; or a file', 'reference')
     .addOption(setOption());
