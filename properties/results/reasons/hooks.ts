@@ -50,43 +50,61 @@ export type Circumstances = {
 };
 
 export const HOOKS_REASONS = {
+  /** The hook took effect twice for one key. */
   'hooks/twice': FACTS,
+  /** The hook did something else than the order says, for example with a rounded amount. */
   'hooks/other-act': FACTS,
-  /** It changed what belongs to another key. */
+  /** The hook changed the hold or payment of another key. */
   'hooks/wrong-thing': FACTS,
-  /** It did what only another hook may do. */
+  /** The hook did what only another hook may do. */
   'hooks/wrong-step': FACTS,
+  /** The hook took two orders with different keys for the same order. */
   'hooks/key-shared': FACTS,
+  /**
+   * After a call with an unknown outcome, the hook responded "done" (this code), "refused" or "not now" (the next two).
+   * "Not now" promises that nothing has happened.
+   */
   'hooks/unclear-as-done': FACTS,
   'hooks/unclear-as-refusal': FACTS,
   'hooks/unclear-as-not-now': FACTS,
+  /** The hook responded "done", and the books show no effect. */
   'hooks/done-without-effect': FACTS,
+  /** The hook refused an order that it must accept. */
   'hooks/refused-without-reason': FACTS,
+  /** The look-up failed, and responded that there is no payment. */
   'hooks/failure-as-absent': FACTS,
+  /** The look-up did not find a payment that exists. */
   'hooks/look-up-lags': FACTS,
+  /** The hook responded "done", and the effect was gone later. */
   'hooks/forgotten': FACTS,
   /** A day after its post or release, a key was taken for a new one. */
   'hooks/forgets-key': FACTS,
+  /** A hold ended before the time that `reserve` was given. */
   'hooks/hold-ends-early': FACTS,
   /**
    * A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one.
    */
   'hooks/hold-not-posted': FACTS,
+  /** A release responded "done", and the hold is still there. */
   'hooks/hold-left': FACTS,
   /** Every released hold can be posted. No books show whether `release` leaves it, or `post` does not look. */
   'hooks/posted-after-release': FACTS,
   /** `stack`: the frames in the vendor's files. */
   'hooks/throws': [...FACTS, 'exception', 'stack'],
+  /** A release came before its reserve, and the late reserve then left a hold. */
   'hooks/overtaken': FACTS,
   /** A late reserve made a new hold for a key whose hold had ended. */
   'hooks/revived': FACTS,
   /** After a late reserve, a payment was no longer found. */
   'hooks/reopened': FACTS,
-  /** Its answers were right at first, and wrong after several failures in a row. */
+  /** The hook's responses were right at first, and wrong after several failures in a row. */
   'hooks/gives-up': FACTS,
-  /** It was killed at work, and the calls after that went wrong. */
+  /** The hook was killed at work, and the calls after that went wrong. */
   'hooks/half-done': FACTS,
+  /** The balance of an account does not fit its holds and payments. */
   'hooks/wrong-balance': FACTS,
+  /** The provider has declined for good, and the hook still responds "unknown" or "not now". */
   'hooks/refusal-not-told': FACTS,
+  /** The hook never gave a definite response, however often it was called. */
   'hooks/never-clear': FACTS,
 } as const;
