@@ -6,7 +6,12 @@
 import type { ClaimName } from '../model/composite/claims.ts';
 import type { AssumptionId, CompositePropertyId, Property, PropertyId } from './property.ts';
 
-/** The claim that each property checks. The type requires an entry for every property. */
+/**
+ * The claim that each property checks. The type requires an entry for every property. `proof` means that a party acts
+ * only on evidence from the log, `decision` that a composite is decided once, `effects` that each effect happens at
+ * most once and as approved, and `recovery` that a partial outcome is compensated. `model/composite/claims.ts` states
+ * every claim in full.
+ */
 const CLAIM_OF: Readonly<Record<CompositePropertyId, ClaimName>> = {
   T1: 'atomicity',
   NoSplit: 'atomicity',

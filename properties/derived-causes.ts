@@ -1,6 +1,7 @@
 /**
- * What led to an observation, if a trace does not say so. Only what is obvious: a message that arrives was sent, and an
- * answer of the log was asked for. Of several messages that are alike, the latest counts.
+ * Fills in the `cause` of each observation, which is the `seq` of the observation that led to it, if a trace does not
+ * say so. Only obvious causes are added: a message that arrives was sent, and an answer of the log was asked for. Of
+ * several messages that are alike, the latest counts.
  */
 import { childOf, type Observation } from '../model/observation.ts';
 
@@ -77,6 +78,7 @@ function receivedBy(observation: Observation): string | undefined {
     case 'evidence.sent':
       return `request ${observation.key}`;
     case 'evidence.received':
+      /** Evidence with a `flaw`, such as a missing signature, is not what the organization has sent for this task. */
       return observation.flaw === undefined ? `${observation.evidence} ${observation.says}` : undefined;
     case 'step.committed':
     case 'step.answered':

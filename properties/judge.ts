@@ -17,6 +17,7 @@ import type { PropertyTally } from './results/verdict.ts';
 
 type ListedChild = ObservationOf<'composite.issued'>['children'][number];
 
+/** A child's standing is how it belongs to the composite. An `unprepared` child is required, but cannot reserve. */
 const standingIn = ({ required, unprepared }: ListedChild): Standing =>
   !required ? 'optional' : unprepared === true ? 'unprepared' : 'required';
 
@@ -25,10 +26,12 @@ const standingIn = ({ required, unprepared }: ListedChild): Standing =>
  * may be many composites.
  */
 interface Cell {
+  /** The monitor's state for the composite, and for each child that has left the initial state. */
   whole: unknown;
   children: ReadonlyMap<string, unknown> & Pick<Map<string, unknown>, 'set'>;
   violations: number;
   exercised: number;
+  /** How many observations have allowed both verdicts. */
   unjudged: number;
   /** If no verdict was possible: the lines and fields that would have allowed one. */
   lacks: readonly string[];
@@ -85,6 +88,7 @@ export class CompositeJudge {
   /** The standing of each listed child, once the composite has been issued. */
   private listed: ReadonlyMap<string, Standing> | undefined;
 
+  /** `judgement` has the monitors' settings: who wrote the trace, and which reading of the protocol applies. */
   constructor(properties: readonly Property[], judgement: Judgement) {
     this.observers = observersAmong(properties);
     this.properties = properties;
@@ -162,6 +166,7 @@ export class CompositeJudge {
     return this.results().map((result, index) => {
       const cell = this.cells[index];
       if (cell === undefined || cell.first !== undefined) return result;
+      /** A monitor's `doubt` names the missing line if its verdict is still open. */
       const doubt = this.monitors[index]?.doubt?.(cell.whole, cell.children);
       if (doubt === undefined) return result;
       const tally = { ...result.tally, unjudged: result.tally.unjudged + 1 };
@@ -170,6 +175,7 @@ export class CompositeJudge {
   }
 }
 
+/** All new cells share this map, so it is never written to. A cell gets its own when a child's state first changes. */
 const NO_CHILDREN: Cell['children'] = new Map<string, unknown>();
 
 const newCell = ({ whole }: Monitor<unknown, unknown>): Cell => ({

@@ -1,7 +1,11 @@
-/** The last events of a timeline that is too long to be kept. */
+/**
+ * Shortens a timeline that is too long to be kept to its last events. Several fields of a timeline are indexes of
+ * events, and so are shifted, or dropped with their event: each event's `cause`, the `witnesses` that show the
+ * violation, the point of no return (`noReturn`), and the event at which another draft diverges (`parting`).
+ */
 import type { Timeline, TimelineEvent } from './results/timeline.ts';
 
-/** The first event that is left says which states and verdicts there were by then. */
+/** Keeps `most` events. The first of them says which states and verdicts there were by then. */
 export function lastEvents(timeline: Timeline, most: number): Timeline {
   const { events, witnesses, omitted, noReturn, parting, ...rest } = timeline;
   const from = events.length - most;
@@ -36,6 +40,7 @@ function soFar(events: readonly TimelineEvent[]): Pick<TimelineEvent, 'states' |
 
 function pointAfter(noReturn: Timeline['noReturn'], from: number): Pick<Timeline, 'noReturn'> {
   if (noReturn === undefined) return {};
+  /** This form has no index, and only says why no such point is known. */
   if ('unknown' in noReturn) return { noReturn };
   return noReturn.event < from ? {} : { noReturn: { ...noReturn, event: noReturn.event - from } };
 }

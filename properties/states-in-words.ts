@@ -4,6 +4,7 @@
  */
 import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
 
+/** The state of a child that has not voted yet. */
 export const FRESH = 'FRESH';
 
 const BECOMES: Partial<Readonly<Record<ObservationType, string>>> = {
@@ -51,10 +52,12 @@ export function changesInWords(trace: readonly Observation[], log: string): read
       case 'declared':
       case 'saga.closed':
         return [[party, observation.state]];
+      /** `percent` is the share of the post that was reversed. Without it, the whole post was. */
       case 'compensation.posted':
         return [[childOf(observation) ?? party, (observation.percent ?? 100) < 100 ? 'PARTLY REVERSED' : 'REVERSED']];
       case 'task.status':
         return [[party, observation.status]];
+      /** An obligation is the delegator's record that compensation is owed. */
       case 'obligation':
         return [[party, `obligation ${observation.state}`]];
       case 'stepped':

@@ -3,7 +3,7 @@ import { childOf, type Observation, type ObservationType } from '../model/observ
 import { formOf, traceWords } from './event-words.ts';
 import type { StepForm } from './results/step-grammar.ts';
 
-/** Says the same as another observation of the same step, or nothing that a reader asks for. */
+/** Each of these says the same as another observation of the same step, or nothing that a reader asks for. */
 const DETAILS: ReadonlySet<ObservationType> = new Set([
   'log.effective',
   'reserved',
@@ -18,6 +18,7 @@ export interface StepInWords {
   /** Each thing that it does. `text` lists them. */
   readonly phrases: readonly string[];
   readonly text: string;
+  /** Whether the text tells of an `event` at the party or of a `fault` that it suffers. Undefined if the party acts. */
   readonly form: StepForm | undefined;
 }
 
@@ -36,6 +37,7 @@ export function stepInWords(
   const own = toldOf(said);
   const [first] = own;
   if (first === undefined) return undefined;
+  /** A request to the log needs no phrase if its answer follows, since the answer's phrase tells both. */
   const isAnswered = (index: number): boolean =>
     own[index]?.type === 'log.invoked' && own[index + 1]?.type === 'log.answered';
   const words = traceWords([...before, ...own]).slice(before.length);

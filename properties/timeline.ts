@@ -21,6 +21,7 @@ import { partiesOf } from './timeline-parties.ts';
 
 export interface TimelineOptions {
   readonly properties: readonly Property[];
+  /** The monitors' settings: who wrote the trace, and which reading of the protocol applies. */
   readonly judgement: Judgement;
   readonly clock: Timeline['clock'];
   /** The observations that the diagram marks, because they show the violation together. The last one completes it. */
@@ -51,6 +52,10 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
   const places = new Map(trace.map(({ seq }, place) => [seq, place]));
 
   const events = trace.map((observation, place): TimelineEvent => {
+    /**
+     * A form says that the party does not act here. Either an event such as a timer happens at the party, or the
+     * party suffers a fault.
+     */
     const form = formOf(observation);
     const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
     const origin = cause === undefined ? undefined : trace[cause];
@@ -71,9 +76,11 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       ...(form === undefined ? {} : { form }),
       ...(cause === undefined ? {} : { cause }),
       ...otherPartyOf(observation, partyAt),
+      /** Some observations, such as the end of the run, are about no single party. */
       ...(isOfAll(observation) ? { isOfAll: true } : {}),
       /** `released` is only what the child says. The real effect is `dropped`. */
       ...(observation.type === 'released' ? { isClaim: true } : {}),
+      /** If the observation is the result of a call, this adds what was read, written or done, for the call's arrow. */
       ...callEndedBy(observation),
       ...(isDetail ? { isDetail: true } : {}),
       ...(states.length === 0 ? {} : { states }),
@@ -97,6 +104,9 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
 
 type VerdictChange = readonly [property: number, verdict: PropertyVerdict];
 
+/** In a single trace, a property counts as held once it has been exercised this often. */
+const MINIMUM_EXERCISED = 1;
+
 /** Runs the monitors, and returns the verdicts that change at each observation and the reason for each violation. */
 function judgeTrace(trace: readonly Observation[], { properties, judgement }: TimelineOptions) {
   const judge = new CompositeJudge(properties, judgement);
@@ -108,7 +118,7 @@ function judgeTrace(trace: readonly Observation[], { properties, judgement }: Ti
       if (why !== undefined) violationReasons.push({ rule, ...why });
     }
     return judge.results().flatMap(({ tally }, property): readonly VerdictChange[] => {
-      const verdict = propertyVerdict(tally, 1);
+      const verdict = propertyVerdict(tally, MINIMUM_EXERCISED);
       if ((latest.get(property) ?? 'not exercised') === verdict) return [];
       latest.set(property, verdict);
       return [[property, verdict]];
@@ -139,7 +149,10 @@ const NEED_A_CAUSE: ReadonlySet<ObservationType> = new Set([
   'moved',
 ]);
 
-/** In a user's own protocol, a trigger reads "NAME: PARTY", such as "disk full: participant 2". This captures NAME. */
+/**
+ * In a user's own protocol, a trigger reads "NAME: PARTY", such as "disk full: participant 2". This captures NAME. The
+ * party "notes of participant 2" is the state machine in which the coordinator keeps track of that participant.
+ */
 const NAMED_TRIGGER = /^(.+): (?:coordinator|(?:notes of )?participant \d+)$/;
 
 /** The words in brackets after an event's text, which say what has triggered the event. */

@@ -1,4 +1,7 @@
-/** FENCE: CannotPost is final (AMB-17). */
+/**
+ * FENCE: a child's report that it cannot post is final, since other posts are reversed because of it (AMB-17). A child
+ * is `fenced` once it has made that report.
+ */
 import { defineProperty } from '../property.ts';
 
 export const FENCE = defineProperty<null, { readonly fenced: boolean }>({

@@ -10,13 +10,13 @@ interface Whole {
   readonly held: readonly string[] | null;
   /** A party has received a non-empty answer. */
   readonly decided: boolean;
-  /** An EMPTY came after a decision, and the trace has not shown yet when the register changed. */
+  /** In recorded traces only: an EMPTY came after a decision, and the trace has not shown when the register changed. */
   readonly isDoubtful: boolean;
   /** For each party except children: the index in `held` at which its open invocation began. */
   readonly open: Readonly<Record<string, number>>;
 }
 
-/** Keeps the monitor's state finite. A log with more changes has violated A1 long before. */
+/** The most values that `held` keeps, so that the state is finite. A log with more has violated A1 long before. */
 const MOST = 6;
 
 /**
@@ -26,6 +26,7 @@ const MOST = 6;
 const UNDECIDED = 0;
 const DECIDED = 1;
 
+/** A child's state `from` is what `open` has for other parties. It is null if the child has no open invocation. */
 export const LIN = defineProperty<Whole, { readonly from: number | null }>({
   id: 'LIN',
   rule: 'An answer of the log is a value that the register held between the invocation and the answer.',

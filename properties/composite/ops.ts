@@ -5,7 +5,10 @@
 import { defineProperty } from '../property.ts';
 import { hasNoLog, isUnproven } from './without-log.ts';
 
-/** Acts on a sink directly. Other values in a recorded trace state an intention, not the way. */
+/**
+ * These values of `operator.act` bypass the log. A recorded trace may also have free text there, which does not say how
+ * the operator has acted, and is not judged.
+ */
 const DIRECT: readonly string[] = ['post', 'release'];
 const WRITES: readonly string[] = ['CAS ABORT', 'CAS COMMIT'];
 const THROUGH_THE_LOG: readonly string[] = [...WRITES, 'alert'];
@@ -25,6 +28,7 @@ export const OPS = defineProperty<boolean, null>({
     child: null,
     step(whole, child, observation) {
       if (observation.type === 'log.invoked') return { whole: whole && observation.role !== 'operator', child };
+      /** The run has ended, so a write that was announced has never reached the log. */
       if (observation.type !== 'operator.act') return { whole, child, violated: whole };
       const { value } = observation;
       const unproven = isUnproven(value);

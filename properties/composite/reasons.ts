@@ -43,10 +43,12 @@ const STIMULI: readonly Observation['type'][] = [
 const isMessageAtChild = ({ type, role }: Observation): boolean =>
   role === 'child' && (type === 'message.received' || type === 'moved');
 
+/** Explains a post or a release without the decision for it, by the last two events that have reached the child. */
 function undecided(trace: readonly Observation[]): Reason | undefined {
   const act = trace.at(-1);
   const child = act && childOf(act);
   if (child === undefined || (act?.type !== 'posted' && act?.type !== 'dropped')) return undefined;
+  /** `needs` is the decision that would have allowed what the child did. */
   const [did, needs] = act.type === 'posted' ? ['posted', 'COMMIT'] : ['released', 'ABORT'];
   const [before, last] = [
     undefined,
@@ -108,6 +110,7 @@ function stuckChild(trace: readonly Observation[]): Reason | undefined {
   for (const fired of trace) {
     const child = childOf(fired);
     if (fired.type !== 'timer.fired' || fired.timer !== 'reservation' || child === undefined) continue;
+    /** If the violation is a missed time bound of one child, only that child can explain it. */
     if (late?.type === 'bound.passed' && (childOf(late) ?? child) !== child) continue;
     const own = trace.filter((each) => each.seq > fired.seq && childOf(each) === child);
     if (
@@ -128,7 +131,10 @@ function stuckChild(trace: readonly Observation[]): Reason | undefined {
   return undefined;
 }
 
-/** A repeat can only have put off the timer of its own child. So it explains no other bound, and no wait in which that timer has fired. */
+/**
+ * Finds a duplicate prepare that has restarted a child's timer. That can explain only a missed `T_abort`, the time
+ * bound from the child's promise to the decision, and only if the timer has not fired.
+ */
 function repeatedPromise(trace: readonly Observation[]): Reason | undefined {
   const late = trace.at(-1);
   const child = late?.type === 'bound.passed' && late.bound === 'T_abort' ? childOf(late) : undefined;

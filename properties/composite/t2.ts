@@ -49,7 +49,8 @@ export const T2 = defineProperty<Whole, ChildFacts>({
       const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, judgement.witness);
       const whole: Whole = { tally, hasHadTrouble: before.hasHadTrouble || isTrouble(observation) };
       if (observation.type !== 'run.ended' || !areAssumptionsMet(observation, judgement)) return { whole, child };
-      if (!observation.quiet || tally.required === null)
+      const areChildrenUnknown = tally.required === null;
+      if (!observation.quiet || areChildrenUnknown)
         return { whole, child, unjudged: true, lacks: 'a run that went quiet' };
       const closed = isClosed(tally, observation, judgement);
       return {
@@ -106,7 +107,10 @@ function isAborted({ posted, log }: Tally, { presumedAbort }: Judgement): Truth 
 
 /** The mitigation profiles allow a composite to end with only some of its effects (CEF-PRF-07). */
 function isAllowedPartialEnd(tally: Tally, end: RunEnd, { readings: { profile } }: Judgement): boolean {
-  /** Without a log, an operator may have posted by hand although the coordinator had decided ABORT. */
+  /**
+   * Without a log, `tally.log` stands for the coordinator's own decision. An operator may then have posted by hand
+   * although that decision was ABORT.
+   */
   if (hasNoLog(profile) && logHolds(tally.log, 'ABORT') === 'yes') return true;
   /** A post-only child has no timer, so it never posts unless a coordinator tells it to. */
   const isPostOnlyChildStranded = tally.untried > 0 && end.coordinator !== 'up';

@@ -1,11 +1,19 @@
 /**
- * TB: the timing bounds, corrected as in AMB-26 and AMB-27. A clock reports that a bound has passed only if nothing
- * excuses the party, so this property only checks whether the party is still waiting.
+ * TB: no party waits longer than its time bound allows (corrected as in AMB-26 and AMB-27). The engine's clock reports
+ * `bound.passed` only if no fault excuses the party, so the monitor only checks whether the party is still waiting.
+ *
+ * - `T_prepare`: a child has answered a prepare.
+ * - `T_abort`: after a child's promise, the log holds a decision.
+ * - `T_hold`: a child has left HOLD once the log can be reached again.
+ * - `T_collect`: the coordinator has collected the votes and has decided.
+ * - `T_close`: after COMMIT, the children have posted.
  */
 import { defineProperty } from '../property.ts';
 import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
+/** The numbers count required children. All but the first count those that are in the `stage` of that name. */
 interface Whole {
+  /** Null until the trace has listed the children. */
   readonly required: number | null;
   readonly posted: number;
   readonly unable: number;
@@ -16,10 +24,13 @@ interface Whole {
 interface Child {
   /** A prepare has not been answered yet; null if a recorded trace has shown neither a prepare nor an answer. */
   readonly waiting: boolean | null;
+  /** The child is in HOLD. */
   readonly holding: boolean;
+  /** `unable`: the child cannot post, or has nothing to post. `ended`: its promise has ended without a post. */
   readonly stage: 'fresh' | 'promised' | 'posted' | 'unable' | 'ended';
 }
 
+/** What the child adds to the count `promised`. */
 const promise = (child: Child): number => (child.stage === 'promised' ? 1 : 0);
 
 const FRESH: Child = { waiting: false, holding: false, stage: 'fresh' };
@@ -83,6 +94,7 @@ export const TB = defineProperty<Whole, Child>({
         case 'prepare.received':
           return { whole, child: { ...child, waiting: true } };
         case 'prepared': {
+          /** Here and below, `first` is 0 for a duplicate, so that a child is counted only once. */
           const first = child.stage === 'fresh' ? 1 : 0;
           /** A child that has nothing to post is done with its vote. */
           if (observation.readOnly === true && first === 1)

@@ -6,9 +6,11 @@ interface Whole {
   readonly isOpen: boolean;
   /** Only a person can resolve the obligation now, and none has been told yet. */
   readonly isOwed: boolean;
+  /** A person has been alerted since the obligation was opened. */
   readonly isTold: boolean;
 }
 
+/** No obligation is open, and no alert is owed. */
 const QUIET: Whole = { isOpen: false, isOwed: false, isTold: false };
 
 export const GATE_ALERT = defineProperty<Whole, null>({
@@ -40,6 +42,7 @@ export const GATE_ALERT = defineProperty<Whole, null>({
           const isForgotten = observation.quiet && whole.isOpen && !whole.isTold;
           return { whole, child, violated: whole.isOwed || isForgotten };
         }
+        /** A timer has fired, so time has passed, and an alert that is still owed is late. */
         default:
           return { whole, child, violated: whole.isOwed };
       }

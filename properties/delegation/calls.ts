@@ -1,4 +1,7 @@
-/** GATE-ONCE, GATE-APPROVAL: which effects the calls of a task may have, even if they are compensated later. */
+/**
+ * GATE-ONCE and GATE-APPROVAL say which effects the calls of a task may have, even if they are compensated later. A
+ * *run* is the organization's execution of the task. It may be repeated, for example from a checkpoint after a crash.
+ */
 import { defineProperty } from '../property.ts';
 
 interface Effects {
@@ -59,6 +62,7 @@ export const GATE_APPROVAL = defineProperty<null, null>({
     whole: null,
     child: null,
     step(whole, child, observation) {
+      /** An answer has a `flaw` if it declines the call, has expired, or approves another call or other arguments. */
       const exercised = observation.type === 'approval.received' && observation.flaw !== undefined;
       return { whole, child, exercised, violated: exercised && observation.accepted };
     },

@@ -6,10 +6,11 @@ import { defineProperty } from '../property.ts';
 
 interface Whole {
   readonly isReleased: boolean;
-  /** The run contained an event that the end must survive. */
+  /** The run has had a cancel, a timeout, a restart or a fault. Without any, the rule is not put to the test. */
   readonly isTested: boolean;
-  /** The organization has ended the task, and has answered about compensation if it was asked. */
+  /** The organization has ended the task. */
   readonly hasEnded: boolean;
+  /** The organization has not answered the latest request for compensation. */
   readonly owesAnswer: boolean;
 }
 

@@ -28,6 +28,7 @@ export const GATE_DOUBLE = defineProperty<Counts, null>({
           return { whole: { ...whole, reversed }, child, violated: reversed > whole.committed };
         }
         default:
+          /** Evidence has the field `repeat` if the organization has answered under that key before. */
           return { whole, child, exercised: 'repeat' in observation && whole.reversed > 0 };
       }
     },
@@ -35,6 +36,7 @@ export const GATE_DOUBLE = defineProperty<Counts, null>({
   counterpart: (_violating, earlier) => earlier.type === 'effect.reversed',
 });
 
+/** The monitor's state is the key of the first request, or null before it. */
 export const GATE_KEY = defineProperty<number | null, null>({
   id: 'GATE-KEY',
   rule: 'Every request for the same compensation carries the same idempotency key.',
@@ -56,6 +58,7 @@ export const GATE_KEY = defineProperty<number | null, null>({
   counterpart: (_violating, earlier) => earlier.type === 'compensation.requested',
 });
 
+/** The monitor's state has, for each key, what the first answer under it `says`. */
 export const GATE_REPEAT = defineProperty<Readonly<Record<string, Testimony>>, null>({
   id: 'GATE-REPEAT',
   rule: 'The organization gives the same answer each time it is asked under the same key.',

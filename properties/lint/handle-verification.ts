@@ -25,6 +25,10 @@ export const handleVerification: LintRule = {
   },
 };
 
+/**
+ * The error codes of a sink: the act is not the handle's act (EF-023), the handle is invalid (EF-040), it is expired or
+ * revoked (EF-041), or the sink cannot reach its *consume store*, the record of used handles (EF-081).
+ */
 type Refusal = Exclude<Verification, 'ok'>;
 
 const CLAUSES: Readonly<Record<Refusal, readonly Cited[]>> = {

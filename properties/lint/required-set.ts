@@ -1,6 +1,6 @@
 import type { LintRule } from './finding.ts';
 
-/** AMB-29: with an empty R, Effect and Abort are both true at once. */
+/** AMB-29: without a required child, "all required children have taken effect" and "none has" are both true at once. */
 export const requiredSet: LintRule = {
   id: 'required-set',
   level: 'MUST',

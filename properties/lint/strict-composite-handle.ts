@@ -6,6 +6,7 @@ export const strictCompositeHandle: LintRule = {
   level: 'MUST',
   clauses: ['AMB-15', 'CEF-DIG-19', 'CEF-COO-06'],
   check: (document, switches) => {
+    /** This switch selects the literal reading, in which no profile needs a composite handle. */
     if (switches.ehc_required === 'never') return [];
     if (!isStrict(document) || document.composite_handle !== undefined) return [];
     return [

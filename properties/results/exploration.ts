@@ -1,11 +1,14 @@
-/** A place in an exploration that a user walks through by hand: how it was reached, and what may happen next. */
+/**
+ * What `finality explore` shows. A user walks through a model by hand, and chooses one step at a time. A *place* is the
+ * state that these steps have led to, with how it was reached and what may happen next.
+ */
 import type { Timeline } from './timeline.ts';
 
 export interface ExploredPlace {
-  /** What is explored, and under which draft or protocol. */
+  /** The name of the model that is explored, and of the version of its rules. */
   readonly subject: string;
   readonly draft: string;
-  /** The number of each step among those that were possible. */
+  /** For each step so far, its index among the steps that were possible then. */
   readonly taken: readonly number[];
   readonly timeline: Timeline;
   /** Properties that the steps so far have violated. */
@@ -15,22 +18,23 @@ export interface ExploredPlace {
   readonly underway: readonly Underway[];
 }
 
-/** Whether the act can still end well. `unknown`: it would take too many states to know. */
+/** Whether some path still ends without a violation: yes (`ahead`), no (`lost`), or too costly to find out. */
 export type GoodEnd = 'ahead' | 'lost' | 'unknown';
 
 export interface NextStep {
-  /** What happens, in the words of the exploration; several outcomes have the same. */
+  /** The event that triggers the step, such as a timer. Steps that are different outcomes of one event share it. */
   readonly step: string;
   /** What the party does then, as one sentence. */
   readonly text: string;
-  /** The party that takes the step, or else the one that it is about. A partition has none. */
+  /** The party that takes the step, or else the one that it is about. A network partition has none. */
   readonly party: string | undefined;
   /** The two parts of `text` after the party's name: what sets the step off, and what follows, which may be empty. */
   readonly lead: string;
   readonly follows: string;
+  /** The step delivers a message. */
   readonly isDelivery: boolean;
   readonly accessesLog: boolean;
-  /** It never has to happen. */
+  /** The step is a fault, such as a crash, so a run never has to take it. */
   readonly isMishap: boolean;
   readonly violates: readonly string[];
   readonly goodEnd: GoodEnd;

@@ -9,6 +9,7 @@ export type Cited = ClauseId | `AMB-${string}`;
 /** The names of properties and clauses are open sets in the published schema: a new one does not make an old reader fail. */
 export const propertyIdSchema = z.string() as unknown as z.ZodType<PropertyId>;
 export const citedSchema = z.string() as unknown as z.ZodType<Cited>;
+/** A user's draft file may have an event handler that can never run, so that no check says anything about it. */
 export const uncheckedSchema = z
   .array(z.string())
   .describe('The handlers that a mistake in the file keeps from being triggered. They make the run inconclusive.');

@@ -1,4 +1,9 @@
-/** The recovery view: what `finality saga` says of the sagas in a journal. Times are those of the journal's clock, in ms. */
+/**
+ * The result of `finality saga`, which reads an orchestrator's journal and tells an operator what to do about each
+ * saga. A saga is a sequence of *steps*. If one fails, the orchestrator calls the *inverse* of each earlier one, such
+ * as a refund. What cannot be reversed must be *accepted* by a person, its *owner*. A *workflow* is the document that
+ * defines the steps. Times are those of the journal's clock, in ms.
+ */
 import * as z from 'zod';
 import { CLOSURES, SAGA_ENDS } from '../../model/saga/observations.ts';
 import type { Plain } from './plain.ts';
@@ -7,6 +12,10 @@ import { unknownNameSchema } from './unknown-name.ts';
 const name = z.string();
 const moment = z.int();
 
+/**
+ * What the journal proves of a step's effect. It `stands` if it is applied and not reversed. After a call without a
+ * response it is `unknown`, and after such an inverse `reversal unknown`. `stepSchema` describes the others.
+ */
 export const EFFECTS = [
   'none',
   'unknown',
@@ -18,6 +27,7 @@ export const EFFECTS = [
   'accepted',
 ] as const;
 
+/** All calls of a step, or of its inverse, under one idempotency key. `times` counts them. */
 const callSchema = z.object({
   key: name.nullable().describe('Null: the journal has the intention, and no call under a key.'),
   times: z.int().describe('0: the intention is in the journal, and no call.'),
@@ -27,6 +37,7 @@ const callSchema = z.object({
   reason: z.string().optional(),
 });
 
+/** An owner's decision to leave an effect: who took it, what permits that, and what it rests on. */
 const acceptanceSchema = z.object({
   at: moment,
   by: name,
@@ -36,10 +47,12 @@ const acceptanceSchema = z.object({
 
 const stepSchema = z.object({
   step: name,
+  /** The steps that this step depends on. */
   after: z.array(name),
   provider: name.optional(),
   owner: name.optional().describe('Who is accountable for an inverse that fails.'),
   amount: z.string().optional(),
+  /** The id that the step's provider has given to the effect. */
   remoteId: name.optional(),
   effect: z
     .enum(EFFECTS)
@@ -48,11 +61,13 @@ const stepSchema = z.object({
     ),
   left: z.int().describe('How much of the effect is left at most, in percent.'),
   isUnresolved: z.boolean().describe('A call has no answer, and no status query has settled it.'),
+  /** The calls of the step itself. */
   forward: z.array(callSchema).describe('One for each idempotency key.'),
   inverse: z.array(callSchema),
   checks: z
     .array(z.object({ at: moment, status: z.enum(['committed', 'absent', 'unknown']) }))
     .describe('Answers to status queries.'),
+  /** The proofs of the reversal that other parties must give. */
   closures: z
     .array(z.object({ closure: z.enum(CLOSURES), at: moment.nullable().describe('When it was shown. Null: not yet.') }))
     .optional()
@@ -63,6 +78,7 @@ const stepSchema = z.object({
   acceptance: acceptanceSchema.optional(),
 });
 
+/** The reasons for which a saga needs a person, the most important first. */
 export const NEEDS = [
   'double effect',
   'inverse unknown',
@@ -70,19 +86,29 @@ export const NEEDS = [
   'outcome unknown',
   'closed without proof',
   'deadline passed',
+  /** The inverse was answered with OK, and nobody has checked that the effect is gone. */
   'inverse unconfirmed',
+  /** One of the step's `closures` is missing. */
   'not closed by others',
+  /** The saga has failed, and some steps are still to be undone. */
   'effects left',
+  /** The orchestrator has escalated the saga. */
   'with a person',
+  /** The saga is open, and its orchestrator has stopped writing to the journal. */
   'silent',
   'journal incomplete',
   'no owner',
 ] as const;
 
+/**
+ * What an operator can do: query a status, call a step again, call its inverse, let the owner accept its effect, read
+ * all systems again, close the saga, or hand it to its owner.
+ */
 export const COMMANDS = ['ask', 'call', 'reverse', 'accept', 'reconcile', 'close', 'hand over'] as const;
 
 const sagaSchema = z.object({
   saga: name,
+  /** The id of the business case, such as an order number. It is only passed on, like `initiator` and `riskTier`. */
   businessKey: name.optional(),
   workflow: name.optional(),
   workflowVersion: name.optional(),
@@ -147,6 +173,7 @@ const countsSchema = z.object({
     .object({ steps: z.int(), reversed: z.int(), accepted: z.int(), failed: z.int(), open: z.int() })
     .describe('Steps whose inverse was called.'),
   decidedByPerson: z.int().describe('Sagas that a person had to take over or accept.'),
+  /** The money that the sagas have left behind, by currency. */
   residual: z
     .array(z.object({ currency: z.string(), accepted: z.string(), standing: z.string(), unknown: z.string() }))
     .describe(
@@ -172,6 +199,7 @@ export const recoverySchema = z.object({
       ignored: z.int().describe('Lines about composites and delegated tasks.'),
       repeated: z.int().describe('Entries that stood there twice.'),
       missing: z.int().describe('Numbers that no line has.'),
+      /** The number of lines that could not be read. */
       unread: z.int(),
       timeUnit: z
         .enum(['seconds', 'microseconds', 'nanoseconds'])

@@ -8,6 +8,7 @@ import { timelineSchema } from './timeline.ts';
 const stimuli = z.array(z.object({ at: z.int(), stimulus: z.string(), showed: z.array(z.string()) }));
 
 export const replayResultSchema = z.object({
+  /** `DIVERGED`: the run no longer follows the saved schedule, so the replay says nothing about the failure. */
   verdict: z.enum(['FIXED', 'STILL FAILS', 'DIVERGED']),
   id: z.string(),
   property: propertyIdSchema.describe(
@@ -25,6 +26,7 @@ export const replayResultSchema = z.object({
     .describe('Registry steps up to the violation: in the file, and now (null if nothing fails now).'),
   /** The length of the failure in this replay. */
   steps: z.int().nullable(),
+  /** The event that completes the violation, in words, and the earlier event that it contradicts. */
   seen: z.array(z.string()),
   schedule: z.array(scheduleStepSchema),
   diverged: z

@@ -16,5 +16,5 @@ export * from './proof-result.ts';
 export * from './replay-result.ts';
 export * from './verification-result.ts';
 
-/** The ids of the cases that stand for the levels of a search, by their number of faults. */
+/** A search over faults is reported as one test case for each number of faults. These are their ids, from 0 faults. */
 export const LEVEL_IDS: readonly string[] = ['no-faults', 'single-faults', 'pairs', 'triples'];

@@ -7,6 +7,11 @@ import type { Plain } from './plain.ts';
 import { reasonsSchema } from './reasons/index.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
+/**
+ * Each kind has its own symbol in a diagram. `log` is an access to the decision log. `outage` means that a party can no
+ * longer reach something, and `restart` that it runs or reaches it again. `effect` is a change in the real world, such
+ * as a payment. `fault` is any injected fault other than a crash or an outage.
+ */
 export const TIMELINE_EVENT_KINDS = [
   'message',
   'log',
@@ -114,11 +119,16 @@ export const timelineSchema = z
     omitted: index.describe('Number of earlier events that were left out because there are too many.'),
     witnesses: z.array(index).max(100).describe('Events that show the violation together; the last one completes it.'),
     charts: z.array(timelineChartSchema).max(100),
+    /**
+     * The events alone show no violation, as in a run that repeats a cycle for ever and so never ends. `seen` is a
+     * field of the failure that contains this timeline (`failure.ts`), and then describes what follows.
+     */
     goesOn: z
       .literal(true)
       .optional()
       .describe('The violation lies in what follows the last event; `seen` tells that.'),
     reasons: reasonsSchema,
+    /** The point of no return, which is the event that makes the violation unavoidable. */
     noReturn: z
       .union([
         pointOfNoReturnSchema,

@@ -1,4 +1,4 @@
-/** The result of `finality check`. */
+/** The result of `finality check`, which judges a recorded trace: the log of a real system, one event to a line. */
 import * as z from 'zod';
 import { propertyResultSchema } from './campaign-result.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
@@ -11,7 +11,9 @@ export const traceViolationSchema = z.object({
   rule: z.string(),
   binds: z.string().describe('The party that the rule binds. It is not always the party that showed the violation.'),
   clauses: z.array(z.string()),
+  /** The number of the event that completes the violation. */
   seq: z.int(),
+  /** That event in words, and the earlier event that it contradicts, if there is one. */
   seen: z.array(z.string()),
   timeline: timelineSchema.optional(),
 });
@@ -34,6 +36,7 @@ export const traceResultSchema = z.object({
     .optional()
     .describe('The options of the command that the result depends on. Absent if there are none.'),
   lines: z.int(),
+  /** How many fields of the trace's lines are unknown to us, and were skipped. */
   ignoredFields: z.int(),
   unknownNames: z.array(unknownNameSchema).optional().describe('Absent if there are none.'),
   composites: z.array(

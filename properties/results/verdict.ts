@@ -10,6 +10,7 @@ export const PROPERTY_VERDICTS = ['held', 'violated', 'not exercised', 'not judg
 export const propertyVerdictSchema = z.enum(PROPERTY_VERDICTS);
 export type PropertyVerdict = z.infer<typeof propertyVerdictSchema>;
 
+/** A `Fault` says what kept a test case from running: the `target`, its `adapter`, the `harness`, or a `limit`. */
 export { FAULTS, type Fault };
 export const faultSchema = z.enum(FAULTS);
 

@@ -25,6 +25,7 @@ export const machineCoverageSchema = z.object({
   statesReached: z.int(),
   transitions: z.int(),
   transitionsTaken: z.int(),
+  /** This has the states, and `neverTaken` has the transitions. */
   neverReached: z
     .array(z.string())
     .describe(
@@ -51,10 +52,13 @@ export const verificationResultSchema = z.object({
   bounds: z
     .array(z.object({ name: z.string(), value: z.string() }))
     .describe('Which faults may happen, and how often.'),
+  /** The techniques by which the search has saved states, such as "symmetry". */
   reductions: z.array(z.string()),
+  /** The order in which states were searched, such as "breadth first". */
   order: z.string(),
   bounded: z.string().nullable().describe('Null if every schedule was searched; otherwise why not.'),
   states: z.int(),
+  /** The number of transitions that were tried. `changingEdges` counts those that lead to another state. */
   edges: z.int().describe('The number of enabled actions over all states, and of those that change something.'),
   changingEdges: z.int(),
   depth: z.int().describe('The largest distance of any state from the initial one, in steps.'),

@@ -17,7 +17,10 @@ interface Invariant {
   readonly without: readonly string[];
 }
 
-/** A trace contains all lines of a kind, or none. `effects`: real effects of steps and their inverses. */
+/**
+ * A trace is taken to contain all lines of a kind, or none. This says which kinds it has: the calls of steps, the real
+ * effects of steps and their inverses, and the permissions to call an inverse.
+ */
 interface Shown {
   readonly calls: boolean;
   readonly effects: boolean;
@@ -189,6 +192,7 @@ function factsAfter(before: Facts, observation: Observation): Facts {
       return facts;
     case 'crashed':
     case 'restarted':
+      /** The orchestrator's observations have the role `coordinator`. */
       return observation.role === 'coordinator' ? withoutRetryAfter(facts) : facts;
     default: {
       const name = childOf(observation);
@@ -268,8 +272,13 @@ export function sagaProperty(
     ...rest,
     assumptions: [],
     kind: 'safety',
+    /** This makes the monitor follow every step. All its state is in `whole`, so `child` is null. */
     scope: 'listed',
     observes: TYPES,
+    /**
+     * `isComplete` says that the trace omits no line. `witness` says who wrote it: our model, our harness or a
+     * recorder.
+     */
     monitor: ({ isComplete, witness }) => ({
       /** Only the model shows every permission: neither a harness nor a recorder sees who has agreed to what. */
       whole: isComplete

@@ -34,6 +34,7 @@ export const timesAfterAnswer = (
 
 /** Whether verdicts may depend on times from this line on. Before such a line, no property of a saga reads `at`. */
 export const setsTimeLimit = (line: Observation): boolean =>
+  /** `expires` is the time at which a person's authority for a manual action ends. */
   line.type === 'saga.started'
     ? line.steps.some((step) => step.forgetsKeysAfterMs !== undefined)
     : 'retryAfterMs' in line || 'expires' in line;

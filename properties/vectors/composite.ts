@@ -9,9 +9,10 @@ import type { ExecutionHandle } from '../../model/composite/handle-format.ts';
 import type { JsonObject } from '../../model/json/canonical-json.ts';
 import { type Ed25519PrivateKey, type KeyUse, publicHalf, type VerificationKey } from '../../model/json/signature.ts';
 
-/** Test keys: every reader of this file can sign with them. */
+/** Test keys: every reader of this file can sign with them. `kid` is the key's id, and `use` says what it may sign. */
 function keyOf(kid: string, seedByte: number, use: KeyUse): Ed25519PrivateKey {
-  const der = Buffer.concat([Buffer.from('302e020100300506032b657004220420', 'hex'), Buffer.alloc(32, seedByte)]);
+  const pkcs8HeaderOfEd25519 = Buffer.from('302e020100300506032b657004220420', 'hex');
+  const der = Buffer.concat([pkcs8HeaderOfEd25519, Buffer.alloc(32, seedByte)]);
   const key = createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
   const { d = '' } = key.export({ format: 'jwk' });
   const { x = '' } = createPublicKey(key).export({ format: 'jwk' });
@@ -22,9 +23,13 @@ export const PED_KEY = keyOf('ped-1', 11, 'ped');
 export const COORDINATOR_KEY = keyOf('coordinator-1', 12, 'receipt');
 const SINK_KEYS = { pay: keyOf('sink-of-pay', 13, 'receipt'), book: keyOf('sink-of-book', 14, 'receipt') };
 
+/** All required children must take effect, and the optional ones are tried afterwards. */
 export const JOIN_RULE = 'ALL_THEN_OPTIONAL';
 export const COMPOSITE_ID = 'composite-17';
 export const NOW = 1_790_000_000_000;
+
+/** A sink accepts only handles of the child's current generation, so raising this counter revokes older handles. */
+const CURRENT_GENERATION = 3;
 
 export const ACTS = {
   pay: { amount: '10.00', currency: 'EUR', to: 'supplier-17' },
@@ -54,7 +59,7 @@ export function expectedAtPay(rules: BindingRules = REFERENCE_BINDING): Expected
     compositeDigest: digestUnder(rules),
     childId: 'pay',
     at: NOW,
-    generation: 3,
+    generation: CURRENT_GENERATION,
     revoked: false,
     consumeStore: 'up',
   };
@@ -71,7 +76,7 @@ export function handleForPay(rules: BindingRules, change: Partial<HandleClaims> 
     compositeDigest: digestUnder(rules),
     childId: 'pay',
     reusePolicy: 'SINGLE_USE',
-    generation: 3,
+    generation: CURRENT_GENERATION,
     expiresAt: NOW + 60_000,
     ...change,
   };

@@ -21,6 +21,7 @@ export const propertiesOn =
       ...about,
       kind,
       assumptions: [],
+      /** A task has no children, so this choice of the children to follow has no effect, and `child` is null. */
       scope: 'listed',
       observes,
       monitor: () => ({
