@@ -6,6 +6,8 @@
  * - "Oracle:" marks what has really happened, for example at the bank, whatever a party says about it.
  * - EH_C is the coordinator's handle for the whole composite.
  * - C' is a compensation: a new act that reverses the effect of a child.
+ *   Its field `through` names the handle that it uses: a new one (`fresh`), the one that has already posted the effect
+ *   (`consumed`), or one that fails verification (`unverified`).
  * - Theorem 2 of the Internet-Draft says that every composite ends. It rests on the assumptions A4 to A7, which are
  *   described at `run.ended`.
  */
@@ -217,8 +219,12 @@ export const observationSchema = z.discriminatedUnion('type', [
     'task.delegated',
     'A task is delegated to another organization. In this and the following observations of the delegation gate, `composite` names the task. `tested`: the trace shows this side as the other one sees it over A2A.',
     {
+      /** The kind of work, such as `payment` or `read_only`, which says whether the task can have effects. */
       taskClass: id,
       organization: id,
+      /**
+       * Both sides share a transaction coordinator, which rolls a canceled task back, so that no evidence is needed.
+       */
       hasSharedCoordinator: z.boolean(),
       /** The largest number of effects that the task is meant to have. Absent if unknown. */
       effects: z.int().min(0).optional(),
@@ -251,6 +257,7 @@ export const observationSchema = z.discriminatedUnion('type', [
     'A success after another end means that there was an effect (AG-05); `owed`: an obligation covers it.',
     { owed: z.boolean() },
   ),
+  // In the next two kinds, `by` is set if the effect is that of the delegates, and not of the organization itself.
   kind('effect.committed', 'Oracle: a call that was made for the task has taken effect in the world.', {
     by: z.literal('delegates').optional(),
   }),
@@ -340,6 +347,9 @@ export const observationSchema = z.discriminatedUnion('type', [
     },
   ),
   kind('stepped', "A step of a party in a system of one's own, or a line about its whole run.", {
+    /**
+     * What has caused the step. An `event` is one that no party has sent, and `violation` reports a failed property.
+     */
     step: z.enum(['start', 'message', 'timer', 'event', 'fault', 'crash', 'restart', 'violation']),
     /** The step in words. */
     text: z.string().max(4096),

@@ -121,6 +121,9 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'the answer to a commit that reaches a child which has posted',
   },
+  /**
+   * The handle of a prepared child is revoked. `try_abort` tries to write ABORT, and follows the decision that wins.
+   */
   onRevocation: {
     values: ['try_abort', 'ignore'],
     wrong: ['release'],
@@ -128,6 +131,7 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'revocation between prepare and decision',
   },
+  /** Whether a prepared child may write ABORT at any time (`allowed`), or only once its TTL is over. */
   earlyAbort: {
     values: ['allowed', 'expired_only'],
     switch: { name: 'early_abort', ambiguity: 'AMB-16', published: 'allowed' },
@@ -147,6 +151,7 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'whether effect and record are one step',
   },
+  /** `query_status` asks the provider whether the effect has happened, and posts only if it has not. */
   onInterruptedPost: {
     values: ['query_status'],
     wrong: ['post_again'],

@@ -73,6 +73,7 @@ const keySchema = z
     kid: idSchema,
     /** The key belongs to the PED, the authority that signs handles. */
     use: z.literal('ped'),
+    /** The public key in base64url, as a JSON Web Key has it. */
     x: z.string(),
   })
   .readonly();
@@ -166,6 +167,7 @@ function compositeOf(value: JsonValue): Parsed<CompositeDocument> {
 
 /** Refuses unknown fields, missing fields and wrong types, each with its pointer. */
 export function readCompositeDocument(bytes: Uint8Array): Parsed<CompositeDocument> {
+  // `kind` matches the end of the field `format`, and `namesLines` adds the line in the file to each problem.
   return readDocument(bytes, { name: 'composite document', kind: /^composite$/, read: compositeOf, namesLines: true });
 }
 

@@ -37,6 +37,7 @@ export const COORDINATOR_RULES = {
     readBy: 'coordinator',
     about: 'when EH_C is checked against the CAS',
   },
+  /** `in_doubt` announces nothing until a read of the log has shown the decision. */
   onUnknownCommit: {
     values: ['in_doubt'],
     wrong: ['declare_aborted'],
@@ -106,6 +107,7 @@ export const COORDINATOR_RULES = {
     readBy: 'coordinator',
     about: 'when the coordinator sends COMMIT to the children',
   },
+  /** `resume` collects the votes again. `wait` keeps reading the log until another party has written a decision. */
   restartPolicy: {
     values: ['abort', 'resume', 'wait'],
     switch: { name: 'restart_policy', ambiguity: 'AMB-28', published: 'abort' },

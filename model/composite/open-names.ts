@@ -233,6 +233,7 @@ class Names {
   }
 
   private checkRole(role: string, chart: Chart): void {
+    // Both list events that no party sends: `spontaneous` ones happen in the end, and `faults` never have to.
     const { spontaneous = [], faults = [] } = this.open.roles[role] ?? {};
     const internalEvents = [...spontaneous, ...faults].map(
       (each) => ('type' in each ? each.type : each.event.type) as string,

@@ -17,6 +17,7 @@ export const LOG_CLIENT = 'logClient';
 /** The address by which a log client answers the party that it serves. */
 export const CALLER = 'caller';
 
+/** The network of a system, without the option `timely`, under which timers wait until no message is in flight. */
 export interface DraftNetwork extends Omit<NonNullable<SystemDefinition['network']>, 'timely'> {
   /** Roles that are called like a register: a message to or from one arrives at once, or not at all if it is down. */
   readonly calls?: readonly string[];
@@ -28,7 +29,9 @@ export interface OpenPart {
   readonly properties: Readonly<Record<string, SystemProperty>>;
   readonly network?: DraftNetwork | undefined;
   readonly faults?: Omit<NonNullable<SystemDefinition['faults']>, 'partition'> | undefined;
+  /** Sets, Maps and keys in the data of the added roles keep their order. Otherwise the engine sorts them. */
   readonly ordered?: true;
+  /** A condition that bounds the search: states in which it is false are left out. */
   readonly within?: SystemDefinition['within'] | undefined;
 }
 

@@ -302,6 +302,7 @@ class Closing {
   private addFold({ event, tags }: Fold): void {
     const head = this.charts.get('head') ?? BUILT.head(this.surroundings.rules);
     const name = event.type.slice('FOLD.'.length);
+    // The built-in `FOLD.refused` always has a field `code`, so `has` would not find it by its name alone.
     if (this.has('head', event) || name === 'refused')
       throw new NameRefused(name, `the head has a fold "${name}" already`, 'give yours another name');
     if (!handles(head.machine, event.type)) {

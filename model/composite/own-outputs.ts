@@ -163,6 +163,7 @@ export function checkObservation(role: Role, observation: Readonly<Record<string
   requireOneOf('observation', type, [...SHAPES.keys()]);
   const members = Object.keys(SHAPES.get(type) ?? {}).filter((name) => !(name in envelope));
   requireKnownFields(`the observation "${type}"`, observation, members);
+  // The schema is that of a whole line, so the fields that an engine would add get placeholder values.
   const seen = observationSchema.safeParse({ seq: 0, at: 0, composite: 'C', party: role, role, ...observation });
   for (const issue of seen.error?.issues ?? []) {
     const member = String(issue.path[0]);

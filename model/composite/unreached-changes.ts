@@ -99,19 +99,20 @@ function reachedWith(
   { all, isReached, unreached }: Covered,
   allowed: readonly string[],
 ): readonly Transition[] {
-  const known = new Set(all.filter(isReached).map(({ state }) => state));
+  const reachedStates = new Set(all.filter(isReached).map(({ state }) => state));
   const mayCome = (each: Transition): boolean =>
     each.fault === undefined || each.fault === fault || allowed.includes(each.fault);
-  const isOpened = (each: Transition): boolean => each.fault === fault && known.has(each.state);
-  const further = new Set(
+  const needsOnlyThisFault = (each: Transition): boolean => each.fault === fault && reachedStates.has(each.state);
+  const statesAfterFault = new Set(
     all
-      .filter(isOpened)
+      .filter(needsOnlyThisFault)
       .map(({ next }) => next)
-      .filter((state) => !known.has(state)),
+      .filter((state) => !reachedStates.has(state)),
   );
-  for (const state of further)
-    for (const each of all) if (each.state === state && mayCome(each) && !known.has(each.next)) further.add(each.next);
-  return unreached.filter((each) => isOpened(each) || (further.has(each.state) && mayCome(each)));
+  for (const state of statesAfterFault)
+    for (const each of all)
+      if (each.state === state && mayCome(each) && !reachedStates.has(each.next)) statesAfterFault.add(each.next);
+  return unreached.filter((each) => needsOnlyThisFault(each) || (statesAfterFault.has(each.state) && mayCome(each)));
 }
 
 /** For each fault that is not `allowed`, a sentence with the unreached changes that it may reach. A change is named once. */

@@ -37,7 +37,9 @@ export const NO_CALLS: Calls = {
 };
 
 interface Request {
+  /** The idempotency key. */
   readonly key: 1 | 2;
+  /** The choice of the engine: whether all effects, all but one, or none can be reversed. */
   readonly act: 'possible' | 'in part' | 'impossible';
 }
 
@@ -45,7 +47,9 @@ export interface Answer {
   readonly says: Testimony;
   /** How many effects this request reverses, including effects that are reversed a second time. */
   readonly reversed: number;
+  /** The organization has answered under this key before. */
   readonly repeat: boolean;
+  /** The fields of the context that the request changes. */
   readonly after: Partial<Calls>;
 }
 

@@ -17,6 +17,7 @@ export type DelegatorEvent =
         | 'DELEGATE'
         /** The delegator revokes the task. */
         | 'REVOKE'
+        /** The organization answers a cancel with an error, because the task has ended or cannot be stopped. */
         | 'NOT_CANCELABLE'
         /** Time to ask again. */
         | 'TIMER.retry'

@@ -20,6 +20,7 @@ export function evidenceIn(event: DelegatorEvent): Evidence | undefined {
 }
 type Evidence = Omit<Extract<DelegatorEvent, { readonly type: 'EVIDENCE' }>, 'type'>;
 
+/** What a guard is given. */
 export interface Heard {
   readonly context: DelegatorContext;
   readonly event: DelegatorEvent;
@@ -28,8 +29,11 @@ export interface Heard {
 /** What opens an obligation for a task, and what settles it. */
 export interface Terms extends Pick<Offer, 'hasCancelAndCompensate'> {
   readonly isGated: boolean;
+  /** The statuses that open an obligation. */
   readonly obliging: readonly TerminalStatus[];
+  /** What evidence must say in order to discharge the obligation. */
   readonly final: readonly Evidence['says'][];
+  /** Whether the delegator accepts the evidence in this event as genuine. */
   readonly isTaken: (heard: Heard) => boolean;
 }
 

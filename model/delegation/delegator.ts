@@ -13,6 +13,7 @@ import { type DelegatorContext, delegatorGuards, evidenceIn, type Terms } from '
 import { send } from './messages.ts';
 import { type ObligationState, TERMINAL_STATUSES, type TerminalStatus } from './words.ts';
 
+/** Reports that a status has arrived. `recorded` is false if the record keeps an earlier status instead. */
 export const hears = (status: TerminalStatus, recorded: boolean) =>
   observe({ type: 'status.received', status, recorded });
 const becomes = (state: ObligationState) => observe({ type: 'obligation', state });

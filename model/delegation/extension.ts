@@ -28,6 +28,7 @@ export const revocationSchema = z.strictObject({ type: z.literal('revoke'), orga
 /** In `metadata` of the message of SendMessage. */
 export const compensationRequestSchema = z.strictObject({ type: z.literal('compensate'), organization, taskId, key });
 
+/** The effect is still applied (`standing`), or the agent cannot tell whether it is. */
 const NOT_REVERSED = ['standing', 'unknown'] as const;
 const reversed = z.strictObject({
   reference: text.describe('Under which the effect is known outside of the agent, such as the number of an order'),
@@ -40,6 +41,7 @@ const left = z.strictObject({
   reason: text.describe('For a person'),
 });
 
+/** The fields that every statement has. */
 const about = {
   organization,
   taskId,
@@ -49,11 +51,11 @@ const about = {
     .describe('The task has ended, no call will begin, and all are over but those listed as unknown'),
   issuedAt: z.iso.datetime().describe('For people. Nothing is decided by it'),
 };
-const EFFECTS = 1000;
+const MAX_EFFECTS = 1000;
 
 /** The payload of the JWS. */
 export const statementSchema = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('compensated'), ...about, effects: z.array(reversed).min(1).max(EFFECTS) }),
+  z.strictObject({ type: z.literal('compensated'), ...about, effects: z.array(reversed).min(1).max(MAX_EFFECTS) }),
   z.strictObject({ type: z.literal('no_compensation_required'), ...about }),
   z.strictObject({
     type: z.literal('not_compensated'),
@@ -61,13 +63,14 @@ export const statementSchema = z.discriminatedUnion('type', [
     effects: z
       .array(z.discriminatedUnion('outcome', [reversed, left]))
       .min(1)
-      .max(EFFECTS)
+      .max(MAX_EFFECTS)
       .refine((effects) => effects.some(({ outcome }) => outcome !== 'reversed'), 'every effect is reversed')
       .meta({ contains: { properties: { outcome: { enum: NOT_REVERSED } } } }),
   }),
 ]);
 export type Statement = z.infer<typeof statementSchema>;
 
+/** Why the agent has no statement yet. Under `waiting_for_others`, its delegates have still to answer. */
 export const PENDING_REASONS = ['task_not_ended', 'calls_under_way', 'reversing', 'waiting_for_others'] as const;
 export const ERROR_CODES = ['malformed', 'other_organization', 'unknown_task'] as const;
 
@@ -83,6 +86,7 @@ export const compensationAnswerSchema = z.discriminatedUnion('type', [
 ]);
 export type CompensationAnswer = z.infer<typeof compensationAnswerSchema>;
 
+// The keys are JSON Web Keys: `kid` is the id of one, and `x` the public key in base64url.
 const kid = z.string().min(1).max(128);
 
 /** `params` of the extension in the agent card. */

@@ -44,7 +44,10 @@ interface Heard {
   readonly event: OrganizationEvent;
 }
 
-/** Whether an approval counts. A wrong value of the rule `approvalBinding` is the one flaw that is overlooked. */
+/**
+ * Whether an approval counts. It does if it has no flaw, such as being `of another call`. The correct value of the rule
+ * `approvalBinding` is `full`, which equals no flaw. Each wrong value is the one flaw that is overlooked.
+ */
 const isAccepted = (rules: DelegationRules, flaw: ApprovalFlaw | undefined): boolean =>
   flaw === undefined || flaw === rules.approvalBinding;
 
@@ -90,6 +93,10 @@ function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
   };
 }
 
+/**
+ * `effects` counts the tool calls that the task will make, and `offer` says whether a shared coordinator rolls them
+ * back.
+ */
 export function organizationMachine(rules: DelegationRules, effects: Effects, offer: Offer): RoleMachine {
   const machine = setup({
     types: { context: {} as Calls, events: {} as OrganizationEvent },
@@ -211,6 +218,10 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
             guard: 'it makes another task',
             actions: [observe({ type: 'task.created' }), 'make another call'],
           },
+          /**
+           * The organization resumes its work from a checkpoint. It must reuse the recorded results of the calls that
+           * have taken effect, and only a bug makes those calls again.
+           */
           'RUN.repeats': [
             {
               guard: 'it calls again',
@@ -277,6 +288,11 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
               ],
               ...(status === 'canceled'
                 ? {
+                    /**
+                     * The work has finished in spite of the cancel, and its result goes out as `completed`. That is a
+                     * fault which the delegator must cope with. The bug is to overwrite the recorded `canceled` as
+                     * well.
+                     */
                     'ANSWER.late': [
                       {
                         guard: 'something has landed, and its status may be overwritten',

@@ -28,7 +28,10 @@ export const DELEGATION_RULES = {
     readBy: 'delegator',
     about: 'what evidence must be bound to',
   },
-  /** The terminal statuses that open an obligation, and so keep the budget held. */
+  /**
+   * The terminal statuses that open an obligation, and so keep the budget held. `completed` never opens one, so the
+   * machines are the same under `all` as under the first value.
+   */
   gatedStates: {
     values: ['canceled_failed_rejected', 'canceled', 'all'],
     wrong: ['all_but_failed'],

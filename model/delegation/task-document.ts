@@ -60,5 +60,6 @@ const taskSchema = z
 export type TaskDocument = z.infer<typeof taskSchema>;
 
 export function readTaskDocument(bytes: Uint8Array): Parsed<TaskDocument> {
+  // `kind` matches the end of the field `format`, and `namesLines` adds the line in the file to each problem.
   return readDocument(bytes, { name: 'delegated task', kind: /^task$/, read: bySchema(taskSchema), namesLines: true });
 }

@@ -1,4 +1,4 @@
-/** The words of a delegation, spelled as in A2A and in the document. */
+/** The words of a delegation, spelled as in A2A and in the source. */
 
 /** Terminal A2A statuses: the task record does not change after them. */
 export const TERMINAL_STATUSES = ['completed', 'failed', 'canceled', 'rejected'] as const;
@@ -7,11 +7,11 @@ export type TerminalStatus = (typeof TERMINAL_STATUSES)[number];
 /** The second lifecycle of a delegation record (GATE-20, GATE-24, AMB-G04). `none`: nothing is owed. */
 export const OBLIGATION_STATES = [
   'none',
-  'revocation_pending_compensation',
-  'compensation_unconfirmed',
+  'revocation_pending_compensation', // The delegator has asked for compensation, and waits.
+  'compensation_unconfirmed', // The deadline has passed without evidence, and the delegator keeps asking.
   'escalated',
-  'discharged_by_acknowledgement',
-  'discharged_by_declaration',
+  'discharged_by_acknowledgement', // The organization has signed that it has reversed the effects.
+  'discharged_by_declaration', // The organization has signed that there were no effects.
   'written_off',
 ] as const;
 export type ObligationState = (typeof OBLIGATION_STATES)[number];
@@ -29,7 +29,10 @@ export const OPEN_OBLIGATIONS: readonly ObligationState[] = [
 export const TESTIMONIES = ['reversed', 'partial', 'refused', 'nothing', 'nothing yet'] as const;
 export type Testimony = (typeof TESTIMONIES)[number];
 
-/** Why evidence is not bound to this delegation (AMB-G02). */
+/**
+ * Why evidence does not count (AMB-G02): it has no valid signature, another organization has signed it, or it is about
+ * another task, another cancel request or another idempotency key.
+ */
 export const FLAWS = ['unsigned', 'other organization', 'other task', 'other cancel', 'other key'] as const;
 export type Flaw = (typeof FLAWS)[number];
 

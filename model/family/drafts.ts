@@ -25,14 +25,15 @@ export interface DraftOf<Table extends RuleTable, Mutation, Chart extends string
 }
 
 interface Sources<Table extends RuleTable, Mutation, Chart extends string> {
+  /** The beginning of the names of the drafts, such as `gate-`. */
   readonly prefix: string;
-  /** As in "a draft of …". */
+  /** The name of the family in messages, as in "a draft of sagas". */
   readonly of: string;
   readonly rules: Table;
   readonly mutations: readonly Mutation[];
-  /** What the published text does in places for which no ambiguity has a switch. */
+  /** The values that the draft `published` gives to rules without a switch, because the source prints them so. */
   readonly printed?: Partial<ValuesOf<Table>>;
-  /** Absent if nothing can be left out of the charts. */
+  /** Finds the piece of a chart that `+omit=name` leaves out. Absent if the family has no omissions. */
   readonly leftOut?: (rules: ValuesOf<Table>, name: string) => Parsed<LeftOut<Chart>>;
 }
 
@@ -42,18 +43,19 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
   type Draft = DraftOf<Table, Mutation, Chart>;
   const { prefix, of, rules: table, mutations, printed, leftOut } = sources;
   const [reference, published] = [`${prefix}reference`, `${prefix}published`];
-  const open = Object.values(table).flatMap((rule) =>
+  const switchesOfTable = Object.values(table).flatMap((rule) =>
     'switch' in rule ? [{ ...rule.switch, values: rule.values }] : [],
   );
 
+  /** `said` holds the switches that the name of the draft sets. */
   const build = (base: string, said: Readonly<Record<string, string>>, mutation?: Mutation): Draft => {
-    const usual = Object.fromEntries(
-      open.map((each) => [each.name, base === published ? each.published : each.values[0]]),
+    const ofBase = Object.fromEntries(
+      switchesOfTable.map((each) => [each.name, base === published ? each.published : each.values[0]]),
     );
-    const changed = open.flatMap(({ name }) =>
-      (said[name] ?? usual[name]) === usual[name] ? [] : `${name}=${said[name]}`,
+    const changed = switchesOfTable.flatMap(({ name }) =>
+      (said[name] ?? ofBase[name]) === ofBase[name] ? [] : `${name}=${said[name]}`,
     );
-    const switches = { ...usual, ...said, ...mutation?.setting } as SwitchesOf<Table>;
+    const switches = { ...ofBase, ...said, ...mutation?.setting } as SwitchesOf<Table>;
     const rules = valuesUnder(table, switches, {
       ...(base === published ? printed : {}),
       ...mutation?.change,
@@ -62,9 +64,13 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
     return { name, base, switches, ...(mutation && { mutation }), rules };
   };
   const valuesOf = (name: string): Parsed<readonly string[]> => {
-    const found = open.find((each) => each.name === name);
+    const found = switchesOfTable.find((each) => each.name === name);
     if (found !== undefined) return parsed(found.values);
-    return refused(name, `no switch "${name}" of ${of}`, `use one of ${open.map((each) => each.name).join(', ')}`);
+    return refused(
+      name,
+      `no switch "${name}" of ${of}`,
+      `use one of ${switchesOfTable.map((each) => each.name).join(', ')}`,
+    );
   };
   const mutationOf = (id: string): Parsed<Mutation> => {
     const found = mutations.find((each) => each.id === id);

@@ -73,6 +73,7 @@ export class Wiring {
   private connectOne(from: WiredMachine, output: Output): void {
     const { sendsTo, tells, hasTimers = false } = this.family.parties[from.name] ?? {};
     const [receiver, told] = [sendsTo, tells].map((name) => this.machines.find((each) => each.name === name));
+    // The role `engine` is a placeholder, since the schema of a line demands some role.
     // This throws for a malformed observation. The warnings that it returns are for another protocol, and are ignored.
     if (output.type === 'observe') checkObservation('engine', output.observation);
     else if (output.type === 'send' && receiver !== undefined) this.connectMessage(output.message, from, receiver);

@@ -11,6 +11,8 @@ import { utf8Of } from './encoding.ts';
 import { declaredKind, type Expected, otherFormatProblem } from './other-formats.ts';
 import { parseYaml, type YamlOptions } from './yaml.ts';
 
+const [TAB, LF, CR, SPACE, BACKTICK] = [0x09, 0x0a, 0x0d, 0x20, 0x60];
+
 /** The line of a member, by its JSON pointer. One that is missing has the line of the value that should contain it. */
 export type LineOf = (pointer: string) => number | undefined;
 
@@ -56,9 +58,9 @@ export function formatOf(file: Uint8Array, maxBytes: number = LIMITS.documentByt
 
 /** A text that was copied from Markdown with its code fence. The first line break stays, so that lines keep their numbers. */
 function withoutFence(bytes: Uint8Array): Uint8Array {
-  if (bytes[0] !== 0x60) return bytes;
+  if (bytes[0] !== BACKTICK) return bytes;
   const decoded = (part: Uint8Array) => new TextDecoder().decode(part);
-  const [start, end] = [bytes.indexOf(0x0a), bytes.lastIndexOf(0x0a, bytes.lastIndexOf(0x60))];
+  const [start, end] = [bytes.indexOf(LF), bytes.lastIndexOf(LF, bytes.lastIndexOf(BACKTICK))];
   const isFenced =
     /^```\w*\s*$/.test(decoded(bytes.subarray(0, start))) && decoded(bytes.subarray(end)).trim() === '```';
   return isFenced ? bytes.subarray(start, end) : bytes;
@@ -66,7 +68,7 @@ function withoutFence(bytes: Uint8Array): Uint8Array {
 
 /** JSON begins with a bracket or one of its comments; an empty file gets the message of JSON. */
 function isJson(bytes: Uint8Array): boolean {
-  const first = bytes.find((byte) => byte !== 0x20 && byte !== 0x0a && byte !== 0x0d && byte !== 0x09);
+  const first = bytes.find((byte) => byte !== SPACE && byte !== LF && byte !== CR && byte !== TAB);
   return first === undefined || '{[/'.includes(String.fromCharCode(first));
 }
 
@@ -87,6 +89,7 @@ function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read, namesLines }: 
 function linesOfJson(bytes: Uint8Array): LineOf {
   if (bytes.length > LIMITS.yamlBytes) return () => undefined;
   const blanked = (part: string) => (part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '));
+  // The pattern matches strings, which stay, and comments and tabs, which become spaces so that no line moves.
   const yaml = parseYaml(
     new TextDecoder().decode(bytes).replace(/"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\/|\t/g, blanked),
   );

@@ -21,6 +21,7 @@ const AS_SYSTEM =
   'Write its roles, messages and invariants as a system in TypeScript (docs/extras/own-models/own-systems.md), and run finality verify on that.';
 const UNPACK = 'Unpack it, and give the file inside; only gzip is read directly.';
 
+/** The `signs` are patterns that the head of a file of this format matches. */
 type Format = readonly [name: string, signs: readonly RegExp[], remedy: string];
 
 /** The first format that shows all its signs counts. */
@@ -131,9 +132,10 @@ export interface Expected {
   readonly formats?: RegExp;
 }
 
+/** Matches our `format` in JSON, before any nested object, or at the beginning of a line of YAML. */
 const OUR_FORMAT = /^(?:\s*(?:\[\s*)?\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?composite-finality\/([a-z-]+)/;
 
-/** In JSON, behind a member that is an object. */
+/** Matches our `format` in JSON where it follows a nested object. */
 const LATER_FORMAT = /^\s*\{[\s\S]*?"format" *: *"composite-finality\/(composite|workflow|task|effects|system)"/;
 
 /** Without a code fence or comments at its beginning. */
@@ -156,6 +158,7 @@ export function otherFormatProblem(head: Uint8Array, expected: Expected): InputP
     const ours = expected.kind?.test(kind) === true ? undefined : OURS.find(([each]) => each.test(kind));
     return ours && problem(ours[1], `Give it to ${ours[2]}.`);
   }
+  // A journal has no `format`. It is recognized by the fields `saga` and `entry` in its first line.
   if (/^\s*\{(?=[^\n]*"saga" ?:)[^\n]*"entry" ?:/.test(text))
     return expected.name === 'journal' ? undefined : problem("an orchestrator's journal", 'Give it to finality saga.');
   const format = FORMATS.find(([, signs]) => signs.every((sign) => sign.test(text)));

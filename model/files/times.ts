@@ -37,6 +37,7 @@ function isoTime(text: string, pointer: string): Parsed<number> {
     match?.slice(1, 7).map((part) => Number(part ?? 0)) ?? [];
   const local = Date.UTC(year, month - 1, day, hour, minute, second);
   const isDay = month >= 1 && month <= 12 && day >= 1 && Date.UTC(year, month - 1, day) < Date.UTC(year, month, 1);
+  // The second 60 is a leap second.
   if (match === null || year < 1970 || !isDay || hour > 23 || minute > 59 || second > 60)
     return refused(pointer, `${shown} is not a time.`, `Write milliseconds since 1970 as a number, or ${EXAMPLE}.`);
   const [fraction = '', zone, sign, hours = '0', minutes = '0'] = match.slice(7);
@@ -100,6 +101,7 @@ export class LineClock {
     const time = typeof given === 'string' && /^\d{1,19}$/.test(given) ? Number(given) : given;
     if (typeof time === 'string') return isoTime(time, `/${name}`);
     if (typeof time !== 'number') return parsed(time);
+    // The first number decides. If it is no date even in seconds, the largest unit, the clock is a simulated one.
     this.isSimulated ??= time < FIRST_DATE / 1e3;
     if (this.isSimulated && time < FIRST_DATE) return parsed(time);
     const unit = unitOf(time);

@@ -57,6 +57,7 @@ class Converter {
   /** What each alias meant where it stands, since an anchor may be defined again. */
   private readonly targets = new Map<Yaml.Alias, Yaml.Node>();
   private readonly seen = new Set<Yaml.Node>();
+  /** These count the values and characters produced so far, since aliases can blow a small file up to a huge value. */
   private values = 0;
   private characters = 0;
   private depth = 0;
@@ -112,6 +113,7 @@ class Converter {
       if (!this.yaml.isScalar(key)) this.refuse(node, path, 'a key is not a text', 'Write a name before the colon.');
       const name = key.source ?? String(key.value);
       const at = [...path, name];
+      // An unquoted `<<` is the merge key of YAML, which copies the fields of other mappings into this one.
       if (name === '<<' && key.type === 'PLAIN') {
         for (const source of [this.value(value, at)].flat()) {
           if (typeof source !== 'object' || source === null || Array.isArray(source))
@@ -120,6 +122,7 @@ class Converter {
         }
         continue;
       }
+      // Those names are keys such as `__proto__`, which have a meaning for JavaScript objects.
       if (NAMES_OF_THE_LANGUAGE.includes(name) || unicodeProblem(name) !== undefined)
         this.refuse(key, at, 'this key is not allowed', 'Rename it.');
       if (Object.hasOwn(members, name))

@@ -18,7 +18,11 @@ const SPANS: number[] = [];
 for (let span = 1; span < 1e12; span = Math.ceil(span * 1.25)) SPANS.push(span);
 
 const HOUR = 3_600_000;
+const HOURS_IN_A_WEEK = 7 * 24;
+/** About 63 years in ms, which is beyond the longest of the `SPANS`. */
+const FAR_FUTURE = 2e12 + 1;
 const ALMOST_ONE = 1 - Number.EPSILON;
+/** So many evenly spread values between 0 and 1 are tried as the result of `Math.random()`. */
 const CHANCES = 256;
 
 const shifted =
@@ -35,19 +39,21 @@ const fixed =
 const DISTORTIONS: Readonly<Record<AmbientSource, readonly Distortion[]>> = {
   'the clock': [
     fixed('the clock', 0),
-    shifted(2e12 + 1),
+    shifted(FAR_FUTURE),
     ...SPANS.flatMap((span) => [shifted(span), shifted(-span)]),
-    ...Array.from({ length: 7 * 24 }, (_, hours) => shifted(hours * HOUR)),
+    ...Array.from({ length: HOURS_IN_A_WEEK }, (_, hours) => shifted(hours * HOUR)),
   ],
   'Math.random()': [0, ALMOST_ONE, ...Array.from({ length: CHANCES }, (_, index) => (index + 0.5) / CHANCES)].map(
     (value) => fixed('Math.random()', value),
   ),
 };
+/** The number of extremes at the beginning of each of those lists. */
 const EXTREMES = 2;
 
-/** `new Date()` and `Date()` read the clock without calling `Date.now`. */
+/** The results of `askingNow`, so that no constructor is wrapped twice. */
 const dates = new WeakMap<DateConstructor, DateConstructor>();
 
+/** `new Date()` and `Date()` read the clock without calling `Date.now`. This version of `Date` does call it. */
 function askingNow(real: DateConstructor): DateConstructor {
   const known = dates.get(real);
   if (known !== undefined) return known;
@@ -60,7 +66,7 @@ function askingNow(real: DateConstructor): DateConstructor {
   return asking;
 }
 
-/** Of the computation that is being watched or tried. */
+/** The distortion of the computation that is being watched or tried. It is undefined outside such a computation. */
 let current: Distortion | undefined;
 
 /** Whether an engine is computing a step, or testing a condition. */

@@ -9,7 +9,7 @@ import { OUTPUT_TYPES } from '../outputs.ts';
 import { MachineRefused } from './machine-refused.ts';
 import { branchesIn, copyOf, handlersIn, listOf, type NewState, statesIn } from './redraw.ts';
 
-/** A name that nothing would play. `name` leads to the line of the file. */
+/** A name that would have no effect. `unknown` is that name, by which the line in the file of the author is found. */
 export class NameRefused extends MachineRefused {
   readonly unknown: string;
   readonly remedy: string;
@@ -110,9 +110,10 @@ function refuseUnused(
   used: ReadonlySet<string>,
   given: AnyStateMachine,
 ): void {
+  // A machine that has all the built-in guards was made from `given`. Any other is written from scratch.
   const isDerived = Object.keys(given.implementations.guards).every((name) => name in provided.guards);
   if (!isDerived) return;
-  /** What `enqueueActions` uses can be seen only in its text. */
+  /** XState keeps the function of an `enqueueActions` as `collect`. Only its source shows the names that it uses. */
   const enqueued = Object.values(provided.actions)
     .map((action) => String((action as { readonly collect?: unknown } | undefined)?.collect ?? ''))
     .join();

@@ -24,7 +24,7 @@ export interface ChartState {
   readonly key: string;
   readonly tags: ReadonlySet<string>;
   readonly snapshot: AnyMachineSnapshot;
-  /** By the place of the event in the alphabet; null if it is ignored. */
+  /** By the index of the event in the alphabet: null if the event is ignored, and undefined if not computed yet. */
   readonly reactions: (Reaction | null | undefined)[];
 }
 
@@ -45,6 +45,10 @@ export function statesOf(role: RoleMachine): ChartStates {
   return states;
 }
 
+/**
+ * One of several snapshots that have the same key. Their contexts have equal data, but differ in the order of keys or
+ * in which objects are shared. A table has one state for all of them, so they must react alike.
+ */
 interface Twin {
   readonly snapshot: AnyMachineSnapshot;
   /** The events on which it is known to react like its state. */
@@ -82,7 +86,7 @@ export class ChartStates {
   private readonly byKey = new Map<string, ChartState>();
   /** By key, and then by `shapeOf`: the snapshots that have objects in their context. The first is that of the state. */
   private readonly twins = new Map<string, Map<string, Twin>>();
-  /** Of the current transition. */
+  /** The actions that XState has run and the transitions that it has taken, in the step that is being computed. */
   private actions: Action[] = [];
   private taken: object[] = [];
   /** One for all transitions, because making it costs more than a transition. Its actor is never started. */

@@ -18,6 +18,8 @@ export interface TableLimits {
 }
 
 const NO_OUTPUT: readonly Output[] = [];
+/** The arrays begin with room for so many states, and grow on demand. */
+const INITIAL_CAPACITY = 64;
 
 export class MachineTable {
   readonly role: string;
@@ -28,8 +30,9 @@ export class MachineTable {
   readonly outputs: (readonly Output[])[] = [];
   /** 1 if the state ignores the event. */
   ignored: Uint8Array;
+  /** 1 for each row that is heard: its event has come up in its state in some run. */
   private came = new Uint8Array(0);
-  /** The rows of messages that a search has dropped, because they can change nothing. */
+  /** The rows of messages that the model checker has removed from the network, because they can change nothing. */
   private readonly dropped = new Set<number>();
   readonly tags: ReadonlySet<string>[] = [];
   readonly keys: string[] = [];
@@ -52,8 +55,8 @@ export class MachineTable {
       return;
     }
     this.chart = statesOf(source);
-    this.next = new Int32Array(64 * this.events.length).fill(-1);
-    this.ignored = new Uint8Array(64 * this.events.length);
+    this.next = new Int32Array(INITIAL_CAPACITY * this.events.length).fill(-1);
+    this.ignored = new Uint8Array(INITIAL_CAPACITY * this.events.length);
     this.intern(this.chart.initial);
   }
 
@@ -89,6 +92,7 @@ export class MachineTable {
     this.dropped.add(state * this.events.length + event);
   }
 
+  /** A dropped event counts as heard if the machine has been in the state, which any other heard row there shows. */
   private hasComeUp(state: number, event: number): boolean {
     const first = state * this.events.length;
     if (this.came[first + event] === 1) return true;
@@ -166,6 +170,7 @@ export class MachineTable {
     };
   }
 
+  /** Copies a closed table. A row that it lacks is ignored, and leads back to its own state. */
   private take({ states, rows }: ClosedMachine): void {
     for (const [state, { key, tags }] of states.entries()) {
       this.keys.push(key);
@@ -191,7 +196,7 @@ export class MachineTable {
     this.next[row] = target;
   }
 
-  /** `by`: the state and event that led here. The error for too many states names them. */
+  /** The number of a state, which is added if it is new. `by` is the step that led here, for the error message. */
   private intern(state: ChartState, by?: { readonly state: number; readonly event: EventObject }): number {
     const known = this.numbers.get(state);
     if (known !== undefined) return known;

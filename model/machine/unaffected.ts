@@ -22,6 +22,7 @@ export function unaffectedMachines(
   before: readonly EditedMachine[],
   after: readonly EditedMachine[],
 ): readonly string[] {
+  // Both lists have the same machines in the same order. A name recurs if a machine is built for several tasks.
   const pairs = after.flatMap((now, index) => (before[index] === undefined ? [] : [{ now, former: before[index] }]));
   return [...new Set(after.map(({ name }) => name))].filter((name) => {
     const own = pairs.filter(({ now }) => now.name === name);

@@ -14,6 +14,7 @@ export const unreachableSchema = z.record(
   z.array(z.string(), "this must be a list of events, such as ['RESTART']"),
 );
 
+/** A *mark* is one entry of the field: an event that is listed under the name of a machine. */
 export const isMarked = (unreachable: Unreachable | undefined, machine: string, event: string): boolean =>
   unreachable !== undefined && Object.hasOwn(unreachable, machine) && unreachable[machine]?.includes(event) === true;
 
@@ -66,5 +67,6 @@ export const markComplaint = (_: string, events: unknown): Complaint =>
     ? undefined
     : { reason: 'this is no list of events', remedy: "write it like child: ['TIMER.retry']" };
 
+/** The warning about a handler that is never triggered, once a second search has shown that it would do no harm. */
 export const harmlessText = (machine: string, event: string): string =>
   `${machine} handles "${event}", which never comes to it. All properties also hold if it may come at any time: remove the handler, ${orMark(machine, event)}`;

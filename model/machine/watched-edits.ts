@@ -10,6 +10,7 @@ import { copyOf, type NewState, statesIn } from './redraw.ts';
 /** `copy` takes the place of `structuredClone` and of the copy that `redraw` makes. */
 export type Edit = (copy: <T>(value: T) => T) => unknown;
 
+/** A field that the function has read or deleted, and that the object does not have. */
 interface Miss {
   readonly name: string;
   /** The names that were there instead. */
@@ -17,10 +18,14 @@ interface Miss {
 }
 
 class Watch {
+  /** The latest read, if it has found nothing. If the function throws next, this is the probable cause. */
   lastRead: Miss | undefined;
+  /** The deletions of fields that were not there. */
   readonly missed: Miss[] = [];
+  /** The names of the fields that were there and were deleted. */
   readonly deleted = new Set<string>();
 
+  /** Wraps the value, and all that is read from it, in proxies that record reads and deletions. */
   over<T>(value: T): T {
     if (typeof value !== 'object' || value === null) return value;
     return new Proxy(value, {
@@ -74,6 +79,7 @@ export function explained(error: unknown, edit: Edit, given: AnyStateMachine): u
 export function missedDeletions(edit: Edit, given: AnyStateMachine, events: readonly string[]): readonly string[] {
   const { missed, deleted } = watched(edit);
   const inChart = [...statesIn(given.config as NewState)].flatMap(([state, path]) => [...Object.keys(state), ...path]);
+  // A loop may delete one name from every state. So a miss counts only if the name was deleted nowhere.
   const idle = new Map(missed.filter(({ name }) => !deleted.has(name)).map((miss) => [miss.name, miss]));
   return [...idle.values()].map(({ name, known }) => {
     if (!inChart.includes(name) && !events.includes(name))

@@ -15,7 +15,10 @@ export function partsOf(written: unknown): ReadonlySet<unknown> {
   return parts;
 }
 
-/** XState's actions and guards are functions. Their members are the author's arguments, and these. */
+/**
+ * Whether this field holds XState's own code. XState's actions and guards are functions, whose fields are the arguments
+ * that the author has passed, and the four methods that are named here.
+ */
 export const isOfXState = (owner: unknown, member: string): boolean =>
   typeof owner === 'function' && ['resolve', 'retryResolve', 'execute', 'check'].includes(member);
 

@@ -41,6 +41,7 @@ export function prunedChart(role: RoleMachine): NewState {
   /** A guard without parameters reads only the rules, so it always holds if it once does. XState's own guards have a `check`. */
   const isSettled = (guard: unknown): boolean =>
     typeof guard === 'function' && guard.length === 0 && !('check' in guard);
+  /** Drops a guard that always holds under these rules. */
   const plain = ({ guard, ...branch }: Branch): Branch =>
     guard === undefined || (typeof guard === 'string' && isSettled(guards[guard])) ? branch : { guard, ...branch };
   const kept = (handler: Handler, transitions: readonly object[] = []): Handler => {
@@ -51,6 +52,7 @@ export function prunedChart(role: RoleMachine): NewState {
     const state = copyOf(node.config) as NewState;
     const on = Object.entries(state.on ?? {}).map(([event, all]) => [event, kept(all, node.transitions.get(event))]);
     const inside = Object.values(node.states).filter((each) => used.has(each));
+    // If every transition into this state names an inner state, the initial one may be unused, and another replaces it.
     const isInitialKept = node.initial.target.every((each) => used.has(each));
     const members = {
       ...state,

@@ -26,11 +26,11 @@ export const SAGA_STATE_NAMES = {
     done: {},
     failed: {},
     inverse: { intended: {}, called: {}, answered: {} },
-    reversed: { confirmed: {}, bouncing: {} },
+    reversed: { confirmed: {}, bouncing: {} }, // In `bouncing`, the confirmed inverse will be taken back.
     bounced: {},
     stuck: {}, // The inverse has failed.
-    irreversible: {},
-    never_resolved: {},
+    irreversible: {}, // The step has no inverse, so it waits for the owner.
+    never_resolved: {}, // The orchestrator has given up asking whether the step took effect.
     accepted: {}, // The owner has accepted what remains.
   },
   /** What has really happened to one step. */
@@ -45,7 +45,7 @@ export const SAGA_STATE_NAMES = {
     reversing: {},
     reversed: {},
     reversed_twice: {},
-    refused: {},
+    refused: {}, // The step has had no effect, and every further call fails.
     without_effect: {}, // A remote task has ended, and nothing has come of it.
     reversed_nothing: {}, // An inverse was carried out for a step that had no effect.
   },

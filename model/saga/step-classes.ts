@@ -3,16 +3,16 @@ import type { ClauseId } from '../registry/clauses.ts';
 
 export const STEP_CLASSES = [
   'read-only',
-  'tentative',
-  'idempotent write',
-  'compensatable write',
-  'irreversible',
-  'human commitment',
+  'tentative', // The step places a hold, which expires or is released.
+  'idempotent write', // The step may be retried under the same key.
+  'compensatable write', // The step has a defined cancellation.
+  'irreversible', // The step cannot be undone, so an owner deals with the harm.
+  'human commitment', // The step is the decision of a person, which only a formal revocation or amendment changes.
 ] as const;
 export type StepClass = (typeof STEP_CLASSES)[number];
 
 interface ClassRow {
-  /** What the record of such a step must contain. */
+  /** The fields that the journal must keep for such a step, as keys of its `record` in the workflow document. */
   readonly record: readonly string[];
   readonly clause: ClauseId;
   /** Whether a defined inverse belongs to the step. A hold may also expire, and a person amends a commitment. */

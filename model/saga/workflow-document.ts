@@ -98,8 +98,10 @@ export const workflowSchema = z.strictObject({
     .default('orchestrated')
     .describe('events: each service reacts to the events of others.'),
   projection: text.optional().describe('With events: where the state of one whole saga can be read.'),
+  // The lint demands an orchestrator for a `consequential` workflow, and does not accept coordination by events.
   risk_tier: z.enum(['ordinary', 'consequential']).optional(),
   business_key: text.optional(),
+  // The person or service that starts a saga.
   initiator: text.optional(),
   owner: text.optional().describe('Who may accept what remains.'),
   deadline_ms: duration.optional(),
@@ -128,6 +130,7 @@ export type WorkflowDocument = z.infer<typeof workflowSchema>;
 export type WorkflowStep = WorkflowDocument['steps'][number];
 
 export function readWorkflowDocument(bytes: Uint8Array): Parsed<WorkflowDocument> {
+  // `kind` matches the end of the field `format`, and `namesLines` adds the line in the file to each problem.
   return readDocument(bytes, {
     name: 'workflow document',
     kind: /^workflow$/,

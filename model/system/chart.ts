@@ -43,13 +43,19 @@ export function namedTransitions(
 /** The members of XState's built-in actions and guards that are read here. */
 interface BuiltIn {
   readonly type?: string;
+  /** What our own `send` or `reply` sends. */
   readonly sends?: Sends;
+  /** The event of `raise`, whose options are `id` and `delay`. */
   readonly event?: unknown;
   readonly id?: string;
   readonly delay?: unknown;
+  /** The id of the timer that `cancel` stops. */
   readonly sendId?: unknown;
+  /** The function of `enqueueActions`. */
   readonly collect?: unknown;
+  /** The argument of `assign`. */
   readonly assignment?: unknown;
+  /** The operands of `and`, `or` and `not`. */
   readonly guards?: readonly unknown[];
 }
 
@@ -74,6 +80,7 @@ export function guardSourceOf(machine: AnyStateMachine, guard: unknown): string 
   return guards === undefined ? String(written) : guards.map((each) => guardSourceOf(machine, each)).join('\n');
 }
 
+/** XState's actions on other actors, which the engine cannot run, each with the name that an author knows it by. */
 const OF_ACTORS: Readonly<Record<string, string>> = {
   'xstate.sendTo': 'sendTo()',
   'xstate.spawnChild': 'spawnChild()',
@@ -166,6 +173,7 @@ export class Chart {
       ]),
       ...actionsIn(node).flatMap((reference) => {
         const { type = '', delay, sendId } = actionOf(this.machine, reference) ?? {};
+        // The action cancels a timer that no action starts, and no computed action could start it either.
         const isStray = typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
         return [
           ...[nameOf(reference) ?? []].flat().flatMap((name) => lacks('action', name, actions, node)),
@@ -179,6 +187,7 @@ export class Chart {
   }
 }
 
+// These are the fields that XState knows in a state (`MEMBERS`) and in a transition (`OF_TRANSITIONS`).
 // biome-ignore format: lists of names
 const MEMBERS = ['id', 'initial', 'type', 'history', 'states', 'on', 'entry', 'exit', 'onDone', 'after', 'always', 'meta', 'output', 'tags', 'description', 'target', 'context', 'types', 'version', 'schemas', 'options', 'invoke'];
 // biome-ignore format: lists of names

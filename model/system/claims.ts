@@ -9,6 +9,10 @@ const RULES = {
   leadsTo: 'comes to hold, once faults have ended',
 } as const;
 
+/**
+ * `hasTime` says that the system models durations. A `leadsTo` property must come to hold whenever its condition `from`
+ * does, and `within` is its deadline in ms.
+ */
 export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly Claim[] {
   return Object.entries(properties).map(([id, property]) => {
     const {

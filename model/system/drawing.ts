@@ -3,8 +3,14 @@ import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { actionOf, nodesOf, transitionsOf, triggerOf } from './chart.ts';
 
 const MAX_SOURCE = 80;
+/** A state's id in a drawing is `s` and its index, and the root comes first. */
+const ROOT_ID = 's0';
 
-/** The members of XState's built-in actions and guards that are drawn. */
+/**
+ * The fields of XState's built-in actions and guards that are drawn: the argument of `assign` (`assignment`), those of
+ * `raise` (`event`, `delay`), the timer that `cancel` stops (`sendId`), and the operands of `and`, `or` and `not`
+ * (`guards`). `sends` is set by our own `send` and `reply`.
+ */
 interface Written {
   readonly type?: string;
   readonly name?: string;
@@ -28,6 +34,7 @@ function sourceOf(written: unknown): string {
 function guardText(guard: unknown): string {
   if (typeof guard !== 'function') return typeof guard === 'string' ? guard : String(Object(guard).type);
   const { guards, name = '' } = guard as Written;
+  // Only XState's own guards, such as `stateIn`, have the field `check`. Their source would tell a reader nothing.
   if (guards === undefined) return 'check' in guard ? name : sourceOf(guard);
   /** A bundler may add digits to the names of `and`, `or` and `not`. */
   const word = name.replace(/\d+$/, '');
@@ -83,7 +90,8 @@ class Drawing {
   /** The machine itself is a box only if it does something. */
   get hasRoot(): boolean {
     return (
-      this.arrows.some(({ from, to }) => from === 's0' || to === 's0') || this.linesOf(this.machine.root).length > 1
+      this.arrows.some(({ from, to }) => from === ROOT_ID || to === ROOT_ID) ||
+      this.linesOf(this.machine.root).length > 1
     );
   }
 

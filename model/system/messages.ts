@@ -28,6 +28,7 @@ type DataArgument<Message, Given> =
     ? [data?: Data<Message> | ((given: Given) => Data<Message>)]
     : [data: Data<Message> | ((given: Given) => Data<Message>)];
 
+// In the types below, `Taken` is the event that the action reacts to, and `Event` is any event of its machine.
 type Params = ParameterizedObject['params'] | undefined;
 // biome-ignore format: XState's nine parameters
 type Action<Context extends MachineContext, Taken extends EventObject, Event extends EventObject, P extends Params> =
