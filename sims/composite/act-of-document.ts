@@ -86,6 +86,7 @@ export function actOfDocument(document: CompositeDocument): Parsed<Act> {
       ...optional.map(asOptional),
     ],
     deadlineMs: document.deadline_ms,
+    // A document without a composite handle runs like one whose handle has expired.
     compositeHandle: verificationOfCoordinator(document, document.issued_at)?.verification ?? EXPIRED_HANDLE,
   });
 }

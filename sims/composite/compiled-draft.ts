@@ -65,6 +65,7 @@ export class CompiledDraft {
     this.draft = draft;
     this.timers = timersOf(draft);
     this.head = new MachineTable(machineOf(draft, 'head'));
+    // A *narrated* machine also makes observations of the messages that a draft file adds.
     this.leg = new MachineTable(narratedMachineOf(draft, 'leg'));
     this.child = new MachineTable(narratedMachineOf(draft, 'child'));
     this.log = new MachineTable(machineOf(draft, 'log'));
@@ -129,6 +130,10 @@ export class CompiledDraft {
     return outputs.map((output) => this.operation(kind, output));
   }
 
+  /**
+   * A machine can `call` the log, `arm` a timer, and `tell` its legs an order. The log can `answer`, or write `later`
+   * if it is faulty.
+   */
   private operation(kind: MachineKind, output: Output): Operation {
     switch (output.type) {
       case 'send':
@@ -208,5 +213,6 @@ export function receivedBody(event: EventObject): ObservationBody | undefined {
   };
   if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
   if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;
+  // The `truth` is what a correct verification gives, whatever the child makes of the prepare.
   return { type: 'prepare.received', truth: verification, ...(presented === 'bound' ? {} : { presented }) };
 }

@@ -29,11 +29,18 @@ export interface BoundedSearch {
 export interface Refutation {
   readonly summary: FailureSummary;
   readonly trace?: FoundTrace;
+  /** Only a seeded run of `cross-check.ts` has a failure. The searches of this file give traces. */
   readonly failure?: Failure;
 }
 
+/**
+ * Two reductions save states. `symmetry` ignores the order of the children, and `deadMessages` drops the messages to
+ * which no machine can react any more.
+ */
 const OPTIONS = { ...PLAIN_SEARCH, symmetry: true, deadMessages: true, mostStates: 60_000 };
 const MAX_LIVENESS_STATES = 20_000;
+/** The trace shows a violation of safety by itself, so its report needs no further sentences. */
+const NO_EXPLANATION: readonly string[] = [];
 
 /** Returns, for each property, the shortest counterexample of the first round that has one. A caller that sends `true` back interrupts it. */
 export function* refuting(
@@ -46,6 +53,7 @@ export function* refuting(
     if (properties.every(({ id }) => found.has(id))) break;
     const safety = properties.filter(({ id, kind }) => kind === 'safety' && !found.has(id));
     for (const { name, searched, fairness, replay } of round) {
+      // This reports the progress of a search that has not begun yet.
       if ((yield { phase: name, states: 0, waiting: 0, depth: 0, bytes: 0 }) === true) return found;
       const paths = yield* findingShortestPaths(
         searched,
@@ -53,7 +61,9 @@ export function* refuting(
         safety.map(({ id }) => id),
         OPTIONS,
       );
-      const failures = paths.map(({ property, path }) => failureOf(system, searched.setting, property, path, []));
+      const failures = paths.map(({ property, path }) =>
+        failureOf(system, searched.setting, property, path, NO_EXPLANATION),
+      );
       const openLiveness = properties.filter(({ id, kind }) => kind === 'liveness' && !found.has(id));
       for (const liveness of fairness === undefined ? [] : openLiveness)
         failures.push(

@@ -1,13 +1,17 @@
 /** The events that are still to come, by their time, and within one moment in the order in which they were added. */
 import { EventQueue } from '../run/clock/event-queue.ts';
 
-/** A model has hundreds of worlds, so none keeps the room that its longest run has needed. */
+/**
+ * Fault plans keep one world, with its agenda, for each combination of settings. That makes hundreds of agendas, so
+ * none keeps the room that its longest run has needed.
+ */
 const MOST_KEPT_SLOTS = 1_024;
 
 /** The heap sorts integers, which is faster than sorting objects, so the events wait in a list beside it. */
 export class Agenda<Event> {
-  /** The time and the cause of the event that was taken last. */
+  /** This is the time of the event that was taken last. */
   dueAt = 0;
+  /** The *cause* of that event is the observation that has led to it, as an index into the trace, or -1 for none. */
   cause = 0;
   private readonly usualDelay: number;
   private heap: EventQueue;

@@ -78,8 +78,9 @@ export class Fixpoint {
   private readonly facts: KnownFacts;
   /** The key of a view is its heads, its shared state and its local state. */
   private readonly viewIndexes = new IntMap();
+  /** The key of a bucket is its heads and its shared state. A `Memo` takes three integers, so the third is 0. */
   private readonly buckets = new Memo<Bucket>();
-  /** This is the set of the children's moves that the buckets already have among their external moves. */
+  /** This set has the children's moves that are already external moves of their buckets. Only its keys matter. */
   private readonly knownInterferences = new IntMap();
   private queue: Bucket[] = [];
   private obstacle: Obstacle | undefined;

@@ -27,6 +27,7 @@ export interface HandledFold {
 
 export class KnownFacts {
   private readonly moves: Moves;
+  /** The key is a local state and a head. A `Memo` takes three integers, so the third is 0. */
   private readonly evidence = new Memo<Evidence>();
 
   constructor(moves: Moves) {

@@ -8,6 +8,7 @@ import { applyEffect } from '../../model-checker/successors/faults.ts';
 import { isIgnored } from '../../model-checker/successors/machines.ts';
 import { compositeStateOf, type PartialStep, withHead } from '../../model-checker/successors/partial-step.ts';
 import type { StateSpace } from '../../model-checker/successors/state-space.ts';
+import { FIRST_HEAD } from './view-states.ts';
 
 const IS_FAULT = true;
 
@@ -40,7 +41,7 @@ export function ignoredCrashes(
       const crashed = applyEffect(reactions, step, spontaneous, partyOfHead(head));
       return plainAction(name, [withHead(crashed, head, { down: step.global.heads[head]?.down === true })], IS_FAULT);
     };
-    if (effect === 'log crash') return observedOnly(0);
+    if (effect === 'log crash') return observedOnly(FIRST_HEAD);
     const isCrashOfHead = effect === 'crash' && at === 'head' && event !== undefined;
     if (!isCrashOfHead || globalActions.happensEvenIfIgnored(spontaneous)) return [];
     return step.global.heads.flatMap(({ state, down }, head) =>
@@ -51,6 +52,7 @@ export function ignoredCrashes(
 
 /** Some monitors also check the end of a run, which may come at any moment. It counts as a fault, so liveness cannot rely on it. */
 export function endOfRun({ machines }: StateSpace, step: PartialStep): Action {
+  // The run ends with a coordinator that is up, so that no missing coordinator excuses unfinished work.
   const verdicts = machines.assembly.observer?.ended(compositeStateOf(step).memory, END_WITH_COORDINATOR);
   return plainAction('the run ends', [{ ...step, violated: verdicts?.violated ?? step.violated }], IS_FAULT);
 }

@@ -51,6 +51,7 @@ export class Moves {
   private readonly broadcasts = new Interner<readonly FollowUp[]>(keyOfFollowUps);
   /** Millions of moves share a few names, so each name is kept once. */
   private readonly names = new Map<string, string>();
+  /** A `Memo` has a key of three integers. Where two are enough, the third is 0. */
   private readonly cache = {
     ofChild: new Memo<readonly ChildMove[]>(),
     deliveriesToChild: new Memo<readonly ChildMove[]>(),
