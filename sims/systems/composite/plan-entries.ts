@@ -12,6 +12,10 @@ export const AT_LOG_CALL = [
   'log refuses without value',
   'log replica answers',
 ] as const;
+/**
+ * These faults meet a prepare. The `store` has the used handles of a sink. The last three present something that does
+ * not match the child's handle: another effect, another list of children, or the coordinator's handle.
+ */
 export const AT_SINK = [
   'prepare refused',
   'store down',
@@ -20,7 +24,9 @@ export const AT_SINK = [
   'other list presented',
   'composite handle presented',
 ] as const;
+/** In an `early abort`, a child writes ABORT before its timer fires. The last two faults are attacks. */
 const AT_CHILD = ['child handle revoked', 'early abort', 'effect changed', 'undo with a used handle'] as const;
+/** An operator that `decides` commits if enough children have promised, and aborts otherwise. */
 const BY_OPERATOR = ['operator aborts', 'operator decides'] as const;
 const AT_LOG = ['log restarts', 'log collects old decisions'] as const;
 /** A saved choice sequence names a rogue coordinator's act by its index in these two lists. */
@@ -32,6 +38,10 @@ export const ROGUE_ACTS = [
   'rogue reports ABORTED',
   'rogue reports COMPENSATING',
 ] as const;
+/**
+ * The deadline of a `patient` coordinator comes long after the children's timers. With `split` access, the request,
+ * the effect and the reply of a call to the log are three steps.
+ */
 const SWITCHES = [
   'patient coordinator',
   'no restart of the coordinator',

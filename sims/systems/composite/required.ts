@@ -27,7 +27,7 @@ export function whyNotClaimed(property: Property, draft: ClaimingDraft): string 
   return `not claimed by this draft: it needs the assumption ${lacking.map((each) => `"${each}"`).join(' and ')}`;
 }
 
-/** Whether an act is large enough to exercise a property. */
+/** Whether an act is large enough to exercise a property. Its `occasion` may need two children that promise or post. */
 export function canComeUp({ occasion }: Property, act: Act): boolean {
   const requiredChildren = act.children.filter(({ required }) => required);
   if (occasion === undefined) return true;
@@ -42,6 +42,7 @@ export function canComeUp({ occasion }: Property, act: Act): boolean {
 
 function isAssumptionMet(assumption: AssumptionId, switches: Draft['switches']): boolean {
   switch (assumption) {
+    // With `relay`, a child obeys the coordinator's message without evidence from the log.
     case 'decision_trust is not relay':
       return switches.decision_trust !== 'relay';
     case 'decision_trust is not relay, unless no log decides':
@@ -52,6 +53,7 @@ function isAssumptionMet(assumption: AssumptionId, switches: Draft['switches']):
       return switches.profile === 'strict';
     case 'a log decides':
       return switches.profile !== 'mitigation_nocdl';
+    // With `in_cas`, the log checks the composite's handle as a part of the write of COMMIT.
     case 'ehc_check is in_cas':
       return switches.ehc_check === 'in_cas';
     // These depend on the faults of a run and not on the draft, so the monitors check them for each run.

@@ -95,14 +95,17 @@ export class CompositeSystem implements System<Act, Scenario> {
     return simpler;
   }
 
+  /** Shrinking prefers the run with smaller numbers here, and the first number matters most. */
   size(act: Act, { composites, logAccess }: Scenario): readonly [number, number, number] {
     return [act.children.length, composites, Number(logAccess === 'split')];
   }
 
+  /** Returns how many copies of the act run concurrently. */
   sideBySide({ composites }: Scenario): number {
     return composites;
   }
 
+  /** Finds the step of a failing run after which the composite could no longer end well. */
   noReturn(
     { act, scenario }: Pick<RunInput<Act, Scenario>, 'act' | 'scenario'>,
     trace: readonly Observation[],

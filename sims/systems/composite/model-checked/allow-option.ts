@@ -11,6 +11,7 @@ type Fault = (typeof MODEL_CHECKED_FAULTS)[number];
 
 export const MOST_ALLOWED = 15;
 const NOTHING = 'none';
+/** These values of `reply-loss` say which replies of the decision log may be lost: none, those to writes, or all. */
 const REPLIES: Readonly<Record<string, CompositeBounds['lostReplies']>> = {
   none: 'none',
   writes: 'of writes',
@@ -59,6 +60,7 @@ export function boundFrom({ bound }: Fault, value: string | undefined): Partial<
       return /^[01]$/.test(value ?? '1') ? { [bound.limits]: value !== '0' } : undefined;
     case 'replies': {
       const lostReplies = REPLIES[value ?? 'all'];
+      // The same fault also loses a part of a reply: the log refuses a write, and omits the decision that it holds.
       return lostReplies === undefined ? undefined : { lostReplies, refusedWithoutValue: lostReplies !== 'none' };
     }
     default:

@@ -16,7 +16,10 @@ import { ENOUGH_HAVE_PROMISED } from './spontaneous-events.ts';
 const REVOKED: Verification = 'EF-041';
 const STORE_DOWN: Verification = 'EF-081';
 
-/** `handle` is the result of verifying the child's handle, unless it has been revoked since. */
+/**
+ * `handle` is the result of verifying the child's handle, unless it has been revoked since. A child is *edited* if a
+ * draft file has changed its machine. ATTEMPT asks a child to post without a prepare, and COMPENSATE to reverse a post.
+ */
 export function eventsAtChild(
   message: Message,
   bounds: CompositeBounds,
@@ -71,6 +74,7 @@ interface LogCircumstances {
   readonly hasReplica: boolean;
 }
 
+/** The suffix of a COMMIT says what a log that checks could object to. An `unproven` one lacks some promises. */
 export function eventsAtLog(
   access: LogAccess,
   caller: Caller,

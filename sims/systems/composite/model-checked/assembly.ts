@@ -116,6 +116,7 @@ function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBound
   const sinksMatter = composites === 2 && draft.rules.decisionFor === 'whatever_is_pending';
   const preparing = children.filter((child) => groupOf(child) === 'preparing').length;
   const ofFirstComposite = children.map((child, index): ChildKind => {
+    // A first or last child with a machine of its own begins in another state than 0, in the table that all share.
     const start = startOfChild(draft, index, preparing);
     return {
       group: groupOf(child),
@@ -128,7 +129,11 @@ function kindsOf(draft: Draft, { children }: Act, { composites }: CompositeBound
   return [...ofFirstComposite, ...ofFirstComposite.map((kind): ChildKind => ({ ...kind, composite: 1 }))];
 }
 
-/** Turns the condition of a fold into counts of children. `groups` has the group of each child. */
+/**
+ * Turns the condition of a fold into counts of children. `groups` has the group of each child. Besides the quantifier,
+ * some child must have each tag in `needs`, `least.count` children one of `least.tags`, and every optional child one of
+ * `optionalTags`. A *tag* is a label on a state of a machine.
+ */
 function factOf(fold: Fold, groups: readonly Group[]): Fact {
   const over: readonly Group[] = fold.over === 'preparing' ? ['preparing'] : REQUIRED;
   const all = groups.filter((group) => over.includes(group)).length;

@@ -20,6 +20,7 @@ const UNTIMED_PROPERTIES = PROPERTIES.filter(({ id }) => id !== 'TB');
 const FAULTY_DELIVERY = /\bact:(refused|at_once)\b|\bverification:EF-081\b|\bpresented:(?!bound\b)/;
 
 export function compositeContext(draft: Draft, act: Act, bounds: CompositeBounds): ExplorationContext {
+  // The reduction `deadMessages` drops the messages to which no machine can react any more.
   const space = new StateSpace(compositeAssembly(draft, act, bounds, UNTIMED_PROPERTIES), { deadMessages: true });
   const { observer } = space.assembly;
   const required = propertySet(UNTIMED_PROPERTIES.flatMap((each, index) => (isRequired(each, draft) ? [index] : [])));

@@ -22,6 +22,7 @@ export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBou
   return {
     system: {
       name: draft.name,
+      // A replay finds a built-in draft by itself, so only the draft of a file must be named to it.
       replayedUnder: draft.written === undefined ? null : draft.name,
       properties: PROPERTIES,
       judgement: judgementFor(draft.switches),

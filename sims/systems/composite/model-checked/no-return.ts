@@ -12,9 +12,13 @@ import { compositeContext } from './context.ts';
 import { asExploration } from './simulated-run.ts';
 
 const MAX_CHILDREN = 4;
+/** So many steps may be tried to find the run in the state space, and then to find good ends from its states. */
 const STEP_BUDGETS = { forMatching: 40_000, forGoodEnds: 80_000 };
 
-/** `trace` has the observations of the composite that has failed, up to the violation. */
+/**
+ * `trace` has the observations of the composite that has failed, up to the violation. If the point is not found, the
+ * field `unknown` of the result says why.
+ */
 export function compositeNoReturn(draft: Draft, act: Act, scenario: Scenario, trace: readonly Observation[]): NoReturn {
   const { length } = act.children;
   if (trace.at(-1)?.type === 'bound.passed')

@@ -60,6 +60,7 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     const { exercised, violated, unjudged } = judge.effect.sets;
     return { globalMemory: judge.whole, localMemory: judge.child, exercised, violated, unjudged };
   };
+  // The prologue is the observation that begins every trace.
   const prologue = ofEngine.issued(
     act.children.map((child) => ({
       child: child.child,
@@ -74,6 +75,8 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     initialMemory: step(EMPTY_MEMORY, EMPTY_MEMORY, prologue).globalMemory,
     prologue,
     step,
+    // A path ends at rest, with no legal stop (A4) and with a log that answers (A6). `A7` says whether a coordinator
+    // has run for long enough, and `up` whether one is still running.
     ended: (globalMemory, { A7, up }) =>
       step(globalMemory, EMPTY_MEMORY, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
     memories: judge,
@@ -83,6 +86,7 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
       if (group === 'preparing') return id;
       return group === 'optional' ? compiled.aboutOptional(id) : compiled.aboutUnprepared(id);
     },
+    // If two composites share a register of the log, a write of one is foreign to the other.
     asForeignWrite: (id) => compiled.foreign(id),
     delivered: (event) => [ofEngine.decisionReceived(event), ofEngine.prepareReceived(event)],
     fired: (party, timer) => ofEngine.timerFired(SIDES[party], timer),

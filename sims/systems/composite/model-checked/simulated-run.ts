@@ -82,6 +82,7 @@ function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Sc
     ),
     rogueActs: draft.rules.coordinator === 'rogue' ? ROGUE_ACTS : 0,
     logRestarts: crashes('log'),
+    // The value of the log becomes RETIRED when its decision is collected.
     logCollections: count((each) => each.type === 'log.effective' && each.value === 'RETIRED'),
   };
 }

@@ -68,6 +68,9 @@ const PROVED_CLOSURE_TEXT = 'proved for any number of children, with crashes, ou
 /** Once a draft is known to be wrong, a search stops at so many states. Such a draft may have endlessly many. */
 const MAX_STATES_OF_WRONG_DRAFT = 300_000;
 
+/** The trace shows a violation of safety by itself, so its report needs no further sentences. */
+const NO_EXPLANATION: readonly string[] = [];
+
 export function* verifying(
   draft: Draft,
   act: Act,
@@ -108,7 +111,9 @@ export function* verifying(
 
   const checkedDraft = { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) };
   const failures: ReportedFailure[] = [
-    ...[...counterexamples].map(([id, path]) => failureOf(checkedDraft, searchable.setting, property(id), path, [])),
+    ...[...counterexamples].map(([id, path]) =>
+      failureOf(checkedDraft, searchable.setting, property(id), path, NO_EXPLANATION),
+    ),
     ...(closure === undefined ? [] : failuresOfClosure(checkedDraft, property('T2'), closure)),
   ];
   for (const [id, run] of seededRuns.violated) {
@@ -152,6 +157,7 @@ export function* verifying(
     result,
     traces: failures.map(({ trace }) => trace),
     interrupted: search.ended === 'interrupted' || seededRuns.interrupted,
+    // This warns if no check has taken any transition in which the draft differs from the draft that it changes.
     withoutEffect: withoutEffect(draft, startOf(draft), [...tables, system.compiled]),
   };
 }

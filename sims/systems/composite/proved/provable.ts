@@ -77,8 +77,11 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
     summarize,
     searches: searchesFor(draft, act, faults),
     crossCheck: crossCheckOf(simulated, plans, (run) => sampledFailure(system, simulated, simulatedAct, run)),
+    // The machines' tables record which transitions the proofs have taken. The report names the draft's changed
+    // transitions that none has taken, and the further faults under which a proof might take them.
     unreached: (tables) => unreachedChanges(draft, tables),
     warnings: (tables) => faultHints(draft, tables, faults.flatMap(allowedNames)),
+    // These mistakes in a draft's file keep a handler from being checked, which makes the result inconclusive.
     unchecked: draft.written?.unchecked,
   };
 }

@@ -6,7 +6,11 @@ import type { ObservationBody } from '../../../../model/observation.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Bound } from './parties.ts';
 
-/** These observations show that a run still makes progress. Retries, repeated reads and repeated decisions do not. */
+/**
+ * These observations show that a run still makes progress. Retries, repeated reads and repeated decisions do not. With a
+ * `tombstone`, a child rules out a prepare that has not come. A reservation is `dropped` if it ends without a post. A
+ * coordinator has `declared` a state if it has not asked the log, and `log.effective` is a change of the log's value.
+ */
 const PROGRESS: ReadonlySet<string> = new Set([
   'rejected',
   'tombstone',
@@ -40,6 +44,10 @@ function isProgress(body: ObservationBody): boolean {
   return body.type === 'timer.fired' ? body.timer === 'reservation' : PROGRESS.has(body.type);
 }
 
+/**
+ * A promise must end in time (`T_abort`), unless the child has nothing to post (`readOnly`). After a COMMIT, all
+ * children must post in time (`T_close`). A child in HOLD must leave it soon after it reaches the log (`T_hold`).
+ */
 function boundStartedBy(body: ObservationBody): Bound | undefined {
   if (body.type === 'prepared' && body.readOnly !== true) return 'T_abort';
   if (body.type === 'log.effective' && body.value === 'COMMIT') return 'T_close';

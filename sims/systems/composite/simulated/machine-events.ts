@@ -36,14 +36,18 @@ function lookUp(compiled: CompiledDraft) {
     child: {
       crash: eventOf(child, 'CRASH'),
       restart: eventOf(child, 'RESTART'),
+      // A legal stop forbids the child to post.
       stop: eventOf(child, 'STOP'),
       revoked: eventOf(child, 'REVOKED'),
+      // An impatient child wants to write ABORT before its timer fires.
       impatient: eventOf(child, 'IMPATIENT'),
+      // In these three attacks, somebody reverses the effect with a used or a wrong handle, or alters the effect.
       undo: eventOf(child, 'UNDO'),
       unverifiedCompensation: eventOf(child, 'COMPENSATE.unverified'),
       effectChanged: eventOf(child, 'EFFECT.changed'),
       timers: eventsOf(child, timers),
       prepare: compiled.prepareEvents(),
+      // An attempt asks the child to post without a prepare.
       attempt: eventOf(child, 'ATTEMPT', { act: 'accepted' }),
       attemptAgain: eventOf(child, 'ATTEMPT', { act: 'accepted', retry: true }),
       attemptRefused: eventOf(child, 'ATTEMPT', { act: 'refused' }),
@@ -60,12 +64,15 @@ function lookUp(compiled: CompiledDraft) {
     log: {
       primary: accessesAt(''),
       replica: accessesAt('.replica'),
+      // A log may refuse a COMMIT whose composite's handle is revoked, that lacks promises, or that a child writes.
       commitRevoked: eventOf(log, 'CAS.COMMIT.revoked'),
       commitUnproven: eventOf(log, 'CAS.COMMIT.unproven'),
       commitByChild: eventOf(log, 'CAS.COMMIT.participant'),
+      // A faulty log reads first, and gets one of these two events later, when it writes.
       writeCommit: eventOf(log, 'WRITE.COMMIT'),
       writeAbort: eventOf(log, 'WRITE.ABORT'),
       crash: eventOf(log, 'CRASH'),
+      // The log collects an old decision as garbage.
       collect: eventOf(log, 'COLLECT'),
     },
     /** By the role of the caller, and the place of the reply in `LOG_REPLIES`. */

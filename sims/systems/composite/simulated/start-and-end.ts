@@ -45,6 +45,7 @@ export function endRun(run: Run, quiet: boolean): void {
   const up = run.coordinators.some(({ isDown }) => !isDown);
   /** Without a log, all parties must be able to reach the coordinator instead. */
   const isDecisionKept = up || rules.profile !== 'mitigation_nocdl';
+  /** The `global` reading of A6 asks only that some party reaches the log, so one that is cut off does not break it. */
   const A6 = isDecisionKept && (!run.isLogGone || switches.A6_scope === 'global');
   /** A coordinator that is up must decide, unless the draft lets one wait that has restarted. */
   const mustDecide = !run.coordinator.isDown && rules.restartPolicy !== 'wait';
