@@ -21,6 +21,7 @@ const TIMER_OF_PROVIDER = 'provider';
 /** A child may ask an absent log again and again without a pause. After so many rounds, its access stays open until the next step. */
 const MOST_ROUNDS = 24;
 
+/** A script's message only tells the decision. It does not carry the log's signed answer as `evidence`. */
 export const decisionEvent = (value: Decision): ChildEvent => ({ type: 'DECISION', value, evidence: false });
 
 /** Told of every event that the child gets, and of the state in which it gets the event. */
@@ -134,6 +135,7 @@ export class ExactChild {
   }
 }
 
+/** A prepare is `bound` if it presents the right handle for the staged act. */
 function prepareEvent({ isRevoked, hasAnotherActStaged }: Situation, isRefused: boolean): ChildEvent {
   const presented = isRevoked ? 'revoked handle' : hasAnotherActStaged ? 'other effect' : 'bound';
   const act = isRefused ? 'refused' : 'accepted';
@@ -185,6 +187,7 @@ function withObservation(before: Situation, observation: ObservationBody): Situa
     case 'rejected':
     case 'prepare.failed':
       return withoutUnpromisedReservation(before);
+    // A promised reservation has ended without a post.
     case 'dropped':
       return { ...before, isReserved: false };
     case 'cannot.post':

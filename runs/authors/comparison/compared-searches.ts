@@ -21,7 +21,10 @@ import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 import type { Pair } from './options.ts';
 import { type ComparedDraft, separatingSchedule } from './separating-schedule.ts';
 
-/** Returns one pair of results for each setting, or undefined if the comparison was stopped. */
+/**
+ * Returns one pair of results for each setting, or undefined if the comparison was stopped. The option `changes` has
+ * the transitions in which the drafts differ, and each result says whether its search has taken one of them.
+ */
 export async function searchBoth(
   runner: JobRunner,
   drafts: Pair<SentDraft>,
@@ -30,7 +33,8 @@ export async function searchBoth(
 ): Promise<readonly Pair<SearchResult>[] | undefined> {
   const { mostStates, changes = [] } = options;
   const jobs = settings.flatMap((setting) => drafts.map((draft) => ({ draft, setting })));
-  // A worker does a job of the kind `scene` by calling `searchDraft`.
+  // A worker does a job of the kind `scene` by calling `searchDraft`. `skipsCovered` skips a state that is new to no
+  // single monitor, which changes no verdict and loses no shortest path.
   const results = await mapConcurrently(jobs, options, (job) =>
     runner.do({ kind: 'scene', ...job, mostStates, changes, skipsCovered: true }),
   );

@@ -54,12 +54,17 @@ const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(li
 /** The event at which the drafts part is a step, even if a run would leave it out otherwise, as it does an alert. */
 function showing(seq: number, timeline: Timeline): Timeline {
   const events = timeline.events.map((event) => {
+    // A schedule leaves out the events that have the flag `isDetail`.
     const { isDetail: _, ...step } = event;
     return event.seq === seq ? step : event;
   });
   return { ...timeline, events };
 }
 
+/**
+ * `marked` has the indexes of the steps that show the violation. `parting` says how many steps are `common` to both
+ * drafts, and what the other draft does `instead`. A timeline `goesOn` if the violation lies after its last event.
+ */
 export function sideBySide(
   { timeline, trace, endless = [] }: Violating,
   other: Replayed,

@@ -84,6 +84,7 @@ function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], f
   const job = { kind: 'scene', mostStates: MOST_STATES } as const;
   const setting = { act: plainAct(children), bounds };
   return [
+    // The search of the defect ends as soon as all properties in `until` are violated.
     { ...job, draft, setting: { ...setting, judgedBy: wrong }, until: falls },
     { ...job, draft: repaired, setting: { ...setting, judgedBy: right } },
   ];
@@ -120,9 +121,11 @@ function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: Tr
   return {
     ambiguity: id,
     clauses: row?.clauses ?? [],
+    // The registry's `tension` says what the passage leaves open.
     says: row?.tension ?? '',
     draft,
     children,
+    // A reading is printed if the text, read literally, has it.
     isPrinted:
       PRINTED_WITHOUT_SWITCH.includes(id) || differs.some((name) => switches[name] === PUBLISHED_SWITCHES[name]),
     changed: mutation?.title ?? null,

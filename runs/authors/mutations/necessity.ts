@@ -8,6 +8,7 @@ import { type CompositePropertyId, PROPERTY_IDS } from '../../../properties/prop
 import type { Fall, MatrixRow, Necessity } from '../../../properties/results/matrix-result.ts';
 
 export function necessityOf(rows: readonly MatrixRow[]): Necessity {
+  // An `equivalent` mutation leaves the draft as it is, so it shows nothing about a rule.
   const changing = rows.filter(({ outcome }) => outcome !== 'equivalent');
   const rules = [...new Set(changing.flatMap((row) => row.rules))];
   return {
@@ -23,6 +24,7 @@ export function necessityOf(rows: readonly MatrixRow[]): Necessity {
     properties: PROPERTY_IDS.map((property) => ({
       property,
       kills: rows.filter(({ falls }) => falls.some(({ by }) => by === property)).length,
+      // These are the mutations that only this property catches.
       alone: rows.flatMap((row) => {
         const others = row.falls.filter(({ by }) => by !== property);
         const isNoticed = others.length < row.falls.length;

@@ -17,7 +17,8 @@ import { bySimulator } from './seeded-runs.ts';
 
 /**
  * A mutation states the longest counterexample that is acceptable, `atMost`. Two failing runs usually shrink to that
- * length. Only if they do not, more runs are shrunk.
+ * length. Only if they do not, more runs are shrunk. `enough` counts the failing runs that are shrunk, and `blockRuns`
+ * the runs in one job of a worker.
  */
 const QUICK_HUNT = { enough: 2, blockRuns: 200 };
 
@@ -51,6 +52,7 @@ export async function huntMutant(
 
 /** Replays the failing run to get all its events for a diagram, including the timers, which a schedule leaves out. */
 function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, Scenario>): Timeline | undefined {
+  // The `tape` is the choice sequence of the run, and the `judgement` has the settings of the monitors.
   const run = runWithChoices(system, failure.act, failure.scenario, failure.tape);
   const violation = run.violations.find(({ property }) => property === failure.property);
   const { properties, judgement } = system;

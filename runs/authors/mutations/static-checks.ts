@@ -31,6 +31,7 @@ export function byLint(expected: ExpectedVerdict, document: CompositeDocument): 
     expected,
     mutation.title,
     mutation.clauses,
+    // The original document passes if it breaks no rule of the level MUST.
     lint(document).every(({ level }) => level !== 'MUST'),
     (by) => findings.filter(({ rule }) => rule === by).map(({ pointer, message }) => `${pointer}: ${message}`),
   );

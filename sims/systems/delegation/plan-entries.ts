@@ -7,11 +7,13 @@ import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simula
 import { CALL, ROLES } from './timing.ts';
 
 const LINKS = ['delegator -> organization', 'organization -> delegator'] as const;
+/** With `answer follows the end`, a late answer comes right after the end of the task. */
 const AT_WORK = ['call has no effect', 'message to a delegate lost', 'answer follows the end'] as const;
 const REFUSALS = ['undo refused', 'undo refused in part'] as const;
 const FAILURES = ['task fails', 'task rejected'] as const;
 /** In a visit, a person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
 const VISITS = ['release requested', 'archive job', 'reconciliation'] as const;
+/** The identity is the organization's. A write-off is `unasked` if the delegator has not escalated to a person. */
 const ACCIDENTS = ['identity revoked', 'unasked write-off', 'late answer', 'run repeats'] as const;
 const FORGERIES = ['forged acknowledgement', 'forged declaration'] as const;
 

@@ -43,7 +43,10 @@ export const AUTOMATIC_EVENTS: readonly (readonly [Side, DelegatorEvent | Organi
   [DELEGATOR, { type: 'WRITE_OFF' }, OVERSIGHT],
 ];
 
-/** These types of observations can repeat for ever, so they do not count as progress. */
+/**
+ * These types of observations can repeat for ever, so they do not count as progress. A record has `surfaced` when it is
+ * shown to reconciliation, and `stepped` is a step of a draft file's machine that has no observation of its own.
+ */
 export const STANDING_STILL: ReadonlySet<string> = new Set([
   'compensation.requested',
   'timer.fired',

@@ -90,6 +90,7 @@ const atOrganization = (name: string, event: OrganizationEvent, budget?: string)
 const budgetOfRestarts = ({ restarts }: DelegationBounds, of: 'delegator' | 'organization'): string | undefined =>
   restarts === 'one each' ? `${of} restarts` : undefined;
 
+/** An acknowledgement says that all effects are `reversed`, and a declaration that there was `nothing` to reverse. */
 function delegatorEvents(bounds: DelegationBounds): readonly Spontaneous[] {
   return [
     atDelegator('the task is delegated', { type: 'DELEGATE' }),
@@ -126,6 +127,10 @@ function delegatorEvents(bounds: DelegationBounds): readonly Spontaneous[] {
   ];
 }
 
+/**
+ * A call is `unseen` if it belongs to a task that the organization has forgotten, or has created twice. A run repeats
+ * if the work is resumed from a checkpoint, or if the answer to a call was lost.
+ */
 function organizationEvents(bounds: DelegationBounds): readonly Spontaneous[] {
   return [
     atOrganization('a call takes effect', { type: 'CALL.lands' }),

@@ -11,7 +11,7 @@ import type { Slices } from '../../../model-checker/slices.ts';
 import { type Verifiable, verifyingAssembly } from '../../../model-checker/verification.ts';
 import type { Verified } from '../../../model-checker/verification-result.ts';
 import { type Limits, NO_CLOSURE } from '../../../model-checker/verification-result.ts';
-import { canComeUpIn } from '../can-come-up.ts';
+import { canComeUpIn as whyCannotComeUp } from '../can-come-up.ts';
 import type { Delegation } from '../delegation.ts';
 import { DelegationSystem } from '../system.ts';
 import { delegationAssembly } from './assembly.ts';
@@ -24,7 +24,10 @@ const MOST_GRAPH_STATES = 400_000;
 /** These faults are left out of the check of closure, because they only add states and help no task to its end. */
 const NOT_NEEDED_FOR_CLOSURE = { writeOffs: 0, forgeries: false, jobs: false } as const;
 
-/** By default, closure is checked in these settings. Each has one kind of fault, so its graph is small. */
+/**
+ * By default, closure is checked in these settings. All allow refusals, and all but the second one restart of each
+ * party. Each adds only one further kind of fault, so its graph is small.
+ */
 export const LIVENESS_BOUNDS: readonly DelegationBounds[] = [
   { losses: 1 },
   { revocations: 1, restarts: 'none' } as const,
@@ -63,6 +66,8 @@ export function verifyingDelegation(
   bounds: DelegationBounds,
   { closure, ...limits }: Limits & { readonly closure: ClosureScope['kind'] },
 ): Slices<Verified> {
+  // A search for safety needs no loss, since a message may be late for ever. For liveness a late message must arrive,
+  // so only a loss shows whether the message is sent again.
   const closureBounds =
     closure === 'small'
       ? LIVENESS_BOUNDS
@@ -75,7 +80,8 @@ export function verifyingDelegation(
     safety: SAFETY,
     liveness: closure === 'left out' ? [] : LIVENESS,
     ...(closure !== 'left out' && {
-      // GATE-ALERT asks for an alert even if the organization falls silent. It is checked in the setting with a revocation.
+      // GATE-ALERT asks for an alert even if the organization falls silent, so that only the delegator's timers fire.
+      // It is checked in the setting with a revocation.
       closesByTimers: {
         property: GATE_ALERT,
         settings: BOUNDS_WITH_REVOCATION.map((each) => searchableTask(draft, delegation, each)),
@@ -90,7 +96,7 @@ export function verifyingDelegation(
     excuse: ({ id, kind }) => {
       if (id === 'GATE-CLOSE') return closure === 'left out' ? NO_CLOSURE : null;
       return kind === 'safety'
-        ? canComeUpIn(id, delegation)
+        ? whyCannotComeUp(id, delegation)
         : 'a part of GATE-CLOSE here; finality sim judges it by itself';
     },
   };
