@@ -73,8 +73,8 @@ export class ChildMachine {
   private readonly eventKeys: ReadonlySet<string>;
 
   constructor(draft: Draft, position: Position) {
-    // `written` is what a draft file adds. Such a file `isOpen` if it has roles, and its `starts` has the initial states
-    // of a first or last child with a machine of its own.
+    // `written` is what a draft file adds. Such a file `isOpen` if it has roles, and its `starts` has the initial
+    // states of a first or last child with a machine of its own.
     const chart = CHART_AT[position];
     const ofChart = draft.written?.isOpen === true ? tableOfChart(draft, position) : undefined;
     this.table = ofChart?.table ?? new MachineTable(machineOf(draft, 'child'));

@@ -7,9 +7,9 @@ import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Bound } from './parties.ts';
 
 /**
- * These observations show that a run still makes progress. Retries, repeated reads and repeated decisions do not. With a
- * `tombstone`, a child rules out a prepare that has not come. A reservation is `dropped` if it ends without a post. A
- * coordinator has `declared` a state if it has not asked the log, and `log.effective` is a change of the log's value.
+ * These observations show that a run still makes progress. Retries, repeated reads and repeated decisions do not.
+ * With a `tombstone`, a child rules out a prepare that has not come. A `dropped` reservation has ended without a post.
+ * A coordinator has `declared` a state if it has not asked the log, and `log.effective` is a change of the log's value.
  */
 const PROGRESS: ReadonlySet<string> = new Set([
   'rejected',

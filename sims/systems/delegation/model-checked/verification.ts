@@ -25,8 +25,8 @@ const MOST_GRAPH_STATES = 400_000;
 const NOT_NEEDED_FOR_CLOSURE = { writeOffs: 0, forgeries: false, jobs: false } as const;
 
 /**
- * By default, closure is checked in these settings. All allow refusals, and all but the second one restart of each
- * party. Each adds only one further kind of fault, so its graph is small.
+ * By default, closure is checked in these settings. All allow refusals, and each party may restart once, except in the
+ * second setting. Each adds only one further kind of fault, so its graph is small.
  */
 export const LIVENESS_BOUNDS: readonly DelegationBounds[] = [
   { losses: 1 },
