@@ -52,6 +52,10 @@ interface Claim {
   readonly property: string;
   readonly statement: string;
   readonly verdict: string;
+  /**
+   * These remarks say how far the verdict reaches, such as `found in the search "…"`. They include the phrase
+   * `IN_BASELINE` if the baseline breaks the claim too, and the record has no other mark of that.
+   */
   readonly scope: string;
   /**
    * The name of the check that holds this claim's run, if the report is to show that run, and otherwise empty. The
@@ -172,13 +176,20 @@ function otherRulesSection(departures: readonly Check[], open: readonly Check[])
 
 function passagesSection(facts: readonly Named[]): Section {
   const rows = rowsOf(facts, 'affected clause').map((cells) => cells.map((cell) => cell.replaceAll('**', '')));
+  // The column "also check" has the other clauses that the same rules and properties cite. They may still be true.
   const headings = ['clause', 'says now, in our words', 'because of', 'also check'];
   return { title: PASSAGES_TITLE, blocks: rows.length === 0 ? [text(NO_PASSAGE)] : table(headings, rows) };
 }
 
 export const VECTORS_TITLE = 'Test vectors for the change';
 
-/** Empty unless the comparison was asked for its vectors. */
+/**
+ * A *test vector* is a shortest script of steps after which a child of the baseline (A) and a child of the changed
+ * draft (B) may behave differently. The table has the outcomes that each draft allows. With `--sink`, a real service
+ * has run the vectors, and two more columns say what that sink did, and which draft it follows: A, B, both or neither.
+ *
+ * The result is empty unless the comparison was asked for its vectors.
+ */
 function vectorsSections(facts: readonly Named[]): readonly Section[] {
   const [summary, ...notes] = rowsOf(facts, 'note on the vectors').map(([label, note = '']) => text(note, label));
   if (summary === undefined) return [];
@@ -219,7 +230,10 @@ const hasRun = ({ shows }: Check): boolean => shows.length > 0;
 const selectsRunOf = ({ checkWithShownRun }: Claim, check: Check): boolean =>
   checkWithShownRun === undefined || checkWithShownRun === check.name;
 
-/** Undefined for a record without claims: one of another command, of two systems, or of a release before 0.9.0. */
+/**
+ * Returns undefined for a record without claims. Such a record is of another command, of a release before 0.9.0, or of
+ * a comparison of two systems that a user has defined, in place of two drafts.
+ */
 export function comparisonReport(facts: readonly Named[], checks: readonly Check[]): ComparisonReport | undefined {
   const claims = rowsOf(facts, 'claim').map(
     ([name = '', property = '', statement = '', verdict = '', scope = '', checkWithShownRun]): Claim => ({
@@ -239,6 +253,7 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
   const run = ofClaims.find((check) => claims.some((claim) => selectsRunOf(claim, check)))?.shows[0];
   const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
   const breaksClaim = ofClaims.some(({ required }) => required);
+  // `SINK_CHECK` says whether a real sink passes the test vectors. That is no rule of the text, so the outcome tells it.
   const open = openChecks(checks).filter((check) => !hasRun(check) && check.name !== SINK_CHECK);
   return {
     headline: headlineOf(claims, broken, departures),

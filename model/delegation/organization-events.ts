@@ -18,6 +18,7 @@ export type OrganizationEvent =
         | 'CANCEL'
         /** The organization cannot cancel a running task; A2A allows that. */
         | 'CANCEL.impossible'
+        /** The delegator asks for the status of the task (`tasks/get`), and repeats that until the task has ended. */
         | 'GET'
         /** A tool call in flight takes effect (`lands`), or fails without one (`ends`). */
         | 'CALL.lands'

@@ -38,7 +38,10 @@ export type PartyOutput =
        * if one step starts them.
        */
       readonly stacks?: true;
-      /** `timer` is only what reports call it, so no `disarm` reaches it. */
+      /**
+       * The machine has given this timer no id, as in `raise(event, { delay })`, so no `disarm` can cancel it. `timer`
+       * is then a label for reports, which is made from the event.
+       */
       readonly isNameless?: true;
     }
   | { readonly type: 'disarm'; readonly timer: string }
@@ -177,7 +180,10 @@ export interface Happening {
   readonly when?: PartyCondition;
   /** In a simulated run: the ms that an event waits once it is possible. */
   readonly after?: number;
-  /** The invoked promise that it ends. A promise has to end, but in no particular way, and not before any timer. */
+  /**
+   * The invoked promise that this happening resolves or rejects. One of the happenings that end a promise has to come,
+   * but no particular one. The promise may take any time, so even on a `timely` network timers may fire first.
+   */
   readonly ends?: string;
 }
 
@@ -196,9 +202,15 @@ export interface Network {
   readonly redelivers?: boolean;
   /** A timer fires only when no message can arrive and nothing is about to happen by itself. */
   readonly timely: boolean;
-  /** A search lets a sender wait at so many equal messages in flight, or so many on a FIFO link. */
+  /**
+   * A search allows at most this many equal messages in flight, or this many messages on one FIFO link. A sender of one
+   * more message has to wait for room, or the message is dropped.
+   */
   readonly capacity: number;
-  /** The user has not chosen the capacity, so no verdict may rest on it. */
+  /**
+   * The capacity is the default, and not a bound that the user has chosen. So if a search reaches the capacity, further
+   * searches try larger ones, and the seeded runs that cross-check the search have no such limit.
+   */
   readonly isCapacityAssumed?: boolean;
   /** How often the parties may be split into two sides. */
   readonly partitions: number;
@@ -222,7 +234,7 @@ export type Claim = {
   readonly rule: string;
   /** The id of the observer whose tag it is about. */
   readonly observer?: string;
-  /** It is not exercised until that observer has been told an event. */
+  /** The claim counts as exercised only once the machine of that observer has received a message or a step to watch. */
   readonly needsEvent?: boolean;
 } & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
@@ -282,7 +294,9 @@ export interface Model {
   /** The strings and numbers in the author's definition. They serve as trial values when a condition is tested. */
   readonly literals?: () => readonly unknown[];
   /**
-   * Explains why a condition could never see what it asks for, if that is so. `isPartial`: the search is incomplete.
+   * Explains a mistake in any of the author's conditions that the steps so far have shown, or returns undefined. For
+   * example, a condition tests for a state that every step leaves again at once, or reads a field that no step assigns.
+   * `isPartial` says that only some schedules were seen, so that a step may yet end in such a state.
    */
   readonly blindSpot?: (isPartial?: boolean) => string | undefined;
 }
@@ -293,7 +307,10 @@ export class SystemRefused extends MachineRefused {}
 /** A party has more states, or there are more messages, than a system within its bounds is taken to have. */
 export class GrowsWithoutEnd extends SystemRefused {}
 
-/** Parties that are declared symmetric differ in a way that only a search without symmetry covers. */
+/**
+ * Parties that are declared symmetric are not fully interchangeable, for example because an observer tells them apart,
+ * or because a step sends to them in an order that matters. The search then starts again without symmetry, and warns.
+ */
 export class PartlySymmetric extends SystemRefused {}
 
 /** States that differ only in the order of a Set, a Map or keys were taken for one, and some code tells them apart. */

@@ -36,7 +36,7 @@ const bitOf = (monitorIndex: number): number => 1 << (monitorIndex % 30);
 export class JointMonitor {
   readonly monitors: readonly CompiledMonitor[];
   private readonly effectNumbers = new Effects();
-  /** These are the lists `all` and `violating` of `Effects`, whose index is the number of an effect. */
+  /** The index in both lists is the number of an effect. `violating` has 1 if that effect violates a property, and otherwise 0. */
   readonly effects: Effect[] = this.effectNumbers.all;
   readonly violating: number[] = this.effectNumbers.violating;
 
@@ -83,6 +83,7 @@ export class JointMonitor {
       if (transition === NOT_FOUND) transition = this.compute(global, local, letter, letters[letter] as Letter);
       states[globalSlot] = transitions.nextGlobalOf(transition);
       states[localSlot] = transitions.nextLocalOf(transition);
+      // All letters about no child share one dummy slot, which saves a branch. The line above may have overwritten that slot.
       states[NO_CHILD_SLOT] = INITIAL_STATE;
       records[record + EFFECT] = transitions.effectOf(transition);
     }
@@ -125,6 +126,7 @@ export class JointMonitor {
 
   /** Computes a new transition by stepping each monitor that reads the letter, and adds the transition to the table. */
   private compute(global: number, local: number, letterNumber: number, letter: Letter): JointTransition {
+    // `load` copies a vector into a scratch buffer. The loop changes both buffers, and `numberOfBuffer` then numbers their contents.
     const globalVector = this.globals.load(global);
     const localVector = this.locals.load(local);
     const readers = this.readersOf(letterNumber, letter);

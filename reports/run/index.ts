@@ -1,6 +1,6 @@
 /**
- * A RUN: the record of what a command did. Every format, gate and comparison is made from it. Pure; `bin/` reads and
- * writes the file.
+ * The record of a run says what a command did. Every report and the decision of the CI gate are made from it. The code
+ * here is pure, and `runs/store/` reads and writes the files.
  */
 
 export { CHANGES, type Difference, difference } from './difference.ts';

@@ -1,4 +1,12 @@
-/** A replayed failure file: the outcome, and the whole schedule. */
+/**
+ * This file prints the result of `finality replay`. A *failure file* stores a failing run of a model, and a replay makes
+ * that run again, perhaps under a repaired draft. The verdict is one of three:
+ *
+ * - FIXED: the run no longer violates the recorded property, nor another required one.
+ * - STILL FAILS: the run violates one of those.
+ * - DIVERGED: the harness, which is the engine that delivers messages and injects faults, has not repeated the recorded
+ *   schedule. `expected` is then the first recorded stimulus or observation that differs, and `got` is the replay's.
+ */
 import type { ReplayResult } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { evidenceOfReplay } from '../evidence.ts';
@@ -29,7 +37,7 @@ export function replayText(result: ReplayResult, paint: Paint, full: boolean, is
   return [head, ...indented(lines), ...failure, ...recorded, ...everything].join('\n');
 }
 
-/** The steps in a failure file, for a failure that cannot be played again. */
+/** Prints the steps as the failure file has them. They are shown if the replay has diverged, or could not even start. */
 export function recordedText(recorded: ReplayResult['full'], paint: Paint): string {
   return [paint.bold('The failure as it was recorded'), ...indented(fullLines(recorded))].join('\n');
 }
@@ -49,6 +57,10 @@ function draftLine({ draft, recordedDraft }: ReplayResult): string {
   return draft === recordedDraft ? oneLine(draft) : `${oneLine(draft)} (recorded under ${oneLine(recordedDraft)})`;
 }
 
+/**
+ * `steps` and `recordedSteps` count the registry steps up to the violation, in the replay and in the failure file.
+ * `steps` is null if the replay has no violation, so `schedule.length`, the number of printed steps, is only a fallback.
+ */
 function endLines(result: ReplayResult, paint: Paint): readonly string[] {
   const { verdict, diverged, schedule, steps, recordedSteps } = result;
   switch (verdict) {

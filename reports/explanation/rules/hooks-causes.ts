@@ -12,16 +12,20 @@ type When = { readonly [Name in keyof Facts]?: readonly NonNullable<Facts[Name]>
 type NameOf<Code> = Code extends `hooks/${infer Name}` ? Name : never;
 
 interface CauseRow {
-  /** The symptoms: reason codes without their prefix `hooks/`. One of them must have been seen. */
+  /**
+   * One of these symptoms must have been seen. They are reason codes without their prefix `hooks/`, and the README of
+   * this folder says what each means.
+   */
   readonly codes: readonly NameOf<ReasonCode>[];
   /**
    * Each fact that is named here must have one of the listed values.
    *
-   * - `after`: what the failure needs, such as a fault, a repeat or a concurrent call.
+   * - `after`: what the failure needs, such as a fault, a repeat or a concurrent call. The README has the values.
    * - `at`: whether the fault hit a request to the payment `provider`, or to the vendor's own `store`.
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
    * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
+   *   The value `a new reservation` says that the hook has made one more reservation.
    */
   readonly when: When;
   /** In the cause and the fix, `{hook}` and the like stand for those facts. */

@@ -1,4 +1,7 @@
-/** The controls of a diagram: steps, a search, and what to leave out. */
+/**
+ * This file builds the controls of a diagram: steps, a search, and what to leave out. The helper `name` wraps a party's
+ * name in `<bdi>`, so that a name in a right-to-left script does not reorder the text around it.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { grouped } from '../../characters.ts';
 import { html, name } from '../markup.ts';

@@ -7,6 +7,7 @@ import type { CompositeBounds } from '../../../sims/systems/composite/model-chec
 import type { ClaimSearch } from '../claims/search.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 
+/** A setup is the generic engine's form of a setting. Its `mode` takes the place of the setting's `judgedBy`. */
 export interface Setup {
   readonly name: string;
   readonly search: {
@@ -14,22 +15,32 @@ export interface Setup {
     readonly bounds: CompositeBounds;
     /** `ends` judges liveness, and `search` all else. */
     readonly mode: 'search' | 'ends';
-    /** Only the draft's own properties are judged. */
+    /** Only the properties that the file of the searched draft adds are checked, and none of the built-in ones. */
     readonly onlyOwn: boolean;
-    /** The faults of the draft's roles may happen. */
+    /** The roles that the file of the searched draft adds may have the faults that the file gives them. */
     readonly ownFaults?: boolean;
   };
 }
 
+/**
+ * The first three methods serve the stage of the claims, and the last one is the stage of all properties. A
+ * `ClaimSearch` is a way to look for violations that has not run yet: the caller runs it for one draft at a time.
+ */
 export interface GenericComparison {
+  /** Lists the searches to make, for safety and for liveness. Each is made on both drafts. */
   setups(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[];
+  /**
+   * Prepares the model checker's search of one setup. Of the options, `allowed` has the faults of `--allow`, `stop` says
+   * whether the user has interrupted the comparison, and `pause` is awaited between two slices of work.
+   */
   search(
     drafts: Pair<Draft>,
     setup: Setup,
     options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'allowed'>,
   ): ClaimSearch;
+  /** Prepares simulated runs, which mix the faults that the searches take one kind at a time. */
   seededRuns(drafts: Pair<Draft>, options: ComparisonOptions): ClaimSearch;
-  /** Undefined if the comparison was stopped. */
+  /** Searches both drafts in every setup, and compares their verdicts. Returns undefined if the comparison was stopped. */
   allProperties(
     drafts: Pair<Draft>,
     options: ComparisonOptions,

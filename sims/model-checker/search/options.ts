@@ -11,7 +11,11 @@ export interface SearchOptions {
   readonly order: Order;
   /** Treats states as one if they differ only in the order of the children (`reductions/symmetry.ts`). */
   readonly symmetry: boolean;
-  /** Does not expand a state that is new to no monitor (`reductions/covered-states.ts`). */
+  /**
+   * The search does not expand *covered* states. A state is covered if, for each monitor, an expanded state has the same
+   * machines and the same memory of that monitor. No monitor reads another, so each finds from that earlier state all
+   * that it would find from this one (`reductions/covered-states.ts`).
+   */
   readonly skipsCovered?: boolean;
   /** If this is false, each field of a stored state gets a word of its own. Tests use that to check the packing. */
   readonly packed: boolean;

@@ -58,7 +58,10 @@ export class GlobalActions {
     return actions;
   }
 
-  /** Whether an event happens to a head even in a state in which the head's machine ignores it. */
+  /**
+   * Whether an event happens to a head even in a state in which the head's machine ignores it. A coordinator that a
+   * user has edited may lack a handler for a crash, and must be able to crash all the same (`crashesAnywhere`).
+   */
   happensEvenIfIgnored({ effect }: Spontaneous): boolean {
     return effect === 'restart' || (effect === 'crash' && crashesAnywhere(this.machines.assembly));
   }
@@ -130,6 +133,7 @@ export class GlobalActions {
     const { reactions, machines } = this;
     const party = partyOfHead(head);
     const isRevoked = compositeStateOf(step).revoked;
+    // Some spontaneous events reach the head as another event once the handle of its composite is revoked.
     const eventObject = isRevoked ? (spontaneous.eventOnceRevoked ?? spontaneous.event) : spontaneous.event;
     if (eventObject === undefined) return [applyEffect(reactions, step, spontaneous, party)];
 

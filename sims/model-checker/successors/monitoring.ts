@@ -27,7 +27,7 @@ import {
   withLocal,
 } from './partial-step.ts';
 
-/** The observer asks which coordinator an observation belongs to. One that belongs to neither counts as the first one's. */
+/** The observer asks which head an observation belongs to. An observation of a child or of the log counts as the first head's. */
 const FIRST_HEAD: number = 0;
 
 export class Monitoring {
@@ -55,6 +55,7 @@ export class Monitoring {
 
     const observations = [...step.observations, { id: observed, isAboutChild, composite }];
     const isFirstViolation = result.violated !== NO_PROPERTIES && step.violated === NO_PROPERTIES;
+    // A counterexample ends at its violation, and a decision that is sent there counts as a step although it never arrives.
     return changed(advanced, {
       exercised: step.exercised | result.exercised,
       violated: step.violated | result.violated,

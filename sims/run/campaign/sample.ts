@@ -26,7 +26,10 @@ export interface Sample<Act, Scenario extends AnyScenario> {
   readonly endedBy: Error | undefined;
 }
 
-/** Whether an error only says that a limit is reached, so that no further run can be made, but the earlier runs are valid. */
+/**
+ * Whether an error only says that a limit is reached, so that no further run can be made, but the earlier runs are valid. One such limit
+ * is the number of states that a party of a user's system may have.
+ */
 type IsLimit = (error: unknown) => error is Error;
 const NO_LIMITS: IsLimit = (_error): _error is Error => false;
 
@@ -76,6 +79,7 @@ function blockUpToLimit<Act, Scenario extends AnyScenario>(
   isLimit: IsLimit,
 ): { readonly block: BlockResult; readonly endedBy?: Error } {
   try {
+    // The hashes of runs serve only to count the distinct ones, and a sample does not report that number.
     return { block: campaign.block(from, runs, WITHOUT_HASHES) };
   } catch (error) {
     if (!isLimit(error)) throw error;
@@ -99,6 +103,7 @@ function counterexampleOf<Act, Scenario extends AnyScenario>(
   const input = inputOf(plan, failing);
   let shrunk: Counterexample<Act, Scenario> | undefined;
   try {
+    // The polish is a costly last pass, which tries to shorten the run by adding an early fault. Without it, the run may stay longer.
     shrunk = shrink(system, input, property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
   } catch (error) {
     if (!isLimit(error)) throw error;

@@ -76,9 +76,10 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     prologue,
     step,
     // A path ends at rest, with no legal stop (A4) and with a log that answers (A6). `A7` says whether a coordinator
-    // has run for long enough, and `up` whether one is still running.
+    // has run until a child was prepared or the log had decided, and `up` whether a coordinator is still running.
     ended: (globalMemory, { A7, up }) =>
       step(globalMemory, EMPTY_MEMORY, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
+    // The reduction of covered states asks the joint monitor in which single monitors two memories differ.
     memories: judge,
     statesOf: (monitor, globalMemory, localMemory) => judge.statesOf(monitor, globalMemory, localMemory),
     emitted: observationEncoder(compiled),
@@ -88,6 +89,7 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     },
     // If two composites share a register of the log, a write of one is foreign to the other.
     asForeignWrite: (id) => compiled.foreign(id),
+    // Each of the two is `NOT_OBSERVED` unless the event is that kind of message.
     delivered: (event) => [ofEngine.decisionReceived(event), ofEngine.prepareReceived(event)],
     fired: (party, timer) => ofEngine.timerFired(SIDES[party], timer),
     crashed: (party) => ofEngine.crashed[SIDES[party]] as ObservationId,
@@ -112,6 +114,7 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
       id = compiled.letter(ROLES[source], body, isAboutChild);
       cache?.set(body, id);
     }
+    // `SECOND_HEAD` is the model checker's number for the second coordinator, and `SECOND` is its name in a trace.
     return head === SECOND_HEAD ? compiled.bySecond(id, SECOND) : id;
   };
 }
@@ -138,13 +141,19 @@ function observationDecoder(compiled: CompiledDraft, act: Act): Observer['observ
   };
 }
 
-/** This observation is no registry step. It is appended where the real trace goes on, since a trace's last one counts differently. */
+/**
+ * This observation is no registry step. It is appended where the real trace goes on, so that a decision which is sent last
+ * in a step is not taken for the end of the trace, and counted too early.
+ */
 const FILLER = { seq: 0, composite: '', role: 'engine', party: 'engine', type: 'log.up' } as Observation;
 
 const sendingOf = (received: Observation): Observation =>
   ({ ...received, type: 'decision.sent', role: 'coordinator', party: 'coordinator', child: 'child' }) as Observation;
 
-/** `registrySteps` expects a full trace, so the observations of one step get as much of a trace around them as it needs. */
+/**
+ * `registrySteps` expects a full trace, so the observations of one step get as much of a trace around them as it needs. It
+ * counts the sending of a decision only if that decision is received later, or if the sending ends the trace.
+ */
 function registryStepCounter(observation: Observer['observation']): Observer['countRegistrySteps'] {
   // The counts are cached. `keys` gives each distinct list of integers a number, and one such list describes a step.
   const keys = new IntLists();
@@ -157,7 +166,7 @@ function registryStepCounter(observation: Observer['observation']): Observer['co
     const ofStep = observations.map(({ id, isAboutChild, composite }, seq) =>
       observation(id, seq, isAboutChild ? 'child' : undefined, composite),
     );
-    // A decision that is received in this step was sent in an earlier one.
+    // A decision that is received in this step was sent in an earlier one, which has not counted it. So it counts here.
     const earlier = ofStep.filter(({ type }) => type === 'decision.received').map(sendingOf);
     const count = registrySteps([...earlier, ...ofStep, ...(isEndOfTrace ? [] : [FILLER])]).length;
     knownCounts[key] = count;

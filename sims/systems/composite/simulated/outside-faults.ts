@@ -35,10 +35,13 @@ function carryOut(run: Run, due: OutsideFault): boolean {
   /** Only the faults that name a child use it. */
   const child = composite.children.find(({ party }) => party.name === due.child) as Instance;
   switch (due.fault) {
+    /** An attacker tries to reverse the effect twice: with the handle that has posted it, and with one that fails verification. */
     case 'undo with a used handle':
       return stepIfUp(run, child, events.child.undo) && stepIfUp(run, child, events.child.unverifiedCompensation);
+    /** An attacker alters the pending effect after the child has prepared it. */
     case 'effect changed':
       return stepIfUp(run, child, events.child.effectChanged);
+    /** A compromised child tries to write ABORT to the log before its timer has fired. */
     case 'early abort':
       return stepIfUp(run, child, events.child.impatient);
     case 'legal stop':
@@ -57,6 +60,7 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     case 'operator aborts':
     case 'operator decides': {
       const commits = due.fault === 'operator decides' && run.haveEnoughPromised(composite);
+      // The operator acts at the sink of one child, which gets its messages. `child.child` is the index of that child.
       run.operatorTarget = child.child;
       step(run, composite.at(run.operator), commits ? events.operator.commit : events.operator.abort);
       return true;
@@ -85,6 +89,7 @@ function stepIfUp(run: Run, instance: Instance, event: MachineEvent): boolean {
   return true;
 }
 
+/** A legal stop forbids the child to post. With `stopsOnlyPromises`, a scenario stops only children that have promised. */
 function stopByLaw(run: Run, child: Instance): boolean {
   if (child.party.isDown || (run.scenario.stopsOnlyPromises && !run.hasPromised(child))) return false;
   child.composite.wasStopped = true;

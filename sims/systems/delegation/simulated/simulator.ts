@@ -119,7 +119,10 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     return { violated: monitors.violated, events: world.steps, quiet, hash: monitors.hash };
   }
 
-  /** All monitors run at once here, since the return of the organization depends on them. */
+  /**
+   * Makes a run as `runUnder` does, and lets the caller ask later for the verdicts on the properties that it chooses. No monitor is put
+   * off until then, since `goesOnAtStandstill` needs the verdicts of all of them during the run.
+   */
   finishUnder(faults: Faults): FinishedRun {
     const outcome = this.runUnder(faults);
     const all = this.compiled.judge.monitors.map(({ property }) => property);
@@ -177,6 +180,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       this.scheduleAutomaticEvents(to);
       return;
     }
+    // The messages between the organization and its own delegates are events here, and the network's faults do not reach them.
     if (canGetLost && this.world.faultAt(task.points.delegateMessage) !== undefined) {
       this.observeFault(`${table.events[intended]?.type} lost`, task);
       return;
@@ -248,6 +252,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       return this.world.faultAt(task.points.call) === undefined ? event : table.event(callWithoutEffect);
     const refusals = refusalsOf(intended);
     if (refusals.length === 0) return event;
+    // `drawn-faults.ts` reads this field when the next line asks for a fault, to know whether it may draw a partial refusal.
     task.isUndoDivisible = refusals.length > 1;
     const due = this.world.faultAt(task.points.undo);
     if (due === undefined) return event;
@@ -279,7 +284,11 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     if (!this.letters.has(body)) this.letters.set(body, this.compiled.letter(ROLES[party.side], body));
     if (!STANDING_STILL.has(body.type)) world.lastProgressAt = world.now;
     this.observe(this.letters.get(body) as number, task);
-    /** Where one call cancels and compensates, an obligation outlasts the task by milliseconds only, so a late answer must come at once. */
+    /**
+     * A late answer matters most while the delegator still waits for evidence. If one call both cancels and compensates, that wait ends
+     * milliseconds after the task, and an outside event would hardly ever hit it. So the run asks for a late answer as soon as the status
+     * is reported, and lets it happen in less time than a message takes.
+     */
     const mayAnswerLate = body.type === 'task.status' && this.act.hasCancelAndCompensate;
     if (mayAnswerLate && world.faultAt(task.points.end) !== undefined)
       this.scheduleIn(LATENCY / 2, task.machines[ORGANIZATION], { type: 'ANSWER.late' });
@@ -307,6 +316,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     const { scheduledAutomaticEvents, points } = to.task;
     for (const [index, { side, event, delayMs, yieldsTo }] of this.automaticEvents.entries()) {
       if (side !== to.party.side || scheduledAutomaticEvents.has(index) || !to.takes(event)) continue;
+      // Calls end one after the other, so a call of which the organization has no record yields to the recorded call.
       if (yieldsTo !== undefined && to.takes(yieldsTo)) continue;
       scheduledAutomaticEvents.add(index);
       world.schedule(world.now + delayMs + (world.faultAt(points.work)?.delayMs ?? 0), { to, event });
@@ -359,6 +369,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   private narrateEvent(machine: TaskMachine, event: MachineEvent, how: 'at the' | 'reaches the'): void {
     if (this.narrator === undefined) return;
     const key = eventKey(machine.table.events[event] as EventObject);
+    // `.unseen` marks a call of which the organization has no record. That depends on the draft, so the stimulus leaves it out.
     this.narrate(machine, `${key.replace('.unseen', '')} ${how}`);
   }
 }
