@@ -1,15 +1,15 @@
-import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { builtFolder } from './built.ts';
 import { npm } from './installed.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Returns the packed file. Other tests may be using `dist/`, so the package is built in the folder. */
+/** Returns the packed file. All tests share one build of the package. */
 export function packInto(folder: string): string {
   const staged = join(folder, 'package');
-  execFileSync(process.execPath, ['scripts/build.mjs', join(staged, 'dist')], { cwd: root });
+  cpSync(builtFolder('package'), join(staged, 'dist'), { recursive: true });
   const filter = (path: string): boolean => basename(path) !== 'node_modules';
   for (const part of ['starters', 'examples'])
     cpSync(join(root, part), join(staged, part), { recursive: true, filter });

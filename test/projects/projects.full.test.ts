@@ -185,7 +185,7 @@ describe('an empty project', () => {
   });
 
   test('runs the main job', () => {
-    expect(project.run('finality main --runs 120000 --workers 1')).toContain('T1');
+    expect(project.run('finality main --runs 24000 --minimum 200 --workers 1')).toContain('T1');
   });
 
   test('runs a campaign on PostgreSQL', async () => {

@@ -28,7 +28,8 @@ function expectEndsWith(run: SeparatingSchedule, violation: string): void {
 /** Taken from the search, and not from the timeline that is printed. A release and the loss of its reservation are one step. */
 function violatingWords({ path: { trace, lastIndex: at }, endless }: ViolatingPath): string {
   const isRelease = trace[at]?.type === 'dropped' && trace[at - 1]?.type === 'released';
-  return endless?.at(-1) ?? (isRelease ? 'RELEASES' : (traceWords(trace)[at] as string));
+  /** A report names a message without the model's data in braces. */
+  return endless?.at(-1)?.replace(/\{[^}]*\}/g, '') ?? (isRelease ? 'RELEASES' : (traceWords(trace)[at] as string));
 }
 
 function settingsOf({ setting }: Mutant): readonly NamedSetting[] {

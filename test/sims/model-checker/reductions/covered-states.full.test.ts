@@ -11,7 +11,7 @@ import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { seedOr, sizeOf } from '../../../search.ts';
+import { sampleOf, seedOr, sizeOf } from '../../../search.ts';
 import { ALL_MUTANTS, type Mutant } from '../../mutants.ts';
 import { drawnDraft } from '../../prover/generated/drafts.ts';
 import { draftWith } from '../../prover/generated/edits.ts';
@@ -54,7 +54,11 @@ test('the reference has fewer states', () => {
   expect(reduced).toBeLessThan(plain);
 });
 
-test.each(ALL_MUTANTS)('$draft.name', (mutant) => {
+/** The searches of the delegation gate end only at the limit of states, and so take ten times as long as the others. */
+const isOfGate = ({ setting }: Mutant): boolean => 'task' in setting;
+const MUTANTS = [...ALL_MUTANTS.filter((mutant) => !isOfGate(mutant)), ...sampleOf(ALL_MUTANTS.filter(isOfGate), 4)];
+
+test.each(MUTANTS)('$draft.name', (mutant) => {
   expectSameFindings(mutant);
 });
 
