@@ -23,11 +23,11 @@ jobs:
           name: records-${{ matrix.shard }}
           path: .finality
           include-hidden-files: true
-          if-no-files-found: ignore                   # a shard may get no suite
-          overwrite: true                             # for "Re-run failed jobs"
+          if-no-files-found: ignore # a shard may get no suite
+          overwrite: true # for "Re-run failed jobs"
   gate:
     needs: test
-    if: ${{ !cancelled() }}                           # GitHub takes a skipped job for a passed one
+    if: ${{ !cancelled() }} # GitHub takes a skipped job for a passed one
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v4
