@@ -11,14 +11,16 @@ import { IN_STORES, type PointKind } from '../pause-points/pause-points.ts';
 import type { Call, Order } from '../trial/history.ts';
 import { answered, ended, held } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { clockOrWhyNot } from './time.ts';
+import { clockOrWhyNot, tryToPay } from './time.ts';
 
 export const WITHOUT_SLOW_CALL =
   'minutes that pass during a call, so a lock whose lease expires would pass, and so would a poll whose timeout is taken for a refusal';
 export const CHECK_SLOW_CALLS_YOURSELF =
   'Check yourself that each write under a lease is fenced, and that a timeout throws';
 
-const STOPPED_EARLY = `some calls during which minutes pass: after a jump of the clock, the hooks gave no definite response any more, as happens if their clock disagrees with that of a server. ${CHECK_SLOW_CALLS_YOURSELF}`;
+const HOOKS_STOPPED =
+  'the hooks gave no definite response any more, as happens after a jump if their clock disagrees with that of a server';
+const STOPPED_EARLY = `some calls during which minutes pass: ${HOOKS_STOPPED}. ${CHECK_SLOW_CALLS_YOURSELF}`;
 
 const AT_RELAYS: readonly PointKind[] = ['request', 'reply', ...IN_STORES];
 const MOST_POINTS = 6;
@@ -31,10 +33,9 @@ function paysNewOrder(trial: HooksTrial): Promise<boolean> {
   const { driver } = trial;
   const pay = async (): Promise<boolean> => {
     const order = driver.order({});
-    const isReserved = !trial.canReserve || (await answered(trial, 'reserve', order)) === 'done';
-    const isPaid = isReserved && (await answered(trial, 'post', order)) === 'done';
+    const outcome = await tryToPay(trial, order);
     trial.money.forget(order);
-    return isPaid;
+    return outcome === 'done';
   };
   return driver.aside(pay).catch((error: unknown) => {
     if (error instanceof CouldNotRun) return false;
@@ -63,38 +64,43 @@ async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt): Pr
 const refusableOrder = ({ driver }: HooksTrial): Order =>
   Object.assign(driver.order(), { mayBeRefusedAt: 'reserve' } as const);
 
-/** Returns the number of calls during which minutes have passed. */
-async function delayCallsOf(trial: HooksTrial, hook: HookName): Promise<number> {
+/** `onJudged` is called for each call during which minutes have passed, once its responses are checked. */
+async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => void): Promise<void> {
   const interrupter = await Interrupter.of(
     trial,
     {
       hook,
       checks: 'no call',
       ready: async () => (hook === 'reserve' ? refusableOrder(trial) : held(trial)),
-      conclude: (attempt) => conclude(trial, attempt),
+      async conclude(attempt) {
+        await conclude(trial, attempt);
+        if (attempt.row?.delayMs !== undefined && attempt.pause !== undefined) onJudged();
+      },
     },
     AT_RELAYS,
   );
   /** The same concurrent calls come first without the minutes, so that a plain race is not blamed on a lease. */
   await interrupter.tryEach(RIVALS_OF_SLOW_CALL, MOST_POINTS);
-  return interrupter.tryEach(SLOW_CALL, MOST_POINTS);
+  await interrupter.tryEach(SLOW_CALL, MOST_POINTS);
 }
 
 export async function slowCalls(trial: HooksTrial): Promise<void> {
   if (trial.callsOtherMachine)
     throw new NotApplicable('not with `yesSandbox`, and not for hooks that call another machine');
+  if (trial.driver.fixture.ledger?.pastOrders === 0)
+    throw new NotApplicable('`ledger.pastOrders` is 0, which asks for few payments');
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw new NotApplicable(`no time can be skipped, since ${clock}`);
   const hooks: readonly HookName[] = trial.canReserve ? ['post', 'reserve', 'release'] : ['post'];
-  let delayed = 0;
+  let judgedCalls = 0;
   try {
-    for (const hook of hooks) delayed += await delayCallsOf(trial, hook);
+    for (const hook of hooks) await delayCallsOf(trial, hook, () => judgedCalls++);
   } catch (error) {
     if (!(error instanceof HooksHaveStopped)) throw error;
     trial.money.stopComparing();
     trial.driver.accounts?.forgetFailure();
+    if (judgedCalls === 0) throw new NotApplicable(`no delayed call could be judged: ${HOOKS_STOPPED}`);
     trial.unseen.add(STOPPED_EARLY);
-    return;
   }
-  if (delayed === 0) throw new NotApplicable('the calls send nothing through a relay');
+  if (judgedCalls === 0) throw new NotApplicable('the calls send nothing through a relay');
 }

@@ -125,15 +125,32 @@ test('hooks are not blamed if their service refuses a clock that is ahead, and t
   expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
 });
 
+test('the case is skipped if the service refuses the clock after the first jump, since no delayed call was judged', async () => {
+  const { result, text } = await runConformance('hooks', polling('refused'), {
+    ...(await slowService(60_000)),
+    cases: ['hooks-plain', ...cases],
+  });
+  expect(
+    result.cases.map(({ verdict }) => verdict.verdict),
+    text,
+  ).toEqual(['passed', 'not applicable']);
+  expect(result.unseen).toContainEqual(expect.stringContaining('minutes that pass during a call'));
+});
+
 test('the example passes with a service that the test starts', async () => {
   const options = { provider: { run: SERVICE }, ledger: adapterLedger, cases };
   expectWholePass(await runConformance('hooks', adapter, options));
 });
 
-test('a sandbox gets no further payments, and the gap is named', async () => {
+test.each([
+  ['a sandbox', { yesSandbox: true }, {}],
+  ['a ledger without past orders', {}, { pastOrders: 0 }],
+])('%s gets no further payments, and the gap is named', async (_, options, ledgerFields) => {
+  const service = await slowService();
   const { result } = await runConformance('hooks', polling('refused'), {
-    ...(await slowService()),
-    yesSandbox: true,
+    ...service,
+    ...options,
+    ledger: { ...service.ledger, ...ledgerFields },
     cases: ['hooks-plain', ...cases],
   });
   expect(result.cases.at(-1)?.verdict.verdict).toBe('not applicable');
