@@ -3,6 +3,7 @@
 #
 #   npm run build && bash test/pipelines/pipelines.sh [name…]      each in a new git repository
 #   WITHOUT_GIT=1 …                                                each in a plain folder
+#   EXCEPT='name…' …                                               all but these
 #   PARTS=2 PART=0 …                                               every second one, from the first on
 #
 # `wants EXIT[|EXIT] PATTERN command…` runs a command and compares its exit code, and what it prints, with what a user expects (-: anything).
@@ -270,6 +271,7 @@ ROOT=$(mktemp -d); chmod 755 "$ROOT"; trap 'rm -rf "$ROOT"' EXIT
 export TMPDIR=$ROOT/tmp; mkdir -m 1777 "$TMPDIR"
 count=0
 for NAME in ${*:-$all}; do
+  [[ " $EXCEPT " != *" $NAME "* ]] || continue
   [ $((count++ % ${PARTS:-1})) = "${PART:-0}" ] || continue
   export NAME LOGS="$ROOT/logs of $NAME"; mkdir -p "$ROOT/$NAME" "$LOGS"
   declare -F "$NAME" > /dev/null || { echo "UNKNOWN   $NAME"; continue; }

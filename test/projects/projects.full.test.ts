@@ -34,7 +34,17 @@ const install = ({ folder }: Project, ...packages: string[]) =>
 const programOf = (pinned: string, name: string) =>
   join(installed(pinned.replace(/\W/g, '-'), [pinned]), 'node_modules/.bin', name);
 
-function testWallet(project: Project, runner: string, wallet: { file: string; lock: string; skipped: string }) {
+interface Wallet {
+  readonly file: string;
+  /** The code that prevents a lost update. */
+  readonly lock: string;
+  /** The runner's word for a skipped test. */
+  readonly skipped: string;
+  /** The name of the test for `hooks-reverse`, which is in a group only if the whole suite runs. */
+  readonly reverse: string;
+}
+
+function testWallet(project: Project, runner: string, wallet: Wallet) {
   test('right hooks pass as a function and as a module, and a case that does not apply is skipped', () => {
     const results = project.test(runner);
     const passed = [
@@ -43,9 +53,7 @@ function testWallet(project: Project, runner: string, wallet: { file: string; lo
       'hooks conformance random schedules',
     ];
     expect(namesOf(results, 'passed')).toEqual(expect.arrayContaining(passed));
-    expect(namesOf(results, wallet.skipped)).toContain(
-      'hooks conformance the cases for hooks with reverse hooks-reverse',
-    );
+    expect(namesOf(results, wallet.skipped)).toContain(`hooks conformance ${wallet.reverse}`);
     expect(project.recorded('artifact')).toEqual(['src/hooks.spec.ts', 'src/hooks.ts']);
     expect(new Set(project.recorded('suiteId')).size).toBe(2);
   });
@@ -76,7 +84,12 @@ describe('Express 4 with Drizzle, under vitest', () => {
     install(project, packed);
   });
 
-  testWallet(project, VITEST, { file: 'src/wallet.ts', lock: ".for('update')", skipped: 'skipped' });
+  testWallet(project, VITEST, {
+    file: 'src/wallet.ts',
+    lock: ".for('update')",
+    skipped: 'skipped',
+    reverse: 'hooks-reverse',
+  });
 
   test('a feature that needs Express 5 says so', () => {
     const output = project.run('finality test agent builtin:reference', 64).replace(/\s+/g, ' ');
@@ -109,6 +122,7 @@ describe('the suite as a guest in the process of other tests', () => {
   });
 });
 
+/** Only this project runs the whole suite for hooks. The others run the cases that their tests assert. */
 describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   const project = new Project(join(home, 'nestjs'));
   beforeAll(() => {
@@ -118,7 +132,12 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   });
 
   const lock = ", lock: { mode: 'pessimistic_write' }";
-  testWallet(project, `${JEST} src/`, { file: 'src/wallet/wallet.service.ts', lock, skipped: 'pending' });
+  testWallet(project, `${JEST} src/`, {
+    file: 'src/wallet/wallet.service.ts',
+    lock,
+    skipped: 'pending',
+    reverse: 'the cases for hooks with reverse hooks-reverse',
+  });
 
   test.each(['library', 'driver-errors', 'bypass'])('%s in the sandbox', (name) => {
     const statuses = project.test(`${JEST} more/${name}`).map(({ status }) => status);

@@ -19,6 +19,7 @@ const ledger: Ledger = {
 };
 
 const options = { describe, it, database, ledger, store: true };
-describeConformance('hooks', createHooks, options);
 const cases = ['hooks-restarts', 'hooks-time'];
+const furtherCases = ['hooks-reserve-statements', 'hooks-reverse'];
+describeConformance('hooks', createHooks, { ...options, cases: [...cases, ...furtherCases], runs: 24 });
 describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module', cases });

@@ -11,10 +11,10 @@ const ledger: Ledger = {
   act: ({ account, amount }): Charge => ({ card: account, cents: amount }),
 };
 
-const options = { describe, it, ledger, store: true, sources: ['src'] };
-describeConformance('hooks', createHooks, options);
 const cases = ['hooks-restarts', 'hooks-time'];
-describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module', cases });
+const options = { describe, it, ledger, cases, store: true, sources: ['src'] };
+describeConformance('hooks', createHooks, options);
+describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module' });
 
 it('fast-check draws schedules', { timeout: 300_000 }, async () => {
   const property = fc.asyncProperty(hooksSchedules(), (drawn) => runSchedule('hooks', createHooks, drawn, { ledger }));
