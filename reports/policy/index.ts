@@ -4,7 +4,9 @@
  */
 
 export { type Baseline, baselineSchema, EMPTY_BASELINE, updated } from './baseline.ts';
-export { decided, isExcused, isMerged } from './decision.ts';
+export { decided } from './decision.ts';
+export { isExcused } from './earlier-failures.ts';
+export { isMerged } from './gate.ts';
 export { policyOf, policySchema, testsSameSubject } from './policy.ts';
 export type { Decision } from './reason.ts';
 export { type GivenRun, type OtherFiles, type Since, standingOf } from './standing.ts';

@@ -15,3 +15,5 @@ export interface Decision {
   readonly answer: Reason['answer'];
   readonly reasons: readonly Reason[];
 }
+
+export const isObjection = ({ answer }: Reason): boolean => answer !== 'yes';

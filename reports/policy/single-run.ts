@@ -5,9 +5,10 @@
 import type { Check } from '../check.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
 import { type Baseline, baselineIn, isExpired, isOf } from './baseline.ts';
-import { entryWithoutDemands, reasonsForRun, shortfalls } from './decision.ts';
 import { hasOnlyKnownBugs } from './known-bugs.ts';
 import { folderOf, matchesEntry, type PolicyEntry } from './policy.ts';
+import { entryWithoutDemands, reasonsForRun } from './run-verdict.ts';
+import { shortfalls } from './shortfalls.ts';
 
 export interface Terms {
   /** The entries of the policy that may be about this test. */

@@ -1,0 +1,77 @@
+/** When a failure still counts, although its run was set aside or a retry has passed. */
+
+import { isOfSameCode } from '../run/index.ts';
+import type { Baseline } from './baseline.ts';
+import { type Excuses, type Gate, isSameBuild, type SetAsideRun } from './gate.ts';
+import { matchesEntry, testsSameSubject } from './policy.ts';
+import { isObjection, type Reason } from './reason.ts';
+import { entryWithoutDemands, nameOutsidePolicy, reasonsForRun } from './run-verdict.ts';
+import { repeatsTest } from './same-test.ts';
+import type { GivenRun } from './standing.ts';
+
+/**
+ * A run that was set aside proves no pass, but its failures may count until it has a successor. A successor is a
+ * counting run of the same subject. After a failure, it must also repeat the test that failed.
+ */
+export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate): readonly Reason[] {
+  const entry = gate.entries.find((each) => matchesEntry(each, run.record));
+  const about = entry?.name ?? nameOutsidePolicy(run);
+  const failures = unexcusedFailures(run, about, gate);
+  const hasFailed = failures.length > 0;
+  if (hasFailed && run.isLeftToGate === true) return failures;
+  const isSuccessor = hasFailed ? repeatsTest : testsSameSubject;
+  const successors = gate.counting.filter((later) => isSuccessor(run.record, later.record));
+  const missing = (why: string): readonly Reason[] => [{ about, run: run.path, answer: 'missing', why }];
+  switch (standing.kind) {
+    case 'outdated': {
+      /** Only a run on changed code shows that a failure is repaired. */
+      if (successors.length > 0) return successors.every((later) => isRetryOnSameCode(run, later)) ? failures : [];
+      if (hasFailed)
+        return missing(
+          `${standing.why}. It did not pass, and that stands until the same test has run on the present code`,
+        );
+      /** If an entry asks for the run, `reasonsForEntry` has reported that the run is outdated. */
+      return entry === undefined && run.changed.length > 0 ? missing(standing.why) : [];
+    }
+    case 'other release':
+      return successors.length > 0 ? [] : failures;
+    case 'foreign':
+    case 'unidentified':
+      /** The run may have tested the present code, so even a later pass does not cancel its failures. */
+      return failures;
+  }
+}
+
+/** A run without an end has failed only if a failed test has left it for the gate. */
+function unexcusedFailures(run: GivenRun, about: string, excuses: Excuses): readonly Reason[] {
+  const { end } = run.record;
+  const hasFailed = end === null ? run.isPending === true : end.conclusion !== 'held';
+  return hasFailed ? reasonsForRun(entryWithoutDemands(run, about), run, excuses).filter(isObjection) : [];
+}
+
+/** Whether the baseline excuses every failure of the run. */
+export const isExcused = (run: GivenRun, baseline: Baseline, today: string): boolean =>
+  unexcusedFailures(run, '', { baseline, today }).length === 0;
+
+/** Whether both runs began on the same code. A file that a job writes after the second run has repaired nothing. */
+function isRetryOnSameCode(first: GivenRun, second: GivenRun): boolean {
+  const { code, release } = first.record.header;
+  const later = second.record.header;
+  if (code === undefined || later.code === undefined || release !== later.release) return false;
+  const digest = first.repository?.digestOfChanged;
+  const hasSameFiles = digest !== undefined && digest === second.repository?.digestOfChanged;
+  return isSameBuild(first.record, second.record) && (hasSameFiles || isOfSameCode({ job: null, code }, later));
+}
+
+/** A retry that passed does not cancel a failure of the same build. The user is told why the failure still counts. */
+export function reasonsForFlakyRuns(gate: Gate): readonly Reason[] {
+  const passed = gate.counting.filter(({ record }) => record.end?.conclusion === 'held');
+  return gate.counting.flatMap((run): readonly Reason[] => {
+    const retry = passed.find(({ record }) => testsSameSubject(run.record, record) && isSameBuild(run.record, record));
+    if (retry === undefined) return [];
+    const hasFailed = reasonsForRun(entryWithoutDemands(run), run, gate).some(isObjection);
+    if (!hasFailed) return [];
+    const why = `a repeat takes nothing back: ${retry.path} is of the same build. Change it, or remove ${run.path} if something else was at fault`;
+    return [{ about: nameOutsidePolicy(run), run: run.path, answer: 'missing', why }];
+  });
+}

@@ -1,0 +1,72 @@
+/** What the steps of the decision read: the policy, the baseline, and the given runs, sorted by whether they count. */
+
+import type { Check } from '../check.ts';
+import { type Job, type NamedRecord, planKeyOf, type RunRecord } from '../run/index.ts';
+import type { Baseline } from './baseline.ts';
+import type { PolicyEntry } from './policy.ts';
+import { isCommand } from './refused-commands.ts';
+import { type GivenRun, type Standing, standingOf } from './standing.ts';
+
+/** The baseline, and the date by which its excuses expire. */
+export interface Excuses {
+  readonly baseline: Baseline;
+  /** The date is written as 2027-01-31. */
+  readonly today: string;
+}
+
+/** A run that cannot prove a pass of the present code. Its standing says why not. */
+export interface SetAsideRun {
+  readonly run: GivenRun;
+  readonly standing: Exclude<Standing, { readonly kind: 'counts' }>;
+}
+
+/** Everything that the steps of the decision read. */
+export interface Gate extends Excuses {
+  readonly entries: readonly PolicyEntry[];
+  /** The runs that can prove a pass of the present code. */
+  readonly counting: readonly GivenRun[];
+  readonly setAside: readonly SetAsideRun[];
+}
+
+export const isViolated = ({ verdict }: Check): boolean => verdict === 'violated';
+export const isShard = ({ end }: RunRecord): boolean => end?.conclusion === 'part';
+const hasSamePlan = (a: RunRecord, b: RunRecord): boolean => planKeyOf(a.header) === planKeyOf(b.header);
+export const isSameBuild = (a: RunRecord, b: RunRecord): boolean =>
+  a.header.folder === b.header.folder && JSON.stringify(a.header.files) === JSON.stringify(b.header.files);
+
+/** A run is in neither list if a complete run has replaced it. */
+export function sortedByStanding(given: readonly GivenRun[], job: Job | null): Pick<Gate, 'counting' | 'setAside'> {
+  const current: GivenRun[] = [];
+  const setAside: SetAsideRun[] = [];
+  for (const run of given.filter((each) => !isCommand(each))) {
+    const standing = standingOf(run, job);
+    if (standing.kind === 'counts') current.push(run);
+    else setAside.push({ run, standing });
+  }
+  return {
+    counting: current.filter((run) => !isFinishedByAnother(run, current) && !isMerged(run, current)),
+    setAside: setAside.filter(({ run }) => !isMerged(run, current)),
+  };
+}
+
+/**
+ * Whether this run was killed, and another run has finished the same plan. The same plan gives the same result, except
+ * in a test of a real program (the kind `conformance`), where the killed run may have seen a failure of its own.
+ */
+function isFinishedByAnother({ record }: GivenRun, runs: readonly GivenRun[]): boolean {
+  if (record.end !== null || record.header.kind === 'conformance') return false;
+  return runs.some((other) => other.record.end !== null && hasSamePlan(other.record, record));
+}
+
+/** Whether this is a shard, and one of `runs` is the complete run, with all violations of the shard. */
+export function isMerged({ record: shard }: NamedRecord, runs: readonly NamedRecord[]): boolean {
+  if (!isShard(shard)) return false;
+  const violationsOf = ({ checks }: RunRecord): readonly string[] =>
+    checks.filter(isViolated).map(({ suite, subject, name }) => JSON.stringify([suite, subject, name]));
+  return runs.some(({ record }) => {
+    const isComplete = record.end !== null && !isShard(record);
+    if (!isComplete || !hasSamePlan(record, shard) || !isSameBuild(record, shard)) return false;
+    const merged = new Set(violationsOf(record));
+    return violationsOf(shard).every((violation) => merged.has(violation));
+  });
+}

@@ -1,0 +1,98 @@
+/** Whether one run passes: it has ended, is large enough, and the baseline excuses each of its failures. */
+
+import { counted } from '../characters.ts';
+import type { Check } from '../check.ts';
+import { conclusionOf } from '../checks.ts';
+import { repeatedFailures } from '../explanation/causes.ts';
+import { isWarningFact } from '../run/about.ts';
+import { checksOfRun, type NamedRecord, type RunRecord } from '../run/index.ts';
+import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
+import { type Excuses, isViolated } from './gate.ts';
+import { excuseFor, unknownBugs } from './known-bugs.ts';
+import type { PolicyEntry } from './policy.ts';
+import type { Reason } from './reason.ts';
+import { shortfalls } from './shortfalls.ts';
+import { caveatsOf, type GivenRun } from './standing.ts';
+
+/** Returns every objection to the run, or a single yes if there is none. */
+export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuses): readonly Reason[] {
+  const { path, record } = run;
+  const reason = (answer: Reason['answer'], why: string): Reason => ({ about: entry.name, run: path, answer, why });
+  if (record.end === null) {
+    const why = `${path} has no end: it was killed or interrupted, or is still going on; --resume goes on with it. A suite in a test runner must run all its tests`;
+    return [reason('missing', why)];
+  }
+  const required = checksOfRun(record)
+    .filter((check) => check.required)
+    .map((check) => ({ check, excuse: excuseFor(excuses.baseline, check, record) }));
+  const unexcused = required.filter(({ excuse }) => excuse === undefined).map(({ check }) => check);
+  /** One bug of a program usually fails many checks. Only one of those checks gets a row in the gate's table. */
+  const repeated = repeatedFailures(record.header.kind === 'conformance' ? unexcused : []);
+  const objectionsToChecks = required.flatMap(({ check, excuse }): readonly Reason[] => {
+    const objection = objectionToCheck(check, excuse, excuses);
+    if (objection === undefined) return [];
+    const row = reason(objection.answer, objection.why);
+    return [repeated.has(check) ? { ...row, repeatedCheck: check.name } : row];
+  });
+  const objections = [
+    ...shortfalls(entry, run),
+    ...objectionsToChecks,
+    ...tooManyWarnings(entry, record).map((why) => reason('no', why)),
+    ...unknownBugs(excuses.baseline, record).map((why) => reason('no', why)),
+    ...signsOfEditing(record).map((why) => reason('missing', why)),
+  ];
+  if (objections.length > 0) return objections;
+  const excused = required.filter(({ check, excuse }) => isViolated(check) && excuse !== undefined).length;
+  const held = `${counted(required.length - excused, 'required check')} held`;
+  const summary = excused === 0 ? held : `${held}, ${excused} accepted by the baseline`;
+  return [reason('yes', [summary, ...caveatsOf(run)].join('; '))];
+}
+
+/** The baseline excuses only violations, so a check without a verdict is always missing evidence. */
+function objectionToCheck(
+  check: Check,
+  excuse: Accepted | undefined,
+  { baseline, today }: Excuses,
+): Pick<Reason, 'answer' | 'why'> | undefined {
+  const { name, verdict, why } = check;
+  if (verdict === 'held') return undefined;
+  if (verdict !== 'violated') return { answer: 'missing', why: `${name} was ${verdict}: ${why}` };
+  if (excuse === undefined)
+    return { answer: 'no', why: `${name} is violated${nearExcuseText(check, baseline)}: ${why}` };
+  if (!isExpired(excuse, today)) return undefined;
+  return { answer: 'no', why: `${name} is violated, and was accepted only until ${excuse.expires} (${excuse.owner})` };
+}
+
+/** The baseline may excuse the check in another folder, or under the name that the tested program had before. */
+function nearExcuseText(check: Check, { accepted }: Baseline): string {
+  const folders = accepted.filter((excuse) => isOf(excuse, check)).map(({ folder }) => folder);
+  if (folders.length > 0) return ` (the baseline accepts it only in the folder ${folders.join(', ')})`;
+  const renamed = accepted.find((excuse) => excuse.suite === check.suite && excuse.check === check.name);
+  return renamed === undefined ? '' : ` by ${check.subject} (the baseline accepts it only of ${renamed.subject})`;
+}
+
+function tooManyWarnings({ maxWarnings = Infinity }: PolicyEntry, { about }: RunRecord): readonly string[] {
+  const warnings = about.filter(isWarningFact).map(({ value }) => value);
+  if (warnings.length <= maxWarnings) return [];
+  return [
+    `it has ${counted(warnings.length, 'warning')}, and the policy allows ${maxWarnings}: ${warnings.join('; ')}`,
+  ];
+}
+
+/** The conclusion of a run follows from its checks. If the stored conclusion does not, the record was edited. */
+function signsOfEditing({ checks, end }: RunRecord): readonly string[] {
+  if (end === null || end.conclusion === 'part') return [];
+  const conclusion = conclusionOf(checks);
+  if (conclusion === end.conclusion) return [];
+  return [
+    `its end says ${end.conclusion}, but its checks give ${conclusion}: the record was changed after it was written`,
+  ];
+}
+
+/** An entry that any run of this kind satisfies, so that `reasonsForRun` asks only whether the run has passed. */
+export function entryWithoutDemands(run: NamedRecord, name = nameOutsidePolicy(run)): PolicyEntry {
+  return { name, kind: run.record.header.kind, runs: 1, facts: {}, atLeast: {}, checks: [] };
+}
+
+export const nameOutsidePolicy = ({ record: { header } }: NamedRecord): string =>
+  `${header.kind}${header.folder === undefined ? '' : ` in ${header.folder}`}, not in the policy`;
