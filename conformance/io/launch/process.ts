@@ -141,12 +141,16 @@ export class Process {
     return this.killing;
   }
 
-  /** Like `kill`, but nothing that it has started lives on. */
+  /**
+   * Like `kill`, but nothing that it has started lives on. The tree is read first, since a process without the tag is found only
+   * through its living parent. The group dies next, so that it cannot react to the death of its children. The group is never
+   * stopped meanwhile: it would stay stopped for ever if the harness were killed at that moment.
+   */
   killTree(): Promise<void> {
-    /** A stopped group cannot react to the death of its children. */
-    if (this.killing === undefined) this.signal('SIGSTOP');
-    killFound(() => this.tree());
-    return this.kill();
+    const tree = this.tree();
+    const killing = this.kill();
+    killFound(() => this.tree(), tree);
+    return killing;
   }
 
   /** From now on it reads no input, and does not keep the harness from ending. */

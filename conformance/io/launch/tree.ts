@@ -25,11 +25,11 @@ export function findTree(isWanted: (tag: Tag) => boolean, firstPid = 1): readonl
   return [...new Set(tagged.flatMap(withDescendants))].filter((pid) => !/\) Z /.test(procFile(`${pid}/stat`)));
 }
 
-/** Sends SIGKILL to what `find` returns, until it returns nothing new. */
-export function killFound(find: () => readonly number[]): void {
+/** Sends SIGKILL to `foundFirst`, and then to what `find` returns, until it returns nothing new. */
+export function killFound(find: () => readonly number[], foundFirst = find()): void {
   const killed = new Set([process.pid]);
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    const found = find().filter((pid) => !killed.has(pid));
+    const found = (round === 0 ? foundFirst : find()).filter((pid) => !killed.has(pid));
     if (found.length === 0) return;
     for (const pid of found) {
       killed.add(pid);

@@ -1,11 +1,13 @@
+import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { breathe, waitUntil, within } from '../../../../conformance/io/clock.ts';
 import { killStrays, Process, runScript } from '../../../../conformance/io/launch/process.ts';
+import { procFile, signal } from '../../../../conformance/io/launch/tree.ts';
 
 /** A program with a daemon that has left its group, its environment and its pipes. */
 async function withDaemon(dataDir: string): Promise<Process> {
@@ -51,6 +53,26 @@ test('a kill of the tree ends the daemon too, and nothing of another program', a
   expect(await shrinksTo(killed, 0)).toBe(true);
   expect(other.tree()).toHaveLength(2);
   await other.killTree();
+});
+
+test('a program still ends with its input if the harness dies in the middle of a kill of the tree', async () => {
+  const harness = `
+    import { writeSync } from 'node:fs';
+    import { Process } from '${new URL('../../../../conformance/io/launch/process.ts', import.meta.url)}';
+    const started = new Process({ command: 'cat', kind: 'program' });
+    writeSync(1, String(started.child.pid));
+    started.tree = () => process.kill(process.pid, 'SIGKILL');
+    started.killTree();`;
+  const ended = spawnSync(process.execPath, ['--import=tsx', '--input-type=module', '-e', harness], {
+    encoding: 'utf8',
+  });
+  expect([ended.signal, ended.stdout], ended.stderr).toEqual(['SIGKILL', expect.stringMatching(/^\d+$/)]);
+  const pid = Number(ended.stdout);
+  const isAlive = () => /\) [^Z] /.test(procFile(`${pid}/stat`));
+  onTestFinished(() => {
+    if (isAlive()) signal(pid, 'SIGKILL');
+  });
+  expect(await waitUntil(async () => !isAlive(), 10_000)).toBe(true);
 });
 
 test('an answer of several megabytes is kept whole', async () => {
