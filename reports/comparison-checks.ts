@@ -32,8 +32,9 @@ function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
   const verdict = ({ follows: 'held', 'does not follow': 'violated', 'not judged': 'not judged' } as const)[
     sink.verdict
   ];
+  const { target: subject, summary: why, errorOf } = sink;
   return [
-    { suite: 'cases', subject: sink.target, name: SINK_CHECK, required: true, verdict, why: sink.summary, shows: [] },
+    { suite: 'cases', subject, name: SINK_CHECK, required: true, verdict, why, shows: [], ...(errorOf && { errorOf }) },
   ];
 }
 

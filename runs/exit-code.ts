@@ -1,7 +1,6 @@
 /** The exit code, computed from verdicts in this one place. Zero means that something required was judged, and all of it held. */
 
 import type { Recovery } from '../properties/results/recovery.ts';
-import type { ConformanceResult } from '../properties/results/result.ts';
 import type { Fault, PropertyVerdict } from '../properties/results/verdict.ts';
 import { checksOf, type Decision, type Difference, type Report } from '../reports/index.ts';
 import { EXIT, type ExitCode } from './exit.ts';
@@ -45,13 +44,18 @@ export function exitCode(input: (Report & { readonly interrupted?: boolean }) | 
 
 function outcomesOf(report: Report & { readonly interrupted?: boolean }): readonly Outcome[] {
   const checks = checksOf(report).map(({ required, verdict }): Outcome => ({ kind: 'check', required, verdict }));
-  const stuck = report.kind === 'conformance' ? stuckIn(report.result) : [];
+  const stuck = faultsIn(report).flatMap(stuckBy);
   return [...checks, ...stuck, ...(report.interrupted === true ? [{ kind: 'interrupted' } as const] : [])];
 }
 
-function stuckIn({ cases, random }: ConformanceResult): readonly Outcome[] {
+/** Whose fault it is that a test of a real program could not run. */
+function faultsIn(report: Report): readonly Fault[] {
+  if (report.kind === 'comparison')
+    return report.result.sink?.errorOf === undefined ? [] : [report.result.sink.errorOf];
+  if (report.kind !== 'conformance') return [];
+  const { cases, random } = report.result;
   const faults = cases.flatMap(({ verdict }) => (verdict.verdict === 'could not run' ? [verdict.fault] : []));
-  return [...faults, ...(random?.stuck ? [random.stuck.fault] : [])].flatMap(stuckBy);
+  return [...faults, ...(random?.stuck ? [random.stuck.fault] : [])];
 }
 
 /** A limit of the run is no fault: what it kept from running is a check that was not judged, and nothing more. */

@@ -31,6 +31,7 @@ export async function compareVectors(
   change: DraftChange,
   ofComparison: RunHeader,
   { sink: target, yesSandbox, startCmd, killCmd, probe, callTimeout, sources }: VectorOptions,
+  openRecord: (header: RunHeader) => void,
 ): Promise<WithVectors> {
   const plan = { ...Object(ofComparison.plan), ...classified('comparison', { vectors: true }) };
   const header = { ...ofComparison, plan };
@@ -43,7 +44,7 @@ export async function compareVectors(
   const withSink = headerWithSink(header, target, options);
   const vectors = changeVectors(drafts, change);
   const { sink, interrupted } = await attended(async (control) => ({
-    sink: await sinkOnVectors(vectors, target, { ...options, ...control }),
+    sink: await sinkOnVectors(vectors, target, { ...options, ...control }, () => openRecord(withSink)),
     interrupted: control.signal?.aborted === true,
   }));
   /** An author who edits a sink need not wait for the claims each time. */

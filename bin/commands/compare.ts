@@ -7,7 +7,7 @@ import { PROPERTIES } from '../../properties/registry.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
-import { withOptions } from '../../reports/index.ts';
+import { type RunHeader, withOptions } from '../../reports/index.ts';
 import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
 import {
   changeLines,
@@ -240,12 +240,17 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   ];
   const asked = { drafts, ...(isDraftFile(b) && { draftFile: b }), ...plan, ...acceptance, mostStates };
   const header = { ...headerOf('comparison', files, asked), test };
+  let opened: OpenRun | undefined;
+  const openRecord = (begun: RunHeader): OpenRun => {
+    opened ??= new OpenRun(begun, options);
+    return opened;
+  };
   /** The sink runs first, so that an author does not wait for the claims to learn that it cannot start. */
   const withVectors =
     composites !== undefined && (given.vectors === true || given.sink !== undefined)
-      ? await (await import('./compare-vectors.ts')).compareVectors(composites, change, header, given)
+      ? await (await import('./compare-vectors.ts')).compareVectors(composites, change, header, given, openRecord)
       : undefined;
-  const run = new OpenRun(withVectors?.header ?? header, options);
+  const run = openRecord(withVectors?.header ?? header);
   const started = performance.now();
   /** With `--json`, standard output has only the result. */
   const say = options.json === true ? note : print;

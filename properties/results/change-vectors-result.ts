@@ -76,6 +76,10 @@ export const sinkOnVectorsSchema = z.object({
   target: z.string(),
   verdict: z.enum(['follows', 'does not follow', 'not judged']).describe('Whether the sink follows the second draft.'),
   summary: z.string(),
+  errorOf: z
+    .enum(['target', 'adapter', 'harness'])
+    .optional()
+    .describe('The vectors could not run, by the fault of this part.'),
   vectors: z
     .array(
       z.object({

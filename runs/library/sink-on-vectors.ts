@@ -6,7 +6,7 @@ import { runVectors } from '../../conformance/sink/change-vectors/run-vectors.ts
 import type { ChangeVectors, SinkOnVectors } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import { sinkVerdict, verdictOnHooks } from '../authors/change-vectors/sink-verdict.ts';
+import { sinkVerdict, verdictOnError, verdictOnHooks } from '../authors/change-vectors/sink-verdict.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
 import { VERSION } from '../version.ts';
 import { type ConformanceOptions, planned } from './conformance-plan.ts';
@@ -41,20 +41,25 @@ export function headerWithSink(ofComparison: RunHeader, input: string, options: 
   };
 }
 
-/** Throws an `InputError` if the target cannot start. */
+/**
+ * A sink that cannot start gives a result with `errorOf`. `openRecord` is called before any code of the sink runs, so
+ * that a sink which ends the process cannot leave an older record in place. It may be called twice.
+ */
 export async function sinkOnVectors(
   vectors: ChangeVectors,
   input: TargetInput,
   options: SinkOptions = {},
+  openRecord: () => void = () => {},
 ): Promise<SinkOnVectors> {
   const role = roleFrom('sink', input);
   const { shown } = namingOf(role, input, options);
   if (role.name === 'hooks') return verdictOnHooks(shown, vectors);
   const { patienceMs, jobs } = limitsOf(options);
   let folders = 0;
-  return withTarget(role, input, options, (target, scratch, conceal) =>
-    untilEnded(options, undefined, async ({ signal }) => {
-      const seen = await runVectors(vectors, {
+  return withTarget(role, input, { ...options, beforeLoading: openRecord }, (target, scratch, conceal) => {
+    openRecord();
+    return untilEnded(options, undefined, async ({ signal }) => {
+      const running = runVectors(vectors, {
         target,
         level: 'MUST',
         version: VERSION,
@@ -65,11 +70,13 @@ export async function sinkOnVectors(
         dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++folders}`),
         started: ({ title }) => options.onProgress?.(`Running the vectors on the sink (${title})`),
         ...(options.probe !== undefined && { probe: options.probe }),
-      }).catch((error: unknown) => {
-        if (!(error instanceof CouldNotRun)) throw error;
-        throw new CouldNotRun(error.fault, `${shown}: could not run, by fault of the ${error.fault}: ${error.message}`);
       });
-      return conceal(sinkVerdict(shown, vectors, seen));
-    }),
-  );
+      try {
+        return conceal(sinkVerdict(shown, vectors, await running));
+      } catch (error) {
+        if (!(error instanceof CouldNotRun) || error.fault === 'limit') throw error;
+        return conceal(verdictOnError(shown, vectors, error.fault, error.message));
+      }
+    });
+  });
 }

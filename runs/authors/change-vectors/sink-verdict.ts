@@ -79,3 +79,16 @@ export const verdictOnHooks = (target: string, { list }: ChangeVectors): SinkOnV
     'The target is hooks, and was not run. The kit implements the protocol for hooks, so a change of the child does not concern them. Give --sink a whole sink.',
   vectors: list.map(() => notJudged('hooks do not implement the child')),
 });
+
+export const verdictOnError = (
+  target: string,
+  { list }: ChangeVectors,
+  errorOf: NonNullable<SinkOnVectors['errorOf']>,
+  why: string,
+): SinkOnVectors => ({
+  target,
+  verdict: 'not judged',
+  summary: `The vectors could not run, by fault of the ${errorOf}: ${why.replace(/\.$/, '')}.`,
+  errorOf,
+  vectors: list.map(() => notJudged('the vector could not run')),
+});

@@ -65,6 +65,20 @@ it('gives a target that cannot start the error and the exit code of test sink', 
   expect([ofCompare.code, ofCompare.err]).toEqual([3, expect.stringContaining(error)]);
 });
 
+it('replaces an older record and JUnit report if the sink cannot start, as test sink does', () => {
+  const target = 'stdio:sh -c "exit 9"';
+  const files = ['--events', 'stale.ndjson', '--junit', 'stale.xml'];
+  for (const command of [
+    ['test', 'sink'],
+    [...CHANGE, '--sink'],
+  ]) {
+    expect(finality(['test', 'sink', 'builtin:reference', '--case', 'timer-log-empty', ...files]).code).toBe(0);
+    expect(finality([...command, target, ...files]).code).toBe(3);
+    expect(fileText('stale.ndjson')).toMatch(/"errorOf":"target".*"exitCode":3/s);
+    expect(fileText('stale.xml')).toMatch(/<error [^>]*it exited with code 9/);
+  }
+});
+
 it.for([
   [
     ['saga-reference', 'saga-reference', '--vectors'],
