@@ -163,6 +163,10 @@ const MISSING = {
     cause: '{call} was refused ({reply}), yet {said}',
     fix: 'check every answer: after a refusal undo the earlier steps, and report failure (a service: 4xx)',
   },
+  'missing/refused-later': {
+    cause: '{call} was refused ({reply}) after {said}',
+    fix: 'make that call before the response, or declare the response as "pending" if it only accepts the work. If {service} never declines such a call, give the effect "without": ["refused"]',
+  },
   'missing/not-resumed': {
     cause: '{call} did not go through, and {later} did not send it again',
     fix: RESUME,

@@ -14,7 +14,7 @@ export const FILE = {
   'works/no-route': { cause: TURNED_AWAY, fix: 'check the method and path in "call", and that what it names exists' },
   'works/too-early': {
     cause: TURNED_AWAY,
-    fix: 'if it needs another action first, name that under "after". Otherwise check its "call", "body" and "headers"',
+    fix: 'if it needs another action first, name that under "after"; it is then never sent before that action. Otherwise check its "call", "body" and "headers"',
   },
   'works/paid': {
     cause: `${TURNED_AWAY}, after the customer had paid`,

@@ -15,6 +15,7 @@ import {
   callsIn,
   type Event,
   HUNG_UP,
+  isPortCall,
   isWebhook,
   type LateEvent,
   NO_REPLY,
@@ -215,7 +216,9 @@ function momentsOfCall(
     isError: isRequest && (call.status ?? 0) >= 400,
   } as const;
 
-  const callee = options.namesCallees === true ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
+  /** The label of an exchange at a port names its server already. */
+  const needsCallee = options.namesCallees === true && !isPortCall(call);
+  const callee = needsCallee ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
   const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
   const remark =
     isRequest && lane !== 'webhook' && callee === '' ? lane : (options.jobSteps?.get(call) ?? contentOf(call, events));

@@ -130,7 +130,9 @@ function listOf(all: readonly string[]): string {
   return shown.length < 2 ? shown.join() : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }
 
-function messageText({ sort, from, to, label, isStatement }: CallEvent): string {
+function messageText({ sort, from, to, label, isStatement, exchange }: CallEvent): string {
+  /** The label of an exchange at a port names its server already. */
+  if (exchange !== undefined) return `${from} ${exchange === 'push' ? 'was sent' : 'sent'} ${label}`;
   if (sort === 'deliver') return `${to} sent "${label}" to ${from}`;
   return `${from} sent ${isStatement || (sort !== 'call' && sort !== 'read') ? `"${label}"` : label} to ${to}`;
 }

@@ -1,6 +1,7 @@
 /** Why an effect is missing although the program reported success, and why one was undone that never happened. */
 
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
+import { endOf, sentAt } from '../history/time.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
 import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
 
@@ -31,7 +32,17 @@ function whyNeverMade(evidence: Evidence): Advice {
   const later = evidence.secondChanceAfter(last);
   const facts = { call: last.label, reply: replyOf(last), later: later ?? '', resume, said: context.said };
   if (isUnclear(last)) return advise(later === undefined ? 'missing/unclear' : 'missing/not-resumed', facts);
-  return advise(later === undefined ? 'missing/refused' : 'missing/refusal-forgotten', facts);
+  if (later !== undefined) return advise('missing/refusal-forgotten', facts);
+  if (writes.some((call) => isDeclinedAfterSuccess(call, evidence)))
+    return advise('missing/refused-later', { ...facts, service: evidence.service });
+  return advise('missing/refused', facts);
+}
+
+/** The server had already reported success when it made the call, so it could not pass the refusal on to its client. */
+function isDeclinedAfterSuccess(call: CallEvent, evidence: Evidence): boolean {
+  const request = evidence.requestBefore(call);
+  const hasReportedSuccess = request?.outcome === 'ok' && endOf(request) < sentAt(call);
+  return call.fault === 'refused' && hasReportedSuccess && evidence.context.wasPending !== true;
 }
 
 export function whyPhantom({ writes }: Evidence): Advice {
