@@ -43,6 +43,7 @@ const NARROWED: Readonly<Record<string, EffectsOptions>> = {
   '04-store-pickup': { only: 'rival' },
   'credit-packs': { only: 'rival' },
   'stock-first': { only: 'refused' },
+  'task-alert': { only: 'down' },
 };
 
 /** `relabelled` has the programs whose first run did not name the harm. They are model-labelled. */
@@ -242,6 +243,20 @@ export const TRANSACTIONS: Batch = {
   },
 };
 
+export const PAYMENTS_AND_NOTICES: Batch = {
+  folder: 'payments-and-notices',
+  faults: faultsOfFirstRun('payments-and-notices', {}),
+  isOnlyContained: true,
+  programOf(name, twin) {
+    const [first, second] = [name, `${name}.second`].map((each) =>
+      inCorpus(`effects/payments-and-notices/${each}.effects.yaml`),
+    ) as [string, string];
+    const doesSecondHideBug = name === 'order-before-charge' && twin === 'faulty';
+    const file = existsSync(second) && !doesSecondHideBug ? second : first;
+    return { file, env: { TWIN: twin === 'faulty' ? 'defective' : 'repaired' } };
+  },
+};
+
 export const BATCHES: Readonly<Record<string, Batch>> = {
   first: FIRST_BATCH,
   reported: REPORTED,
@@ -253,6 +268,7 @@ export const BATCHES: Readonly<Record<string, Batch>> = {
   vendure: VENDURE,
   tryton: TRYTON,
   transactions: TRANSACTIONS,
+  'payments-and-notices': PAYMENTS_AND_NOTICES,
 };
 
 export function faultIn({ faults, folder }: Batch, name: string): KnownFault {
