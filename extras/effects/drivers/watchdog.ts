@@ -13,7 +13,11 @@ import type { EventLog } from './event-log.ts';
 import type { FaultPoints } from './fault-points.ts';
 
 /** Thrown by whatever was waiting when the run was ended. */
-export class Halted extends Error {}
+export class Halted extends Error {
+  constructor() {
+    super('its run is over');
+  }
+}
 
 export class Watchdog {
   /** The limit that the program has run into. */

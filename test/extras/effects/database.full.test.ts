@@ -25,20 +25,24 @@ const wallet = (STYLE: string, database: object = {}, more: object = {}) => ({
 
 const REPLAYS = sizeOf({ sample: 1, whole: 20 });
 
-/** What each replay of the schedule breaks, each in a fresh process with a fresh database. */
-async function replayed(file: object, schedule: FaultSchedule): Promise<readonly unknown[]> {
+/** Plays the schedule so many times after the run without faults, each time in a fresh process with a fresh database. */
+async function playsOf(file: object, schedule: FaultSchedule, times: number) {
   const read = readSpec(JSON.parse(JSON.stringify(file)));
   if (!read.ok) throw new Error(JSON.stringify(read));
   const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: false });
   try {
     const root = await player.play([], undefined);
-    const broken: unknown[] = [];
-    while (broken.length < REPLAYS) broken.push((await player.play(schedule, root))?.broken);
-    return broken;
+    const runs = [];
+    while (runs.length < times) runs.push(await player.play(schedule, root));
+    return runs;
   } finally {
     await player.close();
   }
 }
+
+/** What each replay of the schedule breaks. */
+const replayed = async (file: object, schedule: FaultSchedule) =>
+  (await playsOf(file, schedule, REPLAYS)).map((run) => run?.broken);
 
 describe.each(['postgres', 'mysql'])('on %s', (kind) => {
   it.each<[string, string, FaultName, string]>([
@@ -149,6 +153,12 @@ it('the setup may take longer than a request', async () => {
   const more = { limits: { runMs: 5_000, settleMs: 50 }, ...only('reply-lost') };
   const { exitCode, text } = await tested(wallet('mark-in-transaction', database, more));
   expect(exitCode, text).toBe(0);
+});
+
+it('a replay says in words that the setup of its database was ended', async () => {
+  const file = wallet('mark-in-transaction', { setup: 'sleep infinity' }, { limits: { runMs: 100 } });
+  const [run] = await playsOf(file, [], 1);
+  expect(JSON.stringify(run)).toContain('the setup of the database was ended: its run is over');
 });
 
 it('a copy in MariaDB has the rows, keys, views and triggers of its template', async () => {
