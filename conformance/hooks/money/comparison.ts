@@ -223,7 +223,8 @@ export class MoneyComparison {
     const due = this.dueIn(account);
     /** A balance that lags, or that has changed by itself, does not tell which call has moved the money. */
     const isOfLastCalls = due.free < 0 || (!wasRightAfterMove && this.lagMs === undefined);
-    const amount = account.orders.get(order) ?? 0;
+    const wasRefused = this.positions.get(order)?.state === 'none';
+    const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
     const moved = isOfLastCalls ? movedBy(usual.hook, amount, this.lastBalance ?? due, due) : undefined;
     this.report({ ...(blame ?? usual), moved, saw: `${moment}, the account ${difference}.` }, move, order);
   }

@@ -73,14 +73,15 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
   lookUp: { free: 0, held: 0, paid: 0 },
 };
 
-/** What this hook must have moved, for an order of this amount, to leave such a balance. Undefined if the parts disagree. */
+/** What this hook must have moved to leave such a balance. `amount` is 0 if nothing was to be moved. Undefined if the parts disagree. */
 export function movedBy(hook: keyof Hooks, amount: number, found: Balance, due: Due): Circumstances['moved'] {
   if (due.free < 0) return 'more than the funds';
   const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(due[part]) })).filter(
     ({ by }) => by,
   );
   /** An amount in the wrong unit is a multiple too, but no run has so many repeats. */
-  if (differences.some(({ by }) => by % amount !== 0 || Math.abs(by) > 8 * amount)) return 'another amount';
+  const isOtherAmount = differences.some(({ by }) => by % amount !== 0 || Math.abs(by) > 8 * amount);
+  if (amount > 0 && isOtherAmount) return 'another amount';
   const excesses = differences.map(({ part, by }) => by * DIRECTIONS[hook][part]);
   if (excesses.every((excess) => excess > 0)) return 'too much';
   return excesses.every((excess) => excess < 0) ? 'too little' : undefined;

@@ -4,6 +4,7 @@ import {
   balanceIn,
   differenceOf,
   dueOf,
+  movedBy,
   type Position,
   positionAfter,
 } from '../../../../conformance/hooks/money/due.ts';
@@ -63,4 +64,11 @@ test.each([
 test('a balance may lack `free`, unless an earlier one had it', () => {
   expect(balanceIn({ held: null, paid: '7' })).toEqual({ held: 0, paid: 7 });
   expect(() => balanceIn({ held: 0, paid: 7 }, true)).toThrow('no field free');
+});
+
+test('a part of an order is another amount, unless nothing was to be moved', () => {
+  const found = { free: 0, held: 50, paid: 0 };
+  const due = { free: 16, held: 34, paid: 0 };
+  expect(movedBy('reserve', 17, found, due)).toBe('another amount');
+  expect(movedBy('reserve', 0, found, due)).toBe('too much');
 });
