@@ -1,7 +1,16 @@
 /** Packages that are too heavy for a dependency: they are installed when a test asks for them, and they are kept with node_modules. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const cache = fileURLToPath(new URL('../node_modules/.cache/installed', import.meta.url));
@@ -47,6 +56,17 @@ export function exclusively(name: string, install: () => void): void {
   } finally {
     rmSync(lock, { force: true });
   }
+}
+
+/** Installs the packages of a folder from its lock file, unless they are there. */
+export function installIn(folder: string): void {
+  const [lock, installed] = [join(folder, 'package-lock.json'), join(folder, 'node_modules', '.installed-from.json')];
+  exclusively(`example-${basename(folder)}`, () => {
+    if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
+    /** One of Vendure's dependencies asks for Node 22, and works on 20. */
+    npm(['ci', '--prefer-offline', '--engine-strict=false'], folder);
+    copyFileSync(lock, installed);
+  });
 }
 
 /** The folder that has them. Its name must change with `packages` and `more`, which goes into its package.json. */

@@ -26,7 +26,7 @@ export const laneOf = (path: string): string | undefined =>
 
 export const testFiles = (): readonly string[] =>
   readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.test.ts'))
+    .filter((name) => name.endsWith('.test.ts') && !name.includes('node_modules'))
     .map((name) => `test/${name}`)
     .sort();
 

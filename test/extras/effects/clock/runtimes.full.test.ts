@@ -6,8 +6,8 @@ import { specOf } from '../../../../conformance/harness/effects-file/reader/defa
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
 import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
 import type { EffectsFile } from '../../../../runs/roles.ts';
+import { installIn } from '../../../installed.ts';
 import { sizeOf } from '../../../search.ts';
-import { installIn } from '../examples.ts';
 import { CAN_CONTAIN, failedIn, flat, only, tester } from '../tested.ts';
 import { BASE, EXPIRY, EXPIRY_SHOP, twin } from './files.ts';
 

@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url';
 import type { FaultName } from '../../../../conformance/harness/search/faults.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../../runs/extras/effects.ts';
 import { inCorpus } from '../../../corpus.ts';
+import { installIn } from '../../../installed.ts';
 import { fileAt, twin as withFixed } from '../clock/files.ts';
-import { EXAMPLES, exampleInVersion2, installExamples, installIn } from '../examples.ts';
+import { EXAMPLES, exampleInVersion2, installExamples } from '../examples.ts';
 import { fileOf, only } from '../tested.ts';
 import { QUEUES, shopOnQueue } from '../workers/files.ts';
 

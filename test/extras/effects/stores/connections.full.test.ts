@@ -1,7 +1,7 @@
 /** The programs of examples/connections, right and wrong, on their real servers. */
 import { beforeAll, describe, expect, test } from 'vitest';
+import { installIn } from '../../../installed.ts';
 import { sizeOf } from '../../../search.ts';
-import { installIn } from '../examples.ts';
 import { CAN_CONTAIN, failedIn, tester } from '../tested.ts';
 import { example } from './files.ts';
 import { CONNECTIONS, servers } from './servers.ts';

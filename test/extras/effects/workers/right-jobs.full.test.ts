@@ -3,8 +3,8 @@
  * known-faults/queues.full.test.ts runs each under the schedule that catches its wrong job.
  */
 import { beforeAll, expect, test } from 'vitest';
+import { installIn } from '../../../installed.ts';
 import { sampleOf } from '../../../search.ts';
-import { installIn } from '../examples.ts';
 import { tester } from '../tested.ts';
 import { CLOCKS, QUEUES, shopOnQueue } from './files.ts';
 
