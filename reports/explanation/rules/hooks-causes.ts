@@ -250,6 +250,13 @@ const AFTER_FAULTS: readonly CauseRow[] = [
     fix: 'let lookup ask the provider by `key`',
   },
   {
+    codes: ['look-up-lags'],
+    when: { after: FAULTS_AND_KILLS, at: ['store'], interrupted: ['post'] },
+    cause:
+      'post moves the money in one step, writes what lookup reads in a later one, and is interrupted between the two',
+    fix: `let post write the money and the record of \`key\` in ${ONE_STEP}, and let lookup read that record`,
+  },
+  {
     codes: ['never-clear', 'throws', 'refused-without-reason'],
     when: { after: FAULTS_AND_KILLS },
     cause:

@@ -46,6 +46,11 @@ test('a reserve that refuses and keeps a part of its seats is told to undo its w
   expect(text).toContain('let reserve undo all of its writes before it answers refused');
 });
 
+test('a post that debits outside its transaction is told to make one step of its writes', async () => {
+  const { text } = await replay('wallet/debit-outside-transaction');
+  expect(text.replace(/\s+/g, ' ')).toContain('let post write the money and the record of `key` in one atomic step');
+});
+
 test.each(sampleOf(namesOf(plan.right), 3, 2))('%s passes the default run', async (name) => {
   const { ok, text } = await testProgram(name);
   expect(ok, text).toBe(true);
