@@ -3,13 +3,14 @@
  * and a poll whose timeout is taken for a refusal. Hooks may give up: only a false definite response or a wrong balance fails.
  */
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
-import type { HookName } from '../../kit/sink/hooks.ts';
+import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { RIVALS_OF_SLOW_CALL, SLOW_CALL } from '../interruptions/table.ts';
+import { takingHook } from '../money/competitor.ts';
 import { IN_STORES, type PointKind } from '../pause-points/pause-points.ts';
-import type { Call, Order } from '../trial/history.ts';
-import { answered, ended, held } from '../trial/steps.ts';
+import type { Answered, Call, Order } from '../trial/history.ts';
+import { answered, ended, fresh, held } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { clockOrWhyNot, tryToPay } from './time.ts';
 
@@ -28,27 +29,61 @@ const MOST_POINTS = 6;
 /** Ends the case without blame. A jump may outlast a login or the tolerance of a signature, or leave a lease that is longer still. */
 class HooksHaveStopped extends Error {}
 
-/** Whether a new order can still be paid. No response is judged. */
-function paysNewOrder(trial: HooksTrial): Promise<boolean> {
-  const { driver } = trial;
-  const pay = async (): Promise<boolean> => {
-    const order = driver.order({});
-    const outcome = await tryToPay(trial, order);
-    trial.money.forget(order);
-    return outcome === 'done';
-  };
-  return driver.aside(pay).catch((error: unknown) => {
-    if (error instanceof CouldNotRun) return false;
-    throw error;
-  });
+/**
+ * Shows whether the hooks still work while their clock disagrees with that of a server. An order on an account of its own is reserved
+ * before each jump and posted after it, since a job whose clock is far ahead may end all reservations during the jump.
+ * No response is judged.
+ */
+class ControlOrders {
+  private readonly trial: HooksTrial;
+  private reserved: Order | undefined;
+
+  constructor(trial: HooksTrial) {
+    this.trial = trial;
+  }
+
+  async reserveNext(): Promise<void> {
+    const { trial } = this;
+    if (trial.driver.fixture.clock?.isSkewed !== true && !trial.driver.hasProviderRecords) return;
+    const order = trial.driver.order({});
+    if (trial.canReserve) await this.expectDone(order, () => answered(trial, 'reserve', order));
+    this.reserved = order;
+  }
+
+  async postReserved(): Promise<void> {
+    const order = this.reserved;
+    this.reserved = undefined;
+    if (order !== undefined) await this.expectDone(order, () => tryToPay(this.trial, order));
+  }
+
+  private async expectDone(order: Order, call: () => Promise<Outcome>): Promise<void> {
+    const outcome = await this.trial.driver.aside(call).catch((error: unknown) => {
+      if (error instanceof CouldNotRun) return 'unknown';
+      throw error;
+    });
+    this.trial.money.forget(order);
+    if (outcome !== 'done') throw new HooksHaveStopped();
+  }
+}
+
+/**
+ * A call that takes the funds and runs out of time may cancel its order and refuse. That refusal is true if the balance has not
+ * moved and the key stays refused. So the call is repeated, and a refusal of a key that has been accepted by then fails as usual.
+ */
+async function allowTrueRefusal(trial: HooksTrial, { hook, order }: Answered, all: readonly Answered[]): Promise<void> {
+  if (hook !== takingHook(trial.driver)) return;
+  order.mayBeRefusedAt = hook;
+  if (all.some((each) => each.order === order && each.outcome === 'refused')) await answered(trial, hook, order);
 }
 
 /** The responses are checked only once it is known that the jump has not merely made the clocks disagree. */
-async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt): Promise<void> {
-  const { fixture, hasProviderRecords } = trial.driver;
-  const doClocksDisagree = fixture.clock?.isSkewed === true || hasProviderRecords;
-  if (row?.delayMs !== undefined && doClocksDisagree && !(await paysNewOrder(trial))) throw new HooksHaveStopped();
+async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, controls: ControlOrders): Promise<void> {
   const responses = [called, ...rivals];
+  if (row?.delayMs !== undefined) {
+    await controls.postReserved();
+    await controls.reserveNext();
+    await allowTrueRefusal(trial, called, responses);
+  }
   await trial.together(
     responses.map(({ hook, order }): Call => [hook, order]),
     async () => responses,
@@ -60,20 +95,17 @@ async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt): Pr
   }
 }
 
-/** A reserve that has run out of time may undo its work and refuse. The balance then shows whether the refusal is true. */
-const refusableOrder = ({ driver }: HooksTrial): Order =>
-  Object.assign(driver.order(), { mayBeRefusedAt: 'reserve' } as const);
-
 /** `onJudged` is called for each call during which minutes have passed, once its responses are checked. */
 async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => void): Promise<void> {
+  const controls = new ControlOrders(trial);
   const interrupter = await Interrupter.of(
     trial,
     {
       hook,
       checks: 'no call',
-      ready: async () => (hook === 'reserve' ? refusableOrder(trial) : held(trial)),
+      ready: () => (hook === 'reserve' ? fresh(trial) : held(trial)),
       async conclude(attempt) {
-        await conclude(trial, attempt);
+        await conclude(trial, attempt, controls);
         if (attempt.row?.delayMs !== undefined && attempt.pause !== undefined) onJudged();
       },
     },
@@ -81,7 +113,9 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
   );
   /** The same concurrent calls come first without the minutes, so that a plain race is not blamed on a lease. */
   await interrupter.tryEach(RIVALS_OF_SLOW_CALL, MOST_POINTS);
+  await controls.reserveNext();
   await interrupter.tryEach(SLOW_CALL, MOST_POINTS);
+  await controls.postReserved();
 }
 
 export async function slowCalls(trial: HooksTrial): Promise<void> {

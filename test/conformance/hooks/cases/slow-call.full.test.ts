@@ -57,14 +57,31 @@ describe.each([
   });
 });
 
-/** A model-written service whose captures are pending at the first look. With `maxSkewMs`, it refuses a caller whose clock is ahead. */
+test('a reserve fails if it loses its lease and refuses a key that its copy has reserved', KNOWN, async () => {
+  const createHooks: CreateHooks = ({ databaseUrl }) => {
+    const hooks = hooksOf('fenced', databaseUrl);
+    return { ...hooks, reserve: (call) => hooks.reserve(call).catch(() => 'refused') };
+  };
+  const run = await runConformance('hooks', createHooks, { ledger, cases, database: DATABASES.postgres });
+  expect(blamedIn(run.result), run.text).toEqual(['reserve hooks/refused-without-reason']);
+});
+
+/**
+ * A model-written service whose captures and charges are pending at the first look. With `maxSkewMs`, it refuses a caller whose clock is
+ * ahead. `/sweep` ends the holds that are older than an hour and a minute by the caller's clock.
+ */
 async function slowService(maxSkewMs = Infinity) {
-  const orders = new Map<string, { state: string; account: string; amount: number }>();
+  const orders = new Map<string, { state: string; account: string; amount: number; madeAt?: number }>();
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://service');
     const { key = '', account = '', amount, sentAt } = Object.fromEntries(searchParams);
     if (Number(sentAt) - Date.now() > maxSkewMs) return void response.end('refused');
-    if (pathname === '/hold' && !orders.has(key)) orders.set(key, { state: 'held', account, amount: Number(amount) });
+    const firstState = { '/hold': 'held', '/charge': 'pending' }[pathname];
+    if (firstState !== undefined && !orders.has(key))
+      orders.set(key, { state: firstState, account, amount: Number(amount), madeAt: Date.now() });
+    if (pathname === '/sweep')
+      for (const each of orders.values())
+        if (each.state === 'held' && Number(sentAt) - Number(each.madeAt) > 61 * 60_000) each.state = 'void';
     if (pathname === '/void' && orders.get(key)?.state !== 'paid')
       orders.set(key, { state: 'void', account, amount: 0 });
     const order = orders.get(key);
@@ -89,13 +106,17 @@ async function slowService(maxSkewMs = Infinity) {
   };
 }
 
+const clientOf =
+  (providerUrl: string) =>
+  async (method: string, path: string, { key, act }: HookFields) => {
+    const query = `key=${key}&account=${act.account}&amount=${act.amount}&sentAt=${Date.now()}`;
+    return (await fetch(`${providerUrl}${path}?${query}`, { method })).text();
+  };
+
 const polling =
   (atDeadline: 'refused' | 'unknown'): CreateHooks =>
   ({ providerUrl }) => {
-    const ask = async (method: string, path: string, { key, act }: HookFields) => {
-      const query = `key=${key}&account=${act.account}&amount=${act.amount}&sentAt=${Date.now()}`;
-      return (await fetch(`${providerUrl}${path}?${query}`, { method })).text();
-    };
+    const ask = clientOf(providerUrl);
     return {
       reserve: async (call) => ((await ask('POST', '/hold', call)) === 'held' ? 'done' : 'refused'),
       release: (call) => ask('POST', '/void', call).then(() => 'done'),
@@ -117,6 +138,55 @@ test('a poll whose timeout is taken for a refusal fails', KNOWN, async () => {
 
 test('a poll that answers unknown at its deadline passes', async () => {
   expectWholePass(await runConformance('hooks', polling('unknown'), await slowService()));
+});
+
+/** Hooks without reserve. At its deadline, their poll answers refused, with or without cancelling the charge. */
+const charging =
+  (cancels: boolean): CreateHooks =>
+  ({ providerUrl }) => {
+    const ask = clientOf(providerUrl);
+    return {
+      lookup: async (call) => ((await ask('GET', '/status', call)) === 'paid' ? 'done' : 'absent'),
+      async post(call) {
+        const deadline = Date.now() + 30_000;
+        let state = await ask('POST', '/charge', call);
+        while (state === 'pending' && Date.now() < deadline) state = await ask('GET', '/status', call);
+        if (state === 'pending' && cancels) state = await ask('POST', '/void', call);
+        return state === 'paid' ? 'done' : 'refused';
+      },
+    };
+  };
+
+test('a post without reserve may cancel its charge at its deadline, and refuse', KNOWN, async () => {
+  expectWholePass(await runConformance('hooks', charging(true), await slowService()));
+});
+
+test('a post without reserve fails if it refuses at its deadline and leaves the charge pending', async () => {
+  const run = await runConformance('hooks', charging(false), await slowService());
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/refused-without-reason']);
+});
+
+/** Each call first reads its order three times, so that the jumps of the case add up to more than a reservation lasts. */
+const sweeping: CreateHooks = async (setting) => {
+  const ask = clientOf(setting.providerUrl);
+  const hooks = await polling('unknown')(setting);
+  const sweep = () => fetch(`${setting.providerUrl}/sweep?sentAt=${Date.now()}`, { method: 'POST' }).catch(() => {});
+  const sweeper = setInterval(sweep, 60_000);
+  async function read(call: HookFields) {
+    for (let reads = 0; reads < 3; reads++) await ask('GET', '/order', call);
+  }
+  return {
+    ...hooks,
+    reserve: (call) => read(call).then(() => hooks.reserve?.(call) ?? 'unknown'),
+    post: (call) => read(call).then(() => hooks.post(call)),
+    close: () => clearInterval(sweeper),
+  };
+};
+
+test('a sweeper is not blamed for ending holds by a clock that is ahead of its service', KNOWN, async () => {
+  const { ok, result, text } = await runConformance('hooks', sweeping, await slowService());
+  expect(ok, text).toBe(true);
+  expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
 });
 
 test('hooks are not blamed if their service refuses a clock that is ahead, and the gap is named', async () => {
