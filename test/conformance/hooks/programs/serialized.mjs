@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { stepsAtTestProvider } from '../one-verdict/wallet/at-test-provider.mjs';
 import { request } from '../one-verdict/wallet/tools.mjs';
 
+const DECLINED = 402;
 const ignore = () => {};
 
 /** Each lock ends with its connection or its lease. A second statement stands for reading the order. */
@@ -59,10 +60,15 @@ const LOCKS = {
 };
 
 function stepsAtBank(url) {
-  const ask = async (method, path, body, headers) =>
-    JSON.parse((await request(method, `${url}/holds${path}`, [200, 201], body, headers)).text);
+  async function ask(method, path, body, headers) {
+    const { status, text } = await request(method, `${url}/holds${path}`, [200, 201, DECLINED], body, headers);
+    return status === DECLINED ? { status: 'declined' } : JSON.parse(text);
+  }
   const write = (path, key, body = {}) => ask('POST', path, body, { 'idempotency-key': key });
-  const holdOf = async (order) => ask('GET', `/${(await write('', order, { order })).id}?order=${order}`);
+  async function holdOf(order) {
+    const made = await write('', order, { order });
+    return made.status === 'declined' ? made : ask('GET', `/${made.id}?order=${order}`);
+  }
   /** A lookup must make no hold, so it asks only for a key whose hold is known to exist. */
   const noteOf = (key) => `${process.env.FINALITY_DATA_DIR}/${key}`;
   async function stateAfter(step, key) {
