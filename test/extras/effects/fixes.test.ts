@@ -16,6 +16,7 @@ const WITH_TWINS = [
   'first-files.full',
   'kinds/reports.full',
   'known-faults/first-batch.slow',
+  'known-faults/payments-and-notices.full',
   'known-faults/queues.full',
   'names.full',
   'provider.full',
