@@ -12,7 +12,7 @@ import { IN_STORES, type PointKind } from '../pause-points/pause-points.ts';
 import type { Answered, Call, Order } from '../trial/history.ts';
 import { answered, ended, fresh, held } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { clockOrWhyNot, tryToPay } from './time.ts';
+import { clockOrWhyNot } from './time.ts';
 
 export const WITHOUT_SLOW_CALL =
   'minutes that pass during a call, so a lock whose lease expires would pass, and so would a poll whose timeout is taken for a refusal';
@@ -46,17 +46,18 @@ class ControlOrders {
     const { trial } = this;
     if (trial.driver.fixture.clock?.isSkewed !== true && !trial.driver.hasProviderRecords) return;
     const order = trial.driver.order({});
-    if (trial.canReserve) await this.expectDone(order, () => answered(trial, 'reserve', order));
+    if (trial.canReserve) await this.expectDone('reserve', order);
     this.reserved = order;
   }
 
   async postReserved(): Promise<void> {
     const order = this.reserved;
     this.reserved = undefined;
-    if (order !== undefined) await this.expectDone(order, () => tryToPay(this.trial, order));
+    if (order !== undefined) await this.expectDone('post', order);
   }
 
-  private async expectDone(order: Order, call: () => Promise<Outcome>): Promise<void> {
+  private async expectDone(hook: HookName, order: Order): Promise<void> {
+    const call = (): Promise<Outcome> => answered(this.trial, hook, order);
     const outcome = await this.trial.driver.aside(call).catch((error: unknown) => {
       if (error instanceof CouldNotRun) return 'unknown';
       throw error;

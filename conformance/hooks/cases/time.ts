@@ -4,7 +4,6 @@
  */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import type { Outcome } from '../../kit/sink/hooks.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { whyJobsMustNotRunEarly, whyTimeStands } from '../time/may-skip.ts';
 import { isClear, type Order } from '../trial/history.ts';
@@ -47,16 +46,11 @@ function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
   return new NotApplicable(`no time can be skipped, since ${why}`);
 }
 
-/** Reserves and posts an order, and judges no response. The outcome is that of the post, or `unknown` if nothing was reserved. */
-export async function tryToPay(trial: HooksTrial, order: Order): Promise<Outcome> {
-  const isReserved = !trial.canReserve || (await answered(trial, 'reserve', order)) === 'done';
-  return isReserved ? answered(trial, 'post', order) : 'unknown';
-}
-
 /** A refused post is no sign of skew: by neither clock has the time of a reservation passed, unless the test has skipped a day. */
 async function worksDespiteSkew(trial: HooksTrial): Promise<boolean> {
   const order = trial.driver.order({});
-  const outcome = await tryToPay(trial, order);
+  const isReserved = !trial.canReserve || (await answered(trial, 'reserve', order)) === 'done';
+  const outcome = isReserved ? await answered(trial, 'post', order) : 'unknown';
   if (outcome !== 'done') return outcome === 'refused' && trial.canReserve;
   return (await trial.driver.ask('lookUp', order)).outcome === 'done' && trial.money.isRightOnce(order);
 }

@@ -68,20 +68,22 @@ test('a reserve fails if it loses its lease and refuses a key that its copy has 
 
 /**
  * A model-written service whose captures and charges are pending at the first look. With `maxSkewMs`, it refuses a caller whose clock is
- * ahead. `/sweep` ends the holds that are older than an hour and a minute by the caller's clock.
+ * ahead. `/sweep` ends the holds that are older than an hour and a minute by the caller's clock. With `renewsHolds`, a swept key can be
+ * held again.
  */
-async function slowService(maxSkewMs = Infinity) {
+async function slowService({ maxSkewMs = Infinity, renewsHolds = false } = {}) {
   const orders = new Map<string, { state: string; account: string; amount: number; madeAt?: number }>();
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://service');
     const { key = '', account = '', amount, sentAt } = Object.fromEntries(searchParams);
     if (Number(sentAt) - Date.now() > maxSkewMs) return void response.end('refused');
     const firstState = { '/hold': 'held', '/charge': 'pending' }[pathname];
-    if (firstState !== undefined && !orders.has(key))
+    const isRenewal = renewsHolds && orders.get(key)?.state === 'expired';
+    if (firstState !== undefined && (!orders.has(key) || isRenewal))
       orders.set(key, { state: firstState, account, amount: Number(amount), madeAt: Date.now() });
     if (pathname === '/sweep')
       for (const each of orders.values())
-        if (each.state === 'held' && Number(sentAt) - Number(each.madeAt) > 61 * 60_000) each.state = 'void';
+        if (each.state === 'held' && Number(sentAt) - Number(each.madeAt) > 61 * 60_000) each.state = 'expired';
     if (pathname === '/void' && orders.get(key)?.state !== 'paid')
       orders.set(key, { state: 'void', account, amount: 0 });
     const order = orders.get(key);
@@ -183,21 +185,26 @@ const sweeping: CreateHooks = async (setting) => {
   };
 };
 
-test('a sweeper is not blamed for ending holds by a clock that is ahead of its service', KNOWN, async () => {
-  const { ok, result, text } = await runConformance('hooks', sweeping, await slowService());
-  expect(ok, text).toBe(true);
-  expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
+describe.each([
+  ['stay ended', false],
+  ['can be reserved again', true],
+])('if swept holds %s', (_, renewsHolds) => {
+  test('a sweeper is not blamed for ending holds by a clock that is ahead of its service', KNOWN, async () => {
+    const { ok, result, text } = await runConformance('hooks', sweeping, await slowService({ renewsHolds }));
+    expect(ok, text).toBe(true);
+    expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
+  });
 });
 
 test('hooks are not blamed if their service refuses a clock that is ahead, and the gap is named', async () => {
-  const { ok, result, text } = await runConformance('hooks', polling('unknown'), await slowService(15 * 60_000));
+  const { ok, result, text } = await runConformance('hooks', polling('unknown'), await slowService({ maxSkewMs: 15 * 60_000 }));
   expect(ok, text).toBe(true);
   expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
 });
 
 test('the case is skipped if the service refuses the clock after the first jump, since no delayed call was judged', async () => {
   const { result, text } = await runConformance('hooks', polling('refused'), {
-    ...(await slowService(60_000)),
+    ...(await slowService({ maxSkewMs: 60_000 })),
     cases: ['hooks-plain', ...cases],
   });
   expect(
