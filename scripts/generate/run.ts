@@ -32,6 +32,7 @@ const GENERATORS = new Map<string, string>([
   script('caught-sinks'),
   script('caught-hooks'),
   script('caught-effects'),
+  script('caught-parties'),
 ]);
 
 process.exitCode = runNamed('generate', GENERATORS, process.argv.slice(2));

@@ -197,7 +197,11 @@ describe.each([
 });
 
 test('hooks are not blamed if their service refuses a clock that is ahead, and the gap is named', async () => {
-  const { ok, result, text } = await runConformance('hooks', polling('unknown'), await slowService({ maxSkewMs: 15 * 60_000 }));
+  const { ok, result, text } = await runConformance(
+    'hooks',
+    polling('unknown'),
+    await slowService({ maxSkewMs: 15 * 60_000 }),
+  );
   expect(ok, text).toBe(true);
   expect(result.unseen).toContainEqual(expect.stringContaining('their clock disagrees'));
 });
