@@ -2,7 +2,7 @@
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { decidesBranch, firstErrorsIn } from '../../../conformance/harness/events/statements.ts';
-import { differingPairsIn, fatesIn, type Split, splitOfXaIn } from '../history/branches.ts';
+import { differingPairsIn, type Fate, fatesIn, type Split, splitOfXaIn } from '../history/branches.ts';
 import type { History } from '../history/history.ts';
 import { timeOf } from '../history/time.ts';
 import type { FailureContext } from './failure-context.ts';
@@ -20,13 +20,12 @@ export function whyBranchesDiffer(
       .map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`)
       .join('; then ');
 
-  const inDoubt = fatesIn(events).findLast(({ outcome }) => outcome === 'in doubt');
+  const fates = fatesIn(events);
+  const inDoubt = fates.findLast(({ outcome }) => outcome === 'in doubt');
   if (inDoubt !== undefined && hasPreparedTransaction) {
-    /** A decision that names another branch by mistake is no step of this one. */
-    const isRefusedDecision = (call: CallEvent) => decidesBranch(call) && timeOf(call) > timeOf(inDoubt.start);
-    const refused = firstErrorsIn(calls).find(isRefusedDecision);
+    const refused = refusedDecisionOf(inDoubt, fates, calls);
     const seen = told(inDoubt.prepare, refused ?? inDoubt.decision);
-    const isMisnamed = refused !== undefined && refused.access?.branch?.id !== inDoubt.start.access?.branch?.id;
+    const isMisnamed = refused !== undefined && !namesBranch(refused, inDoubt);
     if (refused === undefined) return advise('left/prepared', { seen });
     return { ...advise(isMisnamed ? 'left/misnamed-branch' : 'left/decision-failed', { seen }), culprits: [refused] };
   }
@@ -42,4 +41,20 @@ export function whyBranchesDiffer(
   const lastStep = rolledBack.decision ?? rolledBack.prepare ?? rolledBack.writes.at(-1);
   const seen = told(committed.decision, lastStep);
   return advise('branches/split', { seen: isUnprepared ? `${seen}. The other branch was never prepared` : seen });
+}
+
+const namesBranch = ({ access }: CallEvent, { start }: Fate): boolean =>
+  access?.branch?.id === start.access?.branch?.id;
+
+/**
+ * The commit or rollback that was meant for this branch, and got an error. It has the name of the branch, or else it goes to the same
+ * store with a name that no branch has yet. A recovery that decides another branch once more gets an error too, which is no mistake.
+ */
+function refusedDecisionOf(fate: Fate, all: readonly Fate[], calls: readonly CallEvent[]): CallEvent | undefined {
+  const decisions = calls.filter((call) => decidesBranch(call) && timeOf(call) > timeOf(fate.start));
+  const own = decisions.filter((call) => namesBranch(call, fate));
+  const namesEarlierBranch = (call: CallEvent) =>
+    all.some((each) => timeOf(each.start) < timeOf(call) && namesBranch(call, each));
+  const misnamed = decisions.filter((call) => call.to === fate.start.to && !namesEarlierBranch(call));
+  return firstErrorsIn(own)[0] ?? firstErrorsIn(misnamed)[0];
 }
