@@ -5,25 +5,33 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SOURCE_FOLDERS } from './arrows.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const SOURCES = [...SOURCE_FOLDERS, 'examples/a2a', 'examples/coordinator', 'examples/demo', 'scripts/build'];
-const FILES = ['index.ts', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'scripts/build.mjs'];
+export const SOURCES = [...SOURCE_FOLDERS, 'examples/a2a', 'examples/coordinator', 'examples/demo', 'scripts/build'];
+export const FILES = [
+  'index.ts',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'tsconfig.build.json',
+  'scripts/build.mjs',
+];
 const BUILT = '.built-';
 /** Milliseconds after which a build of other sources is removed: no test that still uses it is running then. */
 const STALE = 3_600_000;
 
-function digestOfSources(): string {
+/** Every file but the READMEs counts, since a build also reads styles and settings. `tree` is the root of a repository. */
+export function digestOfSources(tree: string = root): string {
   const sources = SOURCES.flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => /\.(ts|mjs|c|h)$/.test(name))
-      .map((name) => join(folder, name)),
+    readdirSync(join(tree, folder), { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile() && entry.name !== 'README.md')
+      .map(({ parentPath, name }) => relative(tree, join(parentPath, name))),
   );
   const hash = createHash('sha256');
-  for (const name of [...sources, ...FILES].sort()) hash.update(name).update(readFileSync(join(root, name)));
+  for (const name of [...sources, ...FILES].sort()) hash.update(name).update(readFileSync(join(tree, name)));
   return hash.digest('hex').slice(0, 16);
 }
 
