@@ -1,7 +1,7 @@
 /** Splits an operation of an OpenAPI document that takes its action in its body, such as `{ "step": "CONFIRM" }`, into one for each action. */
-import type { Node, Operation } from './operations.ts';
+import type { Choice, Node, Operation } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
-import { isActionInBody, lastWord } from './words.ts';
+import { type Endpoint, isActionInBody, lastWord, MAKES, makesThing, NAMES_STATE } from './words.ts';
 
 /** `media` describes the body. An operation without such actions is returned as it is. */
 export function oneForEachAction(
@@ -9,18 +9,37 @@ export function oneForEachAction(
   media: Node | undefined,
   schemas: Schemas,
 ): readonly Operation[] {
+  const { method, path } = operation;
   /** An update names a thing that exists, so a new state is an action. */
-  const last = operation.path.endsWith('}') ? '' : lastWord(operation.path);
-  const schema = schemas.node(media?.schema);
+  const endpoint = { method, last: path.endsWith('}') ? '' : lastWord(path), hasId: path.includes('{') };
+  const all = choicesIn(media ?? {}, schemas);
+  const actions = all.filter(({ field, value }) => isActionInBody(endpoint, field, value));
+  if (actions.length === 0) return [operation];
+  const others = all.filter((each) => !actions.includes(each) && actions.some(({ field }) => field === each.field));
+  return [...makerAmong(others, endpoint), ...actions].map((choice) => ({ ...operation, choice }));
+}
+
+/** At most one: the action that makes what the others commit or undo, such as `sale` beside `refund`. */
+function makerAmong(choices: readonly Choice[], { last }: Endpoint): readonly Choice[] {
+  const verbs = choices.filter(({ field }) => !NAMES_STATE.test(field));
+  const byValue = verbs.filter(({ value }) => MAKES.test(value));
+  const byPath = makesThing(last) ? verbs.map((choice) => ({ ...choice, word: last })) : [];
+  return [...byValue, ...byPath].slice(0, 1);
+}
+
+/** Each word that the document lists for a field which a client may send. */
+function choicesIn(media: Node, schemas: Schemas): readonly Choice[] {
+  const listedIn = (schema: Node, body: Node) =>
+    [schema, ...listOf(schema.allOf).map((each) => schemas.node(each))]
+      .flatMap(({ properties }) => Object.entries(schemas.node(properties)))
+      .flatMap(([field, written]) => {
+        const { enum: words, const: only, readOnly } = schemas.node(written);
+        const values = readOnly === true ? [] : [...new Set([...listOf(words), only])];
+        return values.flatMap((value) => (typeof value === 'string' ? { field, value, word: value, body } : []));
+      });
+  const schema = schemas.node(media.schema);
   const alternatives = listOf(schema.oneOf ?? schema.anyOf).map((each) => schemas.node(each));
-  const choices = (alternatives.length > 0 ? alternatives : [schema]).flatMap((body) => {
-    const parts = [body, ...listOf(body.allOf).map((each) => schemas.node(each))];
-    const fields = parts.flatMap(({ properties }) => Object.entries(schemas.node(properties)));
-    return fields.flatMap(([field, written]) => {
-      const { enum: words, const: only } = schemas.node(written);
-      const actions = [...listOf(words), only].filter((word) => isActionInBody(last, field, word));
-      return actions.map((word) => ({ field, word: String(word), body }));
-    });
-  });
-  return choices.length === 0 ? [operation] : choices.map((choice) => ({ ...operation, choice }));
+  if (alternatives.length === 0) return listedIn(schema, media);
+  const shared = { properties: schema.properties ?? {}, required: schema.required, allOf: schema.allOf };
+  return alternatives.flatMap((each) => listedIn(each, { allOf: [shared, each] }));
 }

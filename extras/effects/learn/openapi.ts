@@ -7,7 +7,7 @@ import { oneForEachAction } from './body-actions.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 import { type IdFields, idFieldsIn } from './id-fields.ts';
 import { AMOUNT } from './leaves.ts';
-import { has, isLater, type Node, type Operation, parentOf, shapeOf, stepsBefore } from './operations.ts';
+import { actionOf, has, isLater, type Node, type Operation, parentOf, shapeOf, stepsBefore } from './operations.ts';
 import { listOf, Schemas } from './schemas.ts';
 import {
   ABORTS,
@@ -57,7 +57,9 @@ export function openApiRecording(document: Node): Parsed<Recording> {
   const chosen = (posts.length > 0 ? [...posts, ...deletes] : open).slice(0, MAX_ACTIONS);
   api.logIn();
   for (const operation of chosen) api.order(operation);
-  const left = writes.filter((each) => !api.sent.has(each)).map(({ method, path }) => `${method} ${path}`);
+  const left = writes
+    .filter((each) => !api.sent.has(each))
+    .map(({ method, path, choice }) => `${method} ${path}${choice === undefined ? '' : ` (${choice.value})`}`);
   return parsed({
     exchanges: api.exchanges,
     hooks: api.operations.filter(({ path }) => WEBHOOK.test(path)).map(({ base, path }) => `${base}${path}`),
@@ -289,7 +291,7 @@ class Api {
         ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
       ) ?? [];
     if (name === undefined) return json;
-    if (isLater(lastWord(operation.path)) && Number(value) > Number(this.amount))
+    if (isLater(actionOf(operation)) && Number(value) > Number(this.amount))
       return withField(json, name.split('.'), typeof value === 'string' ? String(this.amount) : Number(this.amount));
     this.amount = value;
     return json;
@@ -297,7 +299,7 @@ class Api {
 
   private sampleOfBody({ choice }: Operation, media: Node): unknown {
     const sample = this.schemas.sample(choice?.body ?? media, '', true);
-    return choice === undefined ? sample : withField(sample, [choice.field], choice.word);
+    return choice === undefined ? sample : withField(sample, [choice.field], choice.value);
   }
 
   private bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {

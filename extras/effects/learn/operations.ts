@@ -10,27 +10,40 @@ export interface Operation {
   readonly base: string;
   readonly node: Node;
   readonly parameters: readonly Node[];
-  /** An operation that takes its action in its body is listed once for each action. `body` is the schema of that action's body. */
-  readonly choice?: { readonly field: string; readonly word: string; readonly body: Node };
+  /** An operation that takes its action in its body is listed once for each action. */
+  readonly choice?: Choice;
+}
+
+/** One action of an operation, which a request asks for with `value` in the `field` of its body. */
+export interface Choice {
+  readonly field: string;
+  readonly value: string;
+  /** It says what the action does. That is the value, unless the path says more, as `/bookings` does for `create`. */
+  readonly word: string;
+  /** The schema or the media type from which the rest of the body is made up. */
+  readonly body: Node;
 }
 
 export const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
 export const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
 
+/** The word that says what an operation does. */
+export const actionOf = ({ choice, path }: Operation): string => choice?.word ?? lastWord(path);
+
 export const has =
   (words: RegExp) =>
   (operation: Operation): boolean =>
-    words.test(operation.choice?.word ?? lastWord(operation.path));
+    words.test(actionOf(operation));
 
 /** The word is that of a request which commits, aborts or undoes an earlier one. */
 export const isLater = (word: string): boolean => [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
 
 /** What must be sent before an operation such as `POST /capture`, whose path has no parameter. It lies beside that, or above it. */
 export function stepsBefore(operation: Operation, all: readonly Operation[]): readonly Operation[] {
-  if (!isLater(lastWord(operation.path)) || operation.path.includes('{')) return [];
+  if (!isLater(actionOf(operation)) || operation.path.includes('{')) return [];
   const folder = parentOf(operation.path);
   const near = all.filter(({ method, path }) => method === 'POST' && [path, parentOf(path)].includes(folder));
-  const firstSteps = near.filter(({ path }) => !isLater(lastWord(path)));
+  const firstSteps = near.filter((each) => !isLater(actionOf(each)));
   const [hold, maker] = [firstSteps.find(has(HOLDS)), firstSteps.find(has(MAKES))];
   if (!has(UNDOES)(operation)) return [hold ?? maker ?? []].flat();
   const commit = near.find((each) => each !== operation && has(COMMITS)(each));

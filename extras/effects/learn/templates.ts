@@ -134,8 +134,11 @@ class Generalizer {
     const writes = field === undefined ? !/^(GET|HEAD|OPTIONS)$/.test(method) : /^\s*mutation\b/m.test(String(query));
     const isTaken = (text: string) =>
       this.values.withText(text).length > 0 || this.credentialIndex.within(text).includes(text);
-    const plain = path.split(/;[^/]*|\//).filter((each) => !isTelling(each) && !isTaken(each));
-    const word = field ?? wordOf(method, lastWord(plain.join('/').replace(/\.\w+$/, '')), json);
+    const parts = path.split(/;[^/]*|\//);
+    const plain = parts.filter((each) => !isTelling(each) && !isTaken(each));
+    const last = lastWord(plain.join('/').replace(/\.\w+$/, ''));
+    const hasId = parts.some((each) => each !== '' && (!plain.includes(each) || /^\d+$/.test(each)));
+    const word = field ?? wordOf({ method, last, hasId }, json);
     const isNamed = writes && this.named.includes(word);
     const isWrite = writes || RETURNS.test(word);
     const hasErrors = field !== undefined && pointedAt(answer.json, '/errors/0') !== undefined;

@@ -79,17 +79,42 @@ export function isLookUp(word: string): boolean {
 /** The fields in which a request says what it asks for. */
 const NAMES_ACTION = /(action|op|operation|command|cmd|verb|step|event|transition|decision|type|status|state)$/i;
 
+export const NAMES_STATE = /(status|state)$/i;
+
+/** Where a request goes. */
+export interface Endpoint {
+  readonly method: string;
+  /** The last word of its path. */
+  readonly last: string;
+  /** Whether its path has the id of a thing. */
+  readonly hasId: boolean;
+}
+
+/** The last word of a path says that a request makes an order, a payment or the like. */
+export const makesThing = (last: string): boolean => MAKES.test(last) || /^orders?$/.test(last);
+
+/** `POST /appointments` adds a thing, whereas `POST /events` and `POST /status` are about one that exists. */
+function addsToCollection({ method, last, hasId }: Endpoint): boolean {
+  const noun = singular(last);
+  return method === 'POST' && !hasId && noun !== last && ![last, noun].some((word) => NAMES_ACTION.test(word));
+}
+
 /** Whether this field of a body makes the request a hold, a commit, an abort or an undo, although the last word of its path does not say so. */
-export function isActionInBody(last: string, field: string, value: unknown): boolean {
+export function isActionInBody(endpoint: Endpoint, field: string, value: unknown): boolean {
+  const { last } = endpoint;
   const decides = (word: string) => [HOLDS, COMMITS, ABORTS, UNDOES].some((words) => words.test(word));
+  if (decides(last) || isLookUp(last)) return false;
   const isWord = typeof value === 'string' && /^[a-z][a-z_-]{2,29}$/i.test(value);
-  /** A new order may begin in the state `confirmed`. */
-  const isStateOfNewThing = /(type|status|state)$/i.test(field) && (MAKES.test(last) || /^orders?$/.test(last));
-  return isWord && decides(value) && NAMES_ACTION.test(field) && !decides(last) && !isStateOfNewThing;
+  /** A new order may begin in the state `confirmed`, and a new booking may be of the type `refundable`. */
+  const describesNewThing = NAMES_STATE.test(field)
+    ? makesThing(last) || addsToCollection(endpoint)
+    : makesThing(last) && /type$/i.test(field);
+  return isWord && decides(value) && NAMES_ACTION.test(field) && !describesNewThing;
 }
 
 /** What a request does: the last word of its path, unless its method or its body says more. */
-export function wordOf(method: string, last: string, json: unknown): string {
+export function wordOf(endpoint: Endpoint, json: unknown): string {
+  const { method, last } = endpoint;
   const said = ['/action', '/status', '/state']
     .map((at) => pointedAt(json, at))
     .find((each) => typeof each === 'string' && /^[a-z_]{3,16}$/i.test(each));
@@ -97,6 +122,6 @@ export function wordOf(method: string, last: string, json: unknown): string {
   const updates = method === 'PUT' || method === 'PATCH';
   if (updates && said !== undefined) return String(said);
   const [, action] =
-    leavesOf(json).find(([field, value]) => !field.includes('.') && isActionInBody(last, field, value)) ?? [];
+    leavesOf(json).find(([field, value]) => !field.includes('.') && isActionInBody(endpoint, field, value)) ?? [];
   return action === undefined ? last : String(action).toLowerCase();
 }
