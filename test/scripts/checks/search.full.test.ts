@@ -14,7 +14,7 @@ function repositoryWith(tests: string) {
   onTestFinished(remove);
   for (const name of ['scripts/checks', 'test/search.ts'])
     cpSync(join(ROOT, name), join(path, name), { recursive: true });
-  for (const name of ['io', 'node_modules']) symlinkSync(join(ROOT, name), join(path, name));
+  for (const name of ['conformance', 'node_modules']) symlinkSync(join(ROOT, name), join(path, name));
   mkdirSync(join(path, '.ci'));
   written('.ci/lanes.json', '{ "only": ["test/*"] }');
   written('package.json', '{ "type": "module" }');
