@@ -144,7 +144,7 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
     rmSync('.finality', { recursive: true, force: true });
     return shown(hooks, STORED);
   };
-  expect((await anew(cards())).skipped).toHaveLength(24);
+  expect((await anew(cards())).skipped).toHaveLength(26);
   gate('--write-policy', 'policy.json');
   await anew(cards(leavesNoMark));
   expect(judged().out.match(/is violated/g)).toHaveLength(1);
