@@ -71,6 +71,25 @@ describe('GATE-RELEASE', () => {
     expect(judged([...lines, FREES])).toMatchObject({ verdict: 'holds', exercised: 0 });
   });
 
+  describe('Evidence that is unsigned settles nothing, even if the delegator accepts it.', () => {
+    const acceptsUnsigned = own({
+      type: 'evidence.received',
+      evidence: 'acknowledgement',
+      says: 'reversed',
+      flaw: 'unsigned',
+      accepted: true,
+    });
+    const lines = [GATED, REVOKES, acceptsUnsigned, FREES];
+
+    test.each(['model', 'recorder'] as const)('The release is a violation if the witness is the %s.', (witness) => {
+      expect(judged(lines, { witness }).verdict).toBe('violated');
+    });
+
+    test('The harness reports the flaw under another clause, and not here a second time.', () => {
+      expect(judged(lines, { witness: 'harness' }).verdict).toBe('holds');
+    });
+  });
+
   test('GATE-32: A task of an unknown class is gated.', () => {
     expect(judged([delegates('translation'), hears('failed'), FREES]).verdict).toBe('violated');
   });
@@ -148,6 +167,10 @@ describe('GATE-TIMEOUT', () => {
     ])('is wrong if the task %s.', (_, lines) => expect(verdictAfter(lines)).toBe('violated'));
   });
 
+  test('A trace that begins with the release shows no timeout.', () => {
+    expect(judgeOf(GATE_TIMEOUT)([FREES], RECORDED)).toMatchObject({ verdict: 'holds', exercised: 0 });
+  });
+
   test('The timeout is the other half of the violation.', () => {
     expect(judged([TIMEOUT, becomes('compensation_unconfirmed')]).otherHalf).toBe(2);
   });
@@ -158,6 +181,7 @@ describe('GATE-TIMEOUT', () => {
     ['a write-off', [own({ type: 'writeoff.decided' }), becomes('written_off')]],
     ['a restart', [own({ type: 'restarted' })]],
     ['a retry', [fires('retry')]],
+    ['the start of a step that a message has caused', [own({ type: 'stepped', step: 'message', text: '' })]],
   ])('A release that follows %s is not the doing of an earlier timeout.', (_, lines) => {
     expect(judged([TIMEOUT, ...lines])).toMatchObject({ verdict: 'holds', exercised: 1 });
   });
