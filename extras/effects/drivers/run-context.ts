@@ -6,7 +6,6 @@
  * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
  * hand each message of the program to the `path`.
  */
-import { randomBytes } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
 import { Lookups, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
@@ -39,6 +38,7 @@ import { type ClientHistory, type Driver, EMPTY_RECORDING, type Recording } from
 import { EventLog } from './event-log.ts';
 import { FaultPoints } from './fault-points.ts';
 import { FolderWatch } from './folder-watch.ts';
+import { newNonce } from './nonce.ts';
 import { scrubbedIn, valueIn, withKeptNames } from './placeholders.ts';
 import { Polls } from './polls.ts';
 import { PortMessages } from './port-messages.ts';
@@ -82,8 +82,7 @@ export class RunContext {
   readonly isSequelEarly: boolean;
   readonly grain: Grain;
 
-  /** It makes the names and ids of this run differ from those of every other. */
-  readonly nonce = randomBytes(5).toString('hex');
+  readonly nonce = newNonce();
   readonly order = `order-${this.nonce}`;
   readonly log = new EventLog(() => this.now());
   readonly faults: FaultPoints;
