@@ -19,10 +19,7 @@ const PATIENCE = [
   '--max-connections=400',
 ];
 
-/**
- * The clock is set back between two programs, and InnoDB's pool starts no further thread until it has caught up. A purge that waited
- * for other threads would then keep its tables locked for ever.
- */
+/** With one thread, a purge never keeps its tables locked while it waits for a thread that has yet to start. */
 const ONE_PURGE_THREAD = '--innodb-purge-threads=1';
 
 /** An anonymous login at localhost would outrank one for any host. */

@@ -3,7 +3,7 @@
  *
  * The library replaces these functions. Any other wait with a timeout sends the search to real time.
  * - reading the time: `clock_gettime`, `gettimeofday`, `time`, `timespec_get`, `ftime`, `times`, `sysinfo`, `adjtimex`,
- *   `clock_adjtime`, `ntp_adjtime`, `ntp_gettimex`.
+ *   `clock_adjtime`, `ntp_adjtime`, `ntp_gettimex`, and C++'s `system_clock::now`.
  * - the times of files, except that of the last read: `stat`, `lstat`, `fstat`, `fstatat`, `statx`, also in their
  *   64-bit forms and those of glibc before 2.33.
  * - sleeping: `sleep`, `usleep`, `nanosleep`, `clock_nanosleep`, `thrd_sleep`, `sigtimedwait`.
