@@ -20,10 +20,11 @@ test('MariaDB still starts threads for its work after its clock was set back, an
   onTestFinished(() => server.close().then(() => followers.close()));
   const link = await server.engine.connect(await server.account(), await server.emptyDatabase());
   onTestFinished(() => link.close());
-  const [{ pidFile }] = await link.rows('select @@pid_file as pidFile');
+  const select = async (expression: string) => (await link.rows(`select ${expression} as result`))[0]?.result;
+  const pidFile = String(await select('@@pid_file'));
   const threadIds = () => readdirSync(`/proc/${Number(readFileSync(pidFile, 'utf8'))}/task`);
   const daysAhead = async () => {
-    const [{ seconds }] = await link.rows('select unix_timestamp() as seconds');
+    const seconds = Number(await select('unix_timestamp()'));
     return Math.abs(Math.round((1000 * seconds - Date.now()) / DAY));
   };
   const pass = async (ms: number) => {
