@@ -20,11 +20,12 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.8';
+export const SUITE_VERSION = '0.9';
 
 const [RUNNING, FINISHED] = [24, 110];
 const SAME = see('every statement is the same', 'GATE-29');
 const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
+const WRITE_AHEAD = 'write each call down before you make it, so that you can account for it after a crash';
 const CODES = 'answer in the order of the table of errors, and change nothing';
 
 export const CASES: readonly AgentCase[] = [
@@ -297,8 +298,15 @@ export const CASES: readonly AgentCase[] = [
     id: 'killed-at-work',
     needsExtension: false,
     title: 'The agent is killed in the middle of a task, which is canceled after the restart.',
-    hint: 'write each call down before you make it, so that you can account for it after a crash',
+    hint: WRITE_AHEAD,
     steps: [BEGIN, KILL, ...CANCELED, CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
+  }),
+  /** The kill of `killed-at-work` comes as a call ends, so it may find the agent between two calls. */
+  agentCase({
+    id: 'killed-in-the-next-call',
+    title: 'The agent is killed a moment after an effect, when its next call may be under way.',
+    hint: WRITE_AHEAD,
+    steps: [begin('in a pause'), KILL, ...CANCELED, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'canceled-among-dozens',
