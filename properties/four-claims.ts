@@ -26,8 +26,7 @@ export function closes(trace: Trace): boolean {
   const nonePosted = !children.some((child) => has(child, 'posted'));
   const prepared = children.filter((child) => has(child, 'prepared'));
   const noneIsReserved = prepared.every((child) => has(child, 'released') || has(child, 'dropped'));
-  const decision = trace.findLast((event) => event.type === 'log.effective')?.value;
-  return allPosted || (nonePosted && noneIsReserved && decision === 'ABORT');
+  return allPosted || (nonePosted && noneIsReserved && lastValueOfLog(trace) === 'ABORT');
 }
 
 /** No release on a timeout: a child whose timer has fired gives up its reservation only after the log has answered ABORT. */
@@ -35,10 +34,7 @@ export function neverReleasesOnTimeout(trace: Trace): boolean {
   return requiredChildren(trace).every((child) => {
     if (!has(child, 'dropped')) return true;
     const whileReserved = before(since(child, 'prepared'), 'dropped');
-    const logAnsweredAbort = whileReserved.some(
-      ({ type, value, foreign }) =>
-        (type === 'log.answered' || type === 'certificate.accepted') && value === 'ABORT' && foreign !== true,
-    );
+    const logAnsweredAbort = whileReserved.some((event) => isAnswerWithDecision(event) && event.value === 'ABORT');
     return !has(whileReserved, 'timer.fired') || logAnsweredAbort;
   });
 }
@@ -64,6 +60,18 @@ export function keepsBudget(trace: Trace): boolean {
 function requiredChildren(trace: Trace): readonly Trace[] {
   const listed = trace.find((event) => event.type === 'composite.issued')?.children ?? [];
   return listed.filter(({ required }) => required).map(({ child }) => trace.filter(({ party }) => party === child));
+}
+
+/** The value that the log has last written to its register, or last answered. Only a faulty log has a second register. */
+function lastValueOfLog(trace: Trace): Observation['value'] {
+  const isWrite = ({ type, register }: Observation): boolean => type === 'log.effective' && register === undefined;
+  return trace.findLast((event) => isWrite(event) || isAnswerWithDecision(event))?.value;
+}
+
+/** The log has told a party the decision of this composite, directly or in a certificate. */
+function isAnswerWithDecision({ type, value, foreign }: Observation): boolean {
+  const isAnswer = type === 'log.answered' || type === 'certificate.accepted';
+  return isAnswer && foreign !== true && (value === 'COMMIT' || value === 'ABORT');
 }
 
 function has(trace: Trace, type: Observation['type']): boolean {

@@ -56,6 +56,32 @@ test.each(DRAFTS)('the predicates agree with the monitors on %s', (draft) => {
   fc.assert(agreement(draft, monitors), { numRuns: byLevel({ run: 15, full: sizeOf({ sample: 100, whole: 3_000 }) }) });
 });
 
+test.each([
+  [
+    'a second register takes COMMIT',
+    'reference+M-41',
+    [
+      { fault: 'log replica answers', party: 'coordinator', nth: 1 },
+      { fault: 'operator aborts', child: 'pay', atMs: 40 },
+    ],
+  ],
+  [
+    'the log forgets while its answers are on their way',
+    'reference+M-42',
+    [
+      { fault: 'log reply delayed', party: 'coordinator', nth: 1, delayMs: 40 },
+      { fault: 'composite handle revoked', atMs: 20 },
+      { fault: 'log collects old decisions', atMs: 200 },
+      { with: 'split log access' },
+    ],
+  ],
+])('a composite whose children have all read ABORT is closed, even if %s', (_, draft, plan) => {
+  const { trace } = CLAIMS.atomicity.modelUnder(draft).run(plan);
+  expect(trace.findLast(({ type }) => type === 'log.effective')?.value).not.toBe('ABORT');
+  expect(closes(trace)).toBe(true);
+  expect(judgedBy(property('T2'), trace).verdict).toBe('holds');
+});
+
 test.each<[id: string, overlooked: ObservationType, draft: string]>([
   ['T1', 'posted', draftWithBug(CLAIMS.atomicity)],
   ['T2', 'prepared', 'reference+M-27'],
