@@ -111,7 +111,9 @@ export class Backend {
         : known.carried.reply;
       return { reply, failure, caveat, changes: [], isReplay: true };
     }
-    let carried = await this.decided(call, twist);
+    const upstream = this.upstreamFor(call, twist);
+    /** For a mock, nothing is awaited until the key is stored. So of two requests that come at once, the second is a repeat. */
+    let carried = upstream === undefined ? this.askMock(call, twist) : await this.askUpstream(upstream, call);
     const isSuccess = carried.reply.status < 300 && carried.failure === undefined;
     const isBroken = isSuccess && twist === 'error-stored';
     if (isBroken)
@@ -168,14 +170,21 @@ export class Backend {
     return this.service.mcp === true && reply.raw === undefined ? toolReply(raw, reply) : httpReply(reply);
   }
 
-  private async decided(call: Call, twist: Twist): Promise<Carried> {
+  /** Undefined if the mock answers: the service has no upstream, or the call is refused, or is about what a refusal has left. */
+  private upstreamFor(call: Call, twist: Twist): string | undefined {
     const { upstream } = this.service;
-    const target = upstream === undefined || call.id === undefined ? undefined : this.target(call);
-    if (upstream !== undefined && twist !== 'refused' && (target === undefined || !this.declined.has(target))) {
-      const reply = await this.forward(upstream, call.request.raw);
-      this.noteClarity(call, reply);
-      return { reply, ...observed(call, reply, this.ledger, this.dialect, this.service) };
-    }
+    if (upstream === undefined || twist === 'refused') return undefined;
+    const target = call.id === undefined ? undefined : this.target(call);
+    return target !== undefined && this.declined.has(target) ? undefined : upstream;
+  }
+
+  private async askUpstream(upstream: string, call: Call): Promise<Carried> {
+    const reply = await this.forward(upstream, call.request.raw);
+    this.noteClarity(call, reply);
+    return { reply, ...observed(call, reply, this.ledger, this.dialect, this.service) };
+  }
+
+  private askMock(call: Call, twist: Twist): Carried {
     const carried = this.mock.carryOut(call, twist);
     if (twist === 'refused' && call.id === undefined && isFirst(call.route.verb)) this.declined.add(carried.thing);
     return carried;

@@ -39,6 +39,14 @@ describe('a plain service', () => {
     expect(await ask('POST /p', 'order=9', 'b')).toMatchObject([402, '', { error: { code: 'declined' } }]);
   });
 
+  it('carries out only one of two requests that come at the same moment with the same key', async () => {
+    const ask = mock({ do: 'POST /p' });
+    expect(await Promise.all([ask('POST /p', 'order=7', 'a'), ask('POST /p', 'order=7', 'a')])).toMatchObject([
+      [200, 'stands', { id: 'pay_n_1' }],
+      [200, '', { id: 'pay_n_1' }],
+    ]);
+  });
+
   it('has no second effect for an id of the caller, or if the effect is unique', async () => {
     const [put, unique] = [mock({ do: 'PUT /p/:id' }), mock({ do: 'POST /p', same: 'order', unique: true })];
     await Promise.all([put('PUT /p/7'), unique('POST /p', 'order=7')]);
