@@ -117,7 +117,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
     ...((hasWorker(spec) || spec.isSystem) && workerFactsOf(context, history)),
-    ...(spec.isSystem && { workerStatements: pointsOfTimers(context) }),
+    ...(spec.isSystem && { workerStatements: pointsOfTimers(context, history) }),
     ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
     ...(scheduler.isVirtual && { time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs } }),
   };
@@ -179,8 +179,13 @@ function isAtPoll({ id, call }: Point, { faults, polls, events, spec }: RunConte
   return polls.isRepeated(place) || callsIn(events).some(isIdleWrite);
 }
 
-/** The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. */
-function pointsOfTimers({ faults, events }: RunContext): string[] {
+/**
+ * The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. A worker's timer may
+ * also have written something that is no counted effect, as a job queue does when it tidies its records.
+ */
+function pointsOfTimers(context: RunContext, history: History): string[] {
+  const { faults, events } = context;
+  const upkeepOfWorkers = workerPointsWithoutEffect(context, history);
   const calls = callsIn(events);
   const writes = calls.filter((call) => hasWritten(call, events));
   const commits = writes.flatMap((write) => (write.access?.isInTransaction && endOfTransaction(write, events)) || []);
@@ -190,25 +195,30 @@ function pointsOfTimers({ faults, events }: RunContext): string[] {
   const pointsOfWork = new Set(calls.filter(mayMatter).map(({ exposure }) => exposure?.point));
   return [...faults.late].filter((id) => {
     const { place, companion } = parsePoint(id);
-    return companion === undefined ? !pointsOfWork.has(id) : !placesOfWork.has(place);
+    const isAtWork = companion === undefined ? pointsOfWork.has(id) : placesOfWork.has(place);
+    return !isAtWork || upkeepOfWorkers.includes(id);
+  });
+}
+
+/** The points at those statements of a worker that make no counted effect. */
+function workerPointsWithoutEffect({ spec, faults, polls }: RunContext, { events }: History): string[] {
+  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+  return [...faults.ofWorker].filter((id) => {
+    const statement = statementAt(parsePoint(id).place);
+    return statement !== undefined && !writers.some(({ label }) => label === statement.label);
   });
 }
 
 function workerFactsOf(context: RunContext, history: History): Partial<Run> {
   const { spec, faults, polls, races, isFaultless } = context;
   const { events } = history;
-  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
-  const isAtStatementWithoutEffect = (pointId: string) => {
-    const statement = statementAt(parsePoint(pointId).place);
-    return statement !== undefined && !writers.some(({ label }) => label === statement.label);
-  };
   const pointsOfJobCalls = callsIn(events).flatMap((call) => (call.isOfWorker && call.exposure?.point) || []);
   const pointsInJobs = new Set([...faults.ofWorker, ...pointsOfJobCalls]);
   return {
     waitsForJob: races.hasHeldJobInVain,
     hasPointInJob: faults.injector.points.some((point) => pointsInJobs.has(point.id) && !isAtPoll(point, context)),
     hasTwoConsumers: races.hasSeenTwoConsumers,
-    workerStatements: [...faults.ofWorker].filter(isAtStatementWithoutEffect),
+    workerStatements: workerPointsWithoutEffect(context, history),
     ...(isFaultless && {
       jobTimes: jobTimesIn(events, spec, polls.isPoll),
       invariantsAwaitingPoll: [...context.invariantsAwaitingPoll],
