@@ -4,7 +4,7 @@ import type { Role } from '../../conformance/harness/role.ts';
 import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 
-/** The properties that are violated or left open. */
+/** The properties that are violated or left open, and the names that the checker does not know. */
 function objectionsTo(trace: string): readonly string[] {
   if (trace === '') return [];
   const check = new TraceCheck();
@@ -13,7 +13,8 @@ function objectionsTo(trace: string): readonly string[] {
   if (!result.ok) return result.problems.map(({ pointer, reason }) => `${pointer} ${reason}`);
   const all = result.value.composites.flatMap(({ properties }) => properties);
   const wrong = all.filter(({ verdict }) => verdict === 'violated' || verdict === 'not judged');
-  return [...new Set(wrong.map(({ property }) => property))].sort();
+  const unknown = (result.value.unknownNames ?? []).map((each) => JSON.stringify(each));
+  return [...new Set(wrong.map(({ property }) => property)), ...unknown].sort();
 }
 
 /** A difference fails the case under the clause CONTRACT-CLOCK, which no test of these roles expects. */

@@ -49,7 +49,7 @@ export class DelegatorDriver {
 
   async begin({ name, agent, task, witness }: Delegation, order: Order): Promise<void> {
     const { taskClass = 'procurement', hasSharedCoordinator = false, budget = 500, isTwin = false } = order;
-    witness.say('delegator', {
+    witness.delegated({
       type: 'task.delegated',
       taskClass,
       organization: 'supplier',

@@ -31,9 +31,18 @@ export class DelegationWitness {
   private lastListing = '';
   /** Idle moments that can still change the account. */
   private idles = 0;
+  /** A reader of the trace knows a task by its first line, `task.delegated`. So the notes that come before that line wait here. */
+  private earlyNotes: (readonly [Side, string])[] | undefined = [];
 
   constructor(write: Writer) {
     this.write = write;
+  }
+
+  delegated(body: Extract<ObservationBody, { readonly type: 'task.delegated' }>): void {
+    const { earlyNotes = [] } = this;
+    this.earlyNotes = undefined;
+    this.say('delegator', body);
+    for (const [role, what] of earlyNotes) this.note(role, what);
   }
 
   say(role: Side, body: ObservationBody): void {
@@ -48,7 +57,8 @@ export class DelegationWitness {
 
   /** Something that no monitor reads, as a clause for the schedule. */
   note(role: Side, what: string): void {
-    this.write(role, { type: 'fault', fault: what.slice(0, 64) });
+    if (this.earlyNotes !== undefined) this.earlyNotes.push([role, what]);
+    else this.write(role, { type: 'fault', fault: what.slice(0, 64) });
   }
 
   /** Every task of an agent is told of each card, so a repeat is left out. */
