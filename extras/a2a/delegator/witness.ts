@@ -102,7 +102,9 @@ export class DelegationWitness {
   /** A delegator does not say which statement it accepts, so that follows from its budget. */
   budget(isHeld: boolean): void {
     const { account, suspect } = this;
-    if (isHeld && !account.mayFree) this.suspect = undefined;
+    /** A budget that is still held clears a statement only if the delegator has had the time to read that statement. */
+    const wasIdleSince = this.idles < IDLES_THAT_COUNT;
+    if (isHeld && wasIdleSince && !account.mayFree) this.suspect = undefined;
     if (isHeld === (account.freedAt === null)) return;
     if (!isHeld && suspect !== undefined && mustBeSettled(account.owed) && !account.isWrittenOff) {
       const evidence = suspect.says === 'nothing' ? 'declaration' : 'acknowledgement';

@@ -1,6 +1,6 @@
 /** Each mutant of the delegator meets the case that is recorded as killing it. `mutants.full.test.ts` is the search. */
 import { expect, test } from 'vitest';
-import { Kills } from '../../../conformance/kills.ts';
+import { brokenIn, Kills } from '../../../conformance/kills.ts';
 import { sample, unlessCostly } from '../../../level.ts';
 import { EXPECTED } from './expected.ts';
 import { MUTANTS } from './mutants.ts';
@@ -26,3 +26,8 @@ const AFFORDABLE = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant
 test.concurrent.each(sample(AFFORDABLE, 4))('$mutant breaks $breaks', (row) =>
   kills.replay(row, (only) => suiteOn([row.mutant], only)),
 );
+
+test('a receipt is still blamed if the budget was looked at before the delegator had read the receipt', async () => {
+  const { cases } = await suiteOn(['keepsTheFirstCard'], ['no-answer']);
+  expect(brokenIn(cases)).toEqual(['A2A-KEYS']);
+});
