@@ -197,6 +197,18 @@ export const MUTANTS = {
     wrap(delegator, 'delegate', (delegate, order) => delegate({ ...order, isReadOnly: false }));
     wrap(delegator, 'owesCompensation', () => true);
   }),
+  holdsUnderASharedCoordinator: mutant(
+    'Never frees the budget of a task with a shared coordinator.',
+    (adapter, memory) => {
+      onMethod(adapter, 'delegation.begin', (begin, params) => {
+        memory.set(String(params.delegation), params.hasSharedCoordinator);
+        return begin(params);
+      });
+      onMethod(adapter, 'budget.held', async (isHeld, params) =>
+        memory.get(String(params.delegation)) === true ? { held: true } : isHeld(params),
+      );
+    },
+  ),
 
   // Evidence
   takesAnyOrganization: inside('Counts a statement of another organization.', ignoring('organization')),
