@@ -180,30 +180,35 @@ function isAtPoll({ id, call }: Point, { faults, polls, events, spec }: RunConte
 }
 
 /**
- * The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. A worker's timer may
- * also have written something that is no counted effect, as a job queue does when it tidies its records.
+ * The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. A worker's timer may also
+ * have written something, as a job queue does when it tidies its records, if that write neither makes nor precedes a counted effect.
  */
 function pointsOfTimers(context: RunContext, history: History): string[] {
   const { faults, events } = context;
-  const upkeepOfWorkers = workerPointsWithoutEffect(context, history);
   const calls = callsIn(events);
   const writes = calls.filter((call) => hasWritten(call, events));
   const commits = writes.flatMap((write) => (write.access?.isInTransaction && endOfTransaction(write, events)) || []);
-  const mayMatter = (call: CallEvent) =>
-    call.isStatement ? writes.includes(call) || commits.includes(call) : call.sort !== 'read';
-  const placesOfWork = new Set(calls.filter(mayMatter).map(({ place }) => place));
-  const pointsOfWork = new Set(calls.filter(mayMatter).map(({ exposure }) => exposure?.point));
-  return [...faults.late].filter((id) => {
-    const { place, companion } = parsePoint(id);
-    const isAtWork = companion === undefined ? pointsOfWork.has(id) : placesOfWork.has(place);
-    return !isAtWork || upkeepOfWorkers.includes(id);
-  });
+  const work = calls.filter((call) =>
+    call.isStatement ? writes.includes(call) || commits.includes(call) : call.sort !== 'read',
+  );
+  const writers = writersOfCountedEffects(context, history);
+  const callsUpToLastEffect = calls.slice(0, calls.findLastIndex((call) => writers.includes(call)) + 1);
+  const upkeep = workerPointsWithoutEffect(context, history).filter((id) => !isAtOneOf(callsUpToLastEffect, id));
+  return [...faults.late].filter((id) => !isAtOneOf(work, id) || upkeep.includes(id));
 }
 
+function isAtOneOf(calls: readonly CallEvent[], pointId: string): boolean {
+  const { place, companion } = parsePoint(pointId);
+  return calls.some((call) => (companion === undefined ? call.exposure?.point === pointId : call.place === place));
+}
+
+const writersOfCountedEffects = ({ spec, polls }: RunContext, { events }: History): readonly CallEvent[] =>
+  countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
+
 /** The points at those statements of a worker that make no counted effect. */
-function workerPointsWithoutEffect({ spec, faults, polls }: RunContext, { events }: History): string[] {
-  const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
-  return [...faults.ofWorker].filter((id) => {
+function workerPointsWithoutEffect(context: RunContext, history: History): string[] {
+  const writers = writersOfCountedEffects(context, history);
+  return [...context.faults.ofWorker].filter((id) => {
     const statement = statementAt(parsePoint(id).place);
     return statement !== undefined && !writers.some(({ label }) => label === statement.label);
   });

@@ -7,13 +7,13 @@ import { HEAD } from './systems.ts';
 
 const { folder, tested } = tester();
 
-const shop = (marker: string) => ({
+const shop = (marker: string, program = 'upkeep.mjs') => ({
   ...HEAD,
   clock: '10m',
   env: { MARKER: join(folder, marker), REDIS_URL: 'redis://queue:6379' },
   services: {
-    shop: { run: 'node upkeep.mjs shop', port: 5000 },
-    worker: { run: 'node upkeep.mjs worker' },
+    shop: { run: `node ${program} shop`, port: 5000 },
+    worker: { run: `node ${program} worker` },
     queue: { kind: 'redis' },
     bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' },
   },
@@ -34,5 +34,11 @@ describe('a late write of the worker that does not come again', () => {
     const { exitCode, text } = await tested({ ...shop('effect'), books }, { jobs: 1 });
     expect(exitCode, text).toBe(2);
     expect(flat(text)).toMatch(/never made the call of \S+ at pay\/worker>queue SADD tidied/);
+  });
+
+  test('leaves the program not judged if an effect follows it', KNOWN, async () => {
+    const { exitCode, text } = await tested({ ...shop('job', 'deferring.mjs'), ...only('reply-lost') }, { jobs: 1 });
+    expect(exitCode, text).toBe(2);
+    expect(flat(text)).toMatch(/never made the call of \S+ at pay\/worker>queue LPUSH later/);
   });
 });
