@@ -27,6 +27,7 @@ export class DelegationWitness {
   private readonly write: Writer;
   /** The statement that the delegator has accepted if its budget is free at the next look. */
   private suspect: { readonly says: Testimony; readonly flaw?: StatementFlaw } | undefined;
+  private suspectAtLastIdle: DelegationWitness['suspect'];
   private lastCard = '';
   private lastListing = '';
   /** Idle moments that can still change the account. */
@@ -70,6 +71,7 @@ export class DelegationWitness {
   }
 
   idle(): void {
+    this.suspectAtLastIdle = this.suspect;
     if (this.idles === 0) return;
     this.idles--;
     this.lastListing = '';
@@ -103,8 +105,7 @@ export class DelegationWitness {
   budget(isHeld: boolean): void {
     const { account, suspect } = this;
     /** A budget that is still held clears a statement only if the delegator has had the time to read that statement. */
-    const wasIdleSince = this.idles < IDLES_THAT_COUNT;
-    if (isHeld && wasIdleSince && !account.mayFree) this.suspect = undefined;
+    if (isHeld && suspect === this.suspectAtLastIdle && !account.mayFree) this.suspect = undefined;
     if (isHeld === (account.freedAt === null)) return;
     if (!isHeld && suspect !== undefined && mustBeSettled(account.owed) && !account.isWrittenOff) {
       const evidence = suspect.says === 'nothing' ? 'declaration' : 'acknowledgement';
