@@ -1,5 +1,5 @@
 /** The faults that the corpus records or labels. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { inCorpus } from './corpus.ts';
 
@@ -62,6 +62,8 @@ const FAULTS_BY_LABEL: Readonly<Record<string, (batch: string) => readonly strin
   'effects/reports': filesLike(/^(.*\.(bad|half))\.py$/),
   party: (batch) => wrongPrograms(`${batch}/expected.json`, 'label'),
   power: (batch) => wrongPrograms(`${batch}/expectations.json`, 'is'),
+  /** The programs `starter` and `siblings-started-once` have no fault, and `parallel` is a shared module. */
+  'saga/reported': filesLike(/^(?!(?:starter|siblings-started-once|parallel)\.)(.*)\.py$/),
   slips: filesLike(/^(\d.*)\.\w+$/),
   systems: (batch) => keysWhere<{ right: boolean }>(jsonIn(`${batch}/expected.json`), ({ right }) => !right),
   'traces/blind': violatingTraces,
@@ -80,8 +82,13 @@ export function corpusFaults(): readonly CorpusFault[] {
   return [...recorded, ...labelled];
 }
 
-/** The folders that have labels or a first run, and whose faults `corpusFaults` cannot read. */
+/** The folders that are a batch by their place, `ROLE/BATCH`. */
+const BATCH_FOLDERS = FILES.filter((path) => path.split('/').length === 2 && statSync(inCorpus(path)).isDirectory());
+
+/** The folders whose faults `corpusFaults` cannot read. A batch without labels of its own may be in the record of its role. */
 export function unreadBatches(): readonly string[] {
   const read = new Set([...corpusFaults().map(({ batch }) => batch), ...Object.keys(FAULTS_BY_LABEL)]);
-  return foldersWith(/^(expected|expectations|programs|first-run)\.json$/).filter((folder) => !read.has(folder));
+  const labelled = foldersWith(/^(expected|expectations|programs|first-run)\.json$/);
+  const withoutRecordOfRole = BATCH_FOLDERS.filter((folder) => !read.has(dirname(folder)));
+  return [...new Set([...labelled, ...withoutRecordOfRole])].filter((folder) => !read.has(folder));
 }

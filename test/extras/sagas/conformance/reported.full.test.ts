@@ -47,14 +47,19 @@ test.concurrent.each(ON_NEW_ANSWERS)(
   },
 );
 
-test('the search finds a parallel step that is started twice, under both versions, and passes its twin', async () => {
-  for (const version of ['0.2', '0.1'] as const) {
-    expect(await firstFailureOf(targetOf('sibling-started-again', version))).toBeDefined();
-    expect(
-      await blamesIn(targetOf('siblings-started-once', version), sizeOf({ sample: 12, whole: 60 }), seedFor(version)),
-    ).toEqual([]);
-  }
+const VERSIONS = ['0.2', '0.1'] as const;
+
+test.each(VERSIONS)('the search finds saga/reported/sibling-started-again under version %s', KNOWN, async (version) => {
+  expect(await firstFailureOf(targetOf('sibling-started-again', version))).toBeDefined();
 });
+
+test.each(VERSIONS)(
+  'the search passes the twin that starts its parallel steps once, under version %s',
+  async (version) => {
+    const runs = sizeOf({ sample: 12, whole: 60 });
+    expect(await blamesIn(targetOf('siblings-started-once', version), runs, seedFor(version))).toEqual([]);
+  },
+);
 
 test("the command searches a team's own workflow", () => {
   const cwd = mkdtempSync(join(tmpdir(), 'finality-workflow-'));
