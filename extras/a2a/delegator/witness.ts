@@ -27,6 +27,7 @@ export class DelegationWitness {
   private readonly write: Writer;
   /** The statement that the delegator has accepted if its budget is free at the next look. */
   private suspect: { readonly says: Testimony; readonly flaw?: StatementFlaw } | undefined;
+  /** The suspect when the delegator was last idle. The delegator has read that statement. */
   private suspectAtLastIdle: DelegationWitness['suspect'];
   private lastCard = '';
   private lastListing = '';
