@@ -19,6 +19,8 @@ export const ARBITRARIES: Readonly<Record<string, (library: Library) => fc.Arbit
   hooksSchedules: (library) => library.hooksSchedules(),
   'hooksSchedules with a provider and a store': (library) =>
     library.hooksSchedules({ provider: { run: './service' }, database: { kind: 'redis' } }),
+  'hooksSchedules with stores by name': (library) =>
+    library.hooksSchedules({ database: { books: { kind: 'postgres' }, cache: { kind: 'redis' } } }),
   sagaSchedules: (library) => library.sagaSchedules(document('order-payment-shipment.workflow.json')),
   sinkSchedules: (library) => library.sinkSchedules(),
   systemSchedules: (library) => library.systemSchedules(document('payment.ts')),

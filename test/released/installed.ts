@@ -20,7 +20,7 @@ export interface Project extends Pick<Folder, 'path' | 'written'> {
   expectResult(line: string, exitCode: number, seen: string): string;
   /** The printed JSON has every key of the stored `json/NAME.json`. */
   expectKeysOf(name: string, printed: string): void;
-  expectExitOfNode(line: string, exitCode: number, variables?: NodeJS.ProcessEnv): void;
+  expectExitOfNode(line: string, exitCode: number, variables?: NodeJS.ProcessEnv, subfolder?: string): void;
 }
 
 function installPackage(project: Folder, built: Folder): void {
@@ -69,8 +69,8 @@ export function projectOf(release: Release, committedDocuments: readonly string[
       const stored = keysOfValue(JSON.parse(textOf(`json/${name}.json`)));
       expect(stored.filter((key) => !present.includes(key))).toEqual([]);
     },
-    expectExitOfNode(line, exitCode, variables = {}) {
-      const options = { cwd: path, env: { ...process.env, ...variables }, encoding: 'utf8' } as const;
+    expectExitOfNode(line, exitCode, variables = {}, subfolder = '.') {
+      const options = { cwd: join(path, subfolder), env: { ...process.env, ...variables }, encoding: 'utf8' } as const;
       const { status, stdout, stderr } = spawnSync(process.execPath, line.split(' '), options);
       expect(status, stdout + stderr).toBe(exitCode);
     },
