@@ -3,8 +3,7 @@ import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { CURRENCY, type TestAccount } from '../money/accounts.ts';
 import { kitHookOf, type Order } from '../trial/history.ts';
-import { withDoubt } from '../trial/judge.ts';
-import { answered, reversalOf } from '../trial/steps.ts';
+import { answered, expectPromiseKept, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 export type Write = 'reserve' | 'post' | 'release' | 'reverse';
@@ -63,14 +62,7 @@ export class Account {
     throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
   }
 
-  /** An account may have limits of any kind, but none for what is held already. */
-  async judgeRefusal(hook: HookName, order: Order, outcome: Outcome): Promise<void> {
-    const { trial } = this;
-    if (outcome !== 'refused' || hook !== 'post' || !trial.canReserve || order.parent !== undefined) return;
-    const saw = `post(${order.name}) returned "refused" while its account had other orders. Expected "done", since it is held.`;
-    trial.report(
-      withDoubt({ hook, code: 'hooks/refused-without-reason', saw }, order, await trial.driver.count(order)),
-      order,
-    );
+  judgeRefusal(hook: HookName, order: Order, outcome: Outcome): Promise<void> {
+    return expectPromiseKept(this.trial, { hook, order, outcome }, 'while its account had other orders');
   }
 }

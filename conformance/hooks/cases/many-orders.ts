@@ -1,6 +1,6 @@
 /**
  * One account gets more orders than a page of a list has. Then the case goes back to its first keys, and on to a new one. Only a wrong
- * response about a key fails: a refusal may be a limit that is meant, and the test's own ledger may read only one page.
+ * response about a key fails: a new order may be refused by a limit that is meant, and the test's own ledger may read only one page.
  */
 import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
@@ -9,7 +9,7 @@ import type { Charge } from '../money/accounts.ts';
 import { isClear, type Order } from '../trial/history.ts';
 import { judgeReference } from '../trial/judge.ts';
 import { PAUSES_MS } from '../trial/retries.ts';
-import { answered, ended, expectReleased } from '../trial/steps.ts';
+import { answered, ended, expectPromiseKept, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** Few APIs have pages of more than 100 items. */
@@ -51,9 +51,9 @@ class ManyOrders {
     const released = trial.canReserve ? await ended(trial, await this.held(), 'release') : undefined;
     const early = trial.canReserve ? await this.held() : undefined;
     trial.money.stopComparing();
-    await trial.driver.aside(() => this.payMany(count));
-    trial.driver.note('timer', `${this.paidSoFar} further orders of the same account are paid`);
     trial.driver.history.hasManyOrders = true;
+    await this.payMany(count);
+    this.notePastOrders();
     await this.revisit(first);
     if (released !== undefined) {
       await trial.driver.ask('reserve', released);
@@ -79,6 +79,14 @@ class ManyOrders {
     }
   }
 
+  private get circumstance(): string {
+    return `after ${this.paidSoFar} further orders of its account`;
+  }
+
+  private notePastOrders(): void {
+    this.trial.driver.note('timer', `${this.paidSoFar} further orders of the same account are paid`);
+  }
+
   private newOrder(): Order {
     return this.trial.driver.order({}, this.charge);
   }
@@ -93,9 +101,10 @@ class ManyOrders {
     this.trial.warn(`after ${this.paidSoFar} further orders of one account, ${what}`);
   }
 
-  /** Whether the hook is done with the order. Anything else only warns. */
+  /** Whether the hook is done with the order. A post that refuses a reservation fails, and anything else only warns. */
   private async isDone(hook: HookName, order: Order): Promise<boolean> {
     const outcome = await answered(this.trial, hook, order);
+    await expectPromiseKept(this.trial, { hook, order, outcome }, this.circumstance);
     if (outcome !== 'done') this.warn(`${hook} answers ${outcome}. That is right only if an account has such a limit`);
     return outcome === 'done';
   }
@@ -108,9 +117,14 @@ class ManyOrders {
     return false;
   }
 
+  /** A report shows the calls for one of these orders only if that order has failed. */
   private async payMany(count: number): Promise<void> {
+    const payNext = (): Promise<boolean> => {
+      this.notePastOrders();
+      return this.pay(this.newOrder());
+    };
     while (this.paidSoFar < count && this.trial.hasTimeLeft(FOR_PAST)) {
-      if (!(await this.pay(this.newOrder()))) return;
+      if (!(await this.trial.driver.aside(payNext))) return;
       this.paidSoFar++;
     }
     if (this.paidSoFar < count)
@@ -133,6 +147,7 @@ class ManyOrders {
     await this.lookUp(paid);
     const repeat = await trial.driver.ask('post', paid);
     if ((await trial.review(paid)).isInferred) trial.report(judgeReference(repeat, trial.driver.history), repeat);
+    await expectPromiseKept(trial, repeat, this.circumstance);
     if (repeat.outcome === 'refused') this.warn('post answers refused for the first key, which is paid');
     if (trial.canReserve) await trial.driver.ask('reserve', paid);
     await this.lookUp(paid);

@@ -2,8 +2,8 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
-import { noteAnswer, type Order } from './history.ts';
-import { type Breach, PHASE_AFTER } from './judge.ts';
+import { type Answered, noteAnswer, type Order } from './history.ts';
+import { type Breach, PHASE_AFTER, withDoubt } from './judge.ts';
 import { mayBeLockedOut, PAUSES_MS } from './retries.ts';
 import type { HooksTrial } from './trial.ts';
 
@@ -62,6 +62,22 @@ export async function answered(trial: HooksTrial, hook: HookName, order: Order):
     await sleep(PAUSES_MS[tries] ?? 100);
   }
   return 'unknown';
+}
+
+/**
+ * Checks a response that `answered` has left unchecked. An account may have limits of any kind, but they excuse only `reserve`: a post
+ * must not refuse what `reserve` has promised. `circumstance` completes "post returned refused".
+ */
+export async function expectPromiseKept(
+  trial: HooksTrial,
+  { hook, order, outcome }: Pick<Answered, 'hook' | 'order' | 'outcome'>,
+  circumstance: string,
+): Promise<void> {
+  if (outcome !== 'refused' || hook !== 'post' || !trial.canReserve || order.parent !== undefined) return;
+  const reason = order.phase === 'posted' ? 'that key is paid' : 'reserve has promised it';
+  const saw = `post(${order.name}) returned "refused" ${circumstance}. Expected "done", since ${reason}.`;
+  const breach: Breach = { hook, code: 'hooks/refused-without-reason', saw };
+  trial.report(withDoubt(breach, order, await trial.driver.count(order)), order);
 }
 
 const POST_SHOWS_NO_HOLDS =

@@ -293,13 +293,22 @@ const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
   },
 ];
 
-const AFTER_MANY_ORDERS: CauseRow = {
-  codes: ['look-up-lags', 'done-without-effect', 'twice', 'overtaken', 'revived', 'posted-after-release'],
-  when: { after: ['many orders'] },
-  cause:
-    'a key is looked for in only a part of the orders of its account, such as the first page of a list or a cache of limited size',
-  fix: 'find the record by `key` itself, or read every page of the list',
-};
+const AFTER_MANY_ORDERS: readonly CauseRow[] = [
+  {
+    codes: ['refused-without-reason'],
+    when: { after: ['many orders'], hook: ['post'] },
+    cause:
+      'post looks for its key in only a part of the orders of the account, such as the first page of a list, or the account has a limit that reserve has not enforced',
+    fix: 'let post find the record by `key` itself, or read every page of the list. Let reserve check each limit and answer refused, since post must accept whatever reserve has promised',
+  },
+  {
+    codes: ['look-up-lags', 'done-without-effect', 'twice', 'overtaken', 'revived', 'posted-after-release'],
+    when: { after: ['many orders'] },
+    cause:
+      'a key is looked for in only a part of the orders of its account, such as the first page of a list or a cache of limited size',
+    fix: 'find the record by `key` itself, or read every page of the list',
+  },
+];
 
 const AFTER_SLOW_CALL: readonly CauseRow[] = [
   {
@@ -318,7 +327,7 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
 ];
 
 const ROWS = [
-  AFTER_MANY_ORDERS,
+  ...AFTER_MANY_ORDERS,
   ...AFTER_SLOW_CALL,
   ...WITHOUT_INTERRUPTION,
   ...AFTER_RIVALS,

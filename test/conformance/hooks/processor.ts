@@ -15,9 +15,9 @@ export function processorWith(...traits: string[]) {
     return { free: (funds.get(account) ?? 0) - sum('held') - sum('paid'), held: sum('held'), paid: sum('paid') };
   }
 
-  function searched(account: string) {
-    if (has('lookup reads the newest page')) return holdsOf(account).slice(-PAGE);
-    return has('lookup reads the oldest page') ? holdsOf(account).slice(0, PAGE) : holds;
+  function searched(hook: string, account: string) {
+    if (has(`${hook} reads the newest page`)) return holdsOf(account).slice(-PAGE);
+    return has(`${hook} reads the oldest page`) ? holdsOf(account).slice(0, PAGE) : holds;
   }
 
   const createHooks: CreateHooks = () => ({
@@ -28,8 +28,10 @@ export function processorWith(...traits: string[]) {
       if (!find(key) && isCovered && isAllowed) holds.push({ key, account, amount, state: 'held' });
       return (find(key)?.state ?? 'void') === 'void' ? 'refused' : 'done';
     },
-    post({ key }) {
-      const hold = find(key);
+    post({ key, act }) {
+      const ofAccount = holdsOf(String(act.account));
+      if (has('post allows 50 orders a day') && ofAccount.length > 50) return 'refused';
+      const hold = searched('post', String(act.account)).find((each) => each.key === key);
       if (hold?.state === 'held') hold.state = 'paid';
       return hold?.state === 'paid' ? 'done' : 'refused';
     },
@@ -40,7 +42,9 @@ export function processorWith(...traits: string[]) {
       return 'done';
     },
     lookup: ({ key, act }) =>
-      searched(String(act.account)).some((hold) => hold.key === key && hold.state === 'paid') ? 'done' : 'absent',
+      searched('lookup', String(act.account)).some((hold) => hold.key === key && hold.state === 'paid')
+        ? 'done'
+        : 'absent',
   });
 
   const ledger: Ledger = {

@@ -24,6 +24,18 @@ test.each(['newest', 'oldest'])('a lookup that reads only the %s page fails, wit
 });
 
 test.each([
+  ['post reads the oldest page', 97, 'reserve has promised it', 'the first page of a list'],
+  ['post reads the newest page', 110, 'that key is paid', 'the first page of a list'],
+  ['post allows 50 orders a day', 47, 'reserve has promised it', 'a limit that reserve has not enforced'],
+])('a refusal fails if %s', KNOWN, async (trait, orders, reason, cause) => {
+  const { result, text } = await tested([trait]);
+  expect([blamedIn(result), result.oddities], text).toEqual([['post hooks/refused-without-reason'], []]);
+  const report = text.replace(/\s+/g, ' ');
+  expect(report).toContain(`"refused" after ${orders} further orders of its account. Expected "done", since ${reason}`);
+  expect(report).toContain(cause);
+});
+
+test.each([
   [[], {}, 110],
   [['card'], {}, 110],
   [['hall'], { maxFunds: 500 }, 110],
