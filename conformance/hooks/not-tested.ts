@@ -108,7 +108,7 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     records,
     canReserve: trial.canReserve,
     canReverse,
-    needsOwnHost: trial.needsOwnHost,
+    needsOwnHost: target.vendorService?.host.needsOwnHost === true,
     hasLedger: accounts !== undefined,
     lacksFree: accounts?.hasFree === false,
     holdsService: fixture.storesOfService.length > 0,

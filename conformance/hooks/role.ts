@@ -12,6 +12,7 @@ import { canReserve, isFile, sourceOf, urlOf } from '../kit/hooks/open.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
 import { HOOKS_CASES, unmet } from './cases/cases.ts';
 import { explainViolation } from './causes/control-run.ts';
+import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
 import { boundText } from './file/binding-text.ts';
 import { HOOKS_FILE, type Source } from './file/file.ts';
@@ -171,6 +172,8 @@ export const HOOKS = defineRole({
     if (binding) for (const route of binding.routes) note(`binding of ${route.verb}`, true, boundText(route, binding));
     await trial.start();
     note('start', true, `The hooks started. ${SEEN[trial.driver.records ?? 'answers']}`);
+    /** Nobody would play this trial again. */
+    await learnHost(trial);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
     await ruleOutRelay(trial);
     const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;

@@ -2,14 +2,13 @@
  * The relay to a vendor's service cannot carry every request unharmed. So before a report blames a call that has failed without a fault,
  * two control runs repeat the calls on fresh keys: one through the relay, and one without it.
  */
-import { NotJudged, NotReached } from '../../io/could-not-run.ts';
+import { NotJudged } from '../../io/could-not-run.ts';
 import type { Order } from '../trial/history.ts';
 import { answered } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { FailedCall } from '../trial/violation.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
-
-const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
+import { playAgain, ruleOutHost, triesOwnHost } from './host-control.ts';
 
 function whatToDo(keepsHost: boolean): string {
   const usual = keepsHost
@@ -64,23 +63,18 @@ export async function ruleOutRelay(trial: HooksTrial): Promise<void> {
   const { relay, service } = fixture;
   /** Only the relay refuses live keys and hosts, so after its refusal nothing may go past it. */
   const mayGoOn = (): boolean => fixture.problem === undefined;
-  if (failed === undefined || relay === undefined || service === undefined || !trial.canKill || !mayGoOn()) return;
+  if (relay === undefined || service === undefined || !trial.canKill) return;
+  if (failed === undefined || !mayGoOn()) return ruleOutHost(trial);
   const control = new RelayControl(trial, failed);
   const failsOnlyAtRelay =
     !(await control.passesAt(relay.url)) && mayGoOn() && (await control.passesAt(service.directUrl));
   if (mayGoOn()) await control.releaseAll();
   if (!failsOnlyAtRelay) return;
+  const passesAtRelay = (): Promise<boolean> => control.passesAt(relay.url).finally(() => control.releaseAll());
+  if (await triesOwnHost(driver, passesAtRelay)) playAgain(trial);
   trial.withdrawFailures();
-  const { keepsHost } = relay.http;
-  if (keepsHost) {
-    relay.http.keepsHost = false;
-    trial.needsOwnHost = await control.passesAt(relay.url);
-    await control.releaseAll();
-    /** The runner plays such a case once more. */
-    if (trial.needsOwnHost) throw new NotReached(NEEDS_OWN_HOST);
-  }
   trial.hopeless = `the hooks do not work through the relay: see the message of ${trial.options.name}`;
   throw new NotJudged(
-    `a call fails through the relay at \`providerUrl\`, and works without the relay. Through the relay, ${failed.saw} ${whatToDo(keepsHost)}`,
+    `a call fails through the relay at \`providerUrl\`, and works without the relay. Through the relay, ${failed.saw} ${whatToDo(relay.http.keepsHost)}`,
   );
 }

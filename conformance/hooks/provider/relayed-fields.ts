@@ -36,12 +36,16 @@ export function fieldsOfRequest(request: IncomingMessage, beginning: Buffer, hos
 
 const isWithin = (hostname: string, domain: string): boolean => `.${hostname}`.endsWith(`.${domain}`);
 
-/** A cookie jar would drop a cookie for the service's domain, and would not send a secure cookie to the relay, which has no TLS. */
+/** A jar drops a cookie with such a name unless it has `Secure`. Such a cookie keeps `Secure`, which jars such as tough-cookie accept on loopback. */
+const NEEDS_SECURE = /^\s*__(Host|Secure|Http)-/i;
+
+/** A cookie jar would drop a cookie for the service's domain, and may not send a secure cookie to the relay, which has no TLS. */
 function cookieForRelay(cookie: string, service: URL, relay: URL): string {
+  const losesSecure = service.protocol === 'https:' && !NEEDS_SECURE.test(cookie);
   function excludesRelay(attribute: string): boolean {
     const domain = /^\s*domain\s*=\s*\.?(\S+)/i.exec(attribute)?.[1]?.toLowerCase();
     if (domain !== undefined) return isWithin(service.hostname, domain) && !isWithin(relay.hostname, domain);
-    return service.protocol === 'https:' && /^\s*secure\s*$/i.test(attribute);
+    return losesSecure && /^\s*secure\s*$/i.test(attribute);
   }
   const [nameAndValue, ...attributes] = cookie.split(';');
   return [nameAndValue, ...attributes.filter((attribute) => !excludesRelay(attribute))].join(';');

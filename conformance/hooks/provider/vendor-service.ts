@@ -6,6 +6,7 @@ import type { Launch } from '../../io/launch/process.ts';
 import { isBusy } from '../../io/launch/tree.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { Program } from '../../kit/hooks/program.ts';
+import { HostChoice } from './host-choice.ts';
 import { secretsHider } from './url-secrets.ts';
 
 /** How a command of the service is started on this port, with the URLs of the stores and the clock of the case. */
@@ -37,6 +38,7 @@ export interface ServiceRequest {
 export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
   /** Cases that may share the service's books take turns under this name whenever one of them skips time. */
   readonly turnName: string;
+  readonly host: HostChoice;
   /** The host of a service that is not on this machine. */
   readonly remoteHost?: string | undefined;
   /** Hides the parts of the service's URL that may be a secret. */
@@ -59,6 +61,7 @@ export function runningService(directUrl: string): ServiceSource {
   const remoteHost = remoteHostOf(address);
   return {
     isStarted: false,
+    host: new HostChoice(),
     remoteHost,
     withoutSecrets: secretsHider(directUrl),
     turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
@@ -80,6 +83,7 @@ const isComputing = (program: Program | undefined): boolean => program?.pid !== 
 export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
   isStarted: true,
   turnName: command,
+  host: new HostChoice(),
   async open({ launchOf }) {
     let presentLaunchOf = launchOf;
     let isClosed = false;
@@ -156,6 +160,7 @@ const sharedServices = new Map<string, SharedService>();
 export const sharedService = (command: string): ServiceSource => ({
   isStarted: true,
   turnName: `${command} in ${process.cwd()}`,
+  host: new HostChoice(),
   open(request) {
     const service = sharedServices.get(command) ?? new SharedService();
     sharedServices.set(command, service);

@@ -9,6 +9,7 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
 import { type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../causes/circumstances.ts';
+import { startWithEitherHost } from '../causes/host-control.ts';
 import { takeTurn, turnsNeeded } from '../fixture/turns.ts';
 import type { Learnt } from '../learnt.ts';
 import { BROKEN_BEFORE, MoneyComparison } from '../money/comparison.ts';
@@ -86,8 +87,6 @@ export class HooksTrial extends Trial {
   unexplained: Violation | undefined;
   /** The first such call, of which a control must show that the relay is not to blame. */
   failedWithoutFault: FailedCall | undefined;
-  /** See `Learnt.needsOwnHost`. */
-  needsOwnHost: boolean;
   /** See `Learnt.whyServiceIsDirect`. */
   whyServiceIsDirect: string | null;
   /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing to a relay of bytes. */
@@ -107,15 +106,15 @@ export class HooksTrial extends Trial {
   constructor(options: TrialOptions, learnt: Learnt, demands: Demands = {}) {
     super(options);
     const { records, needsOwnHost, relayed } = learnt;
+    const { vendorService, isElsewhere, isOnSandbox } = options.target as HooksTarget;
+    if (needsOwnHost) vendorService?.host.noteOwnHost();
     const hasClock = demands.skipsTime === true && whyTimeStands(options, this.source) === undefined;
     /** The case that has learnt of `Host` has ended before it could see every connection. */
-    const watchesSockets = records === null || needsOwnHost;
+    const watchesSockets = records === null || vendorService?.host.needsOwnHost === true;
     const relaysService = demands.holdsService === true && learnt.holdsService && learnt.whyServiceIsDirect === null;
-    const needs = { skipsTime: hasClock, watchesSockets, needsOwnHost, relaysService };
+    const needs = { skipsTime: hasClock, watchesSockets, relaysService };
     this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, needs);
-    this.needsOwnHost = needsOwnHost;
     this.whyServiceIsDirect = learnt.whyServiceIsDirect;
-    const { vendorService, isElsewhere, isOnSandbox } = options.target as HooksTarget;
     const isDeclaredRemote = vendorService?.remoteHost !== undefined || isElsewhere === true || isOnSandbox === true;
     this.isKnownAsRemote = learnt.callsOtherMachine || isDeclaredRemote;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
@@ -136,7 +135,7 @@ export class HooksTrial extends Trial {
     const whyNot = hasStartedBefore ? this.demands.whyNotStarted?.(this) : null;
     if (whyNot) throw new NotApplicable(whyNot);
     await this.takeTurns();
-    await driver.start().catch((error: unknown) => {
+    await startWithEitherHost(driver).catch((error: unknown) => {
       const isDueToClock =
         hasStartedBefore && error instanceof CannotStart && driver.fixture.clock?.variables.LD_PRELOAD;
       throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;

@@ -220,6 +220,9 @@ test.each<[string, boolean, (own: string, host: string) => readonly [object, str
 test.each([
   ['https://pay.example', 'id=1; Domain=.pay.example; Secure; HttpOnly', 'id=1; HttpOnly'],
   ['https://api.pay.example', 'secure=1; domain=pay.example', 'secure=1'],
+  ['https://pay.example', '__Host-id=1; Path=/; Secure', '__Host-id=1; Path=/; Secure'],
+  ['https://pay.example', '__secure-id=1; Domain=pay.example; Secure', '__secure-id=1; Secure'],
+  ['https://pay.example', 'id=__Host-1; Secure', 'id=__Host-1'],
   ['http://pay.example', 'id=1; Domain=other.example; Secure', 'id=1; Domain=other.example; Secure'],
 ])('a cookie of %s fits the relay if it fits the service', (service, cookie, relayed) => {
   const response = Object({ rawHeaders: ['Set-Cookie', cookie], headers: {} });

@@ -34,11 +34,13 @@ export async function serviceWith(...traits: string[]) {
     return { free: (funds.get(account) ?? 0) - held - paid, held, paid };
   }
 
+  const isOtherHost = (host?: string) => has('virtual host') && host !== new URL(origin).host;
+
   function isTurnedAway({ headers, url }: IncomingMessage): boolean {
     const signed = `${has('signed for its own address') ? origin : `http://${headers.host}`}${url}`;
     return (
       has('token') ||
-      (has('virtual host') && headers.host !== new URL(origin).host) ||
+      isOtherHost(headers.host) ||
       (has('login') && headers.cookie !== 'login=1') ||
       (traits.some((trait) => trait.startsWith('signed')) && headers.signature !== signatureOf(signed))
     );
@@ -62,6 +64,11 @@ export async function serviceWith(...traits: string[]) {
     const [, key = '', verb] = (request.url ?? '').slice(prefix.length).split('/');
     const body = Object(await json(request).catch(() => undefined));
     hosts.push(request.headers.host ?? '');
+    if (isOtherHost(request.headers.host)) {
+      if (has('hangs up')) return response.destroy();
+      if (has('default page')) return response.end('<h1>It works</h1>');
+      if (has('login at start')) return response.writeHead(421).end();
+    }
     if (key === 'login') return response.writeHead(200, { 'set-cookie': 'login=1; Domain=localhost' }).end('{}');
     if (key === 'feed') return feed(response);
     if (isTurnedAway(request)) return response.writeHead(401).end();
@@ -85,7 +92,7 @@ export async function serviceWith(...traits: string[]) {
   onTestFinished(() => server.close().closeAllConnections());
   const origin = `http://localhost:${Object(server.address()).port}`;
 
-  const createHooks: CreateHooks = ({ providerUrl }) => {
+  const createHooks: CreateHooks = async ({ providerUrl }) => {
     let cookie = '';
     async function send(url: string, body?: object) {
       const headers = { cookie, signature: signatureOf(url) };
@@ -102,6 +109,7 @@ export async function serviceWith(...traits: string[]) {
       if (has('endless stream') || has('quiet stream')) await send(`${providerUrl}/feed`);
       return send(`${providerUrl}/${key}/${verb}`, body);
     }
+    if (has('login at start')) await send(`${providerUrl}/login`);
     return {
       async reserve({ key, act }) {
         const invoice = has('upload') ? 'x'.repeat(2_000_000) : undefined;
@@ -129,12 +137,12 @@ export async function serviceWith(...traits: string[]) {
     open: ({ account, funds: amount }) => void funds.set(account, amount),
     balance: ({ account }) => balanceOf(account),
   };
+  const options = { provider: `${origin}${prefix}`, ledger };
   const test = (...ids: string[]) =>
     runConformance('hooks', createHooks, {
-      provider: `${origin}${prefix}`,
-      ledger,
+      ...options,
       verbose: true,
       cases: ids.map((id) => `hooks-${id}`),
     });
-  return { test, holds, hosts, origin };
+  return { test, holds, hosts, origin, createHooks, options };
 }

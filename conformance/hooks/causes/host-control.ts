@@ -1,0 +1,92 @@
+/**
+ * The experiments of `provider/host-choice.ts`. Every trial passes through them, whether it plays a named case, a generated schedule
+ * or a stored failure: once if its hooks do not start, and once at its end.
+ */
+import { NotReached } from '../../io/could-not-run.ts';
+import type { HooksDriver } from '../trial/driver.ts';
+import type { Called } from '../trial/history.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { prepareControl } from './control-run.ts';
+
+const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
+
+/** A service may hang up on a wrong `Host`. That is a problem of the set-up only if the experiment does not help. */
+export async function triesOwnHost({ fixture, hooked }: HooksDriver, works: () => Promise<boolean>): Promise<boolean> {
+  const { relay, provider } = fixture;
+  const { problem } = provider;
+  if (relay === undefined || hooked.vendorService === undefined) return false;
+  provider.problem = undefined;
+  const helps = await hooked.vendorService.host.triesOwnHost(relay.http, works);
+  if (!helps) provider.problem = problem;
+  return helps;
+}
+
+/** Hooks may log in while they start. */
+export async function startWithEitherHost(driver: HooksDriver): Promise<void> {
+  async function startsAgain(): Promise<boolean> {
+    try {
+      await driver.fixture.connection.kill();
+      await driver.start();
+      return true;
+    } catch {
+      return false;
+    }
+  }
+  try {
+    await driver.start();
+  } catch (error) {
+    const hasCalledService = driver.provider.traffic > 0;
+    if (!hasCalledService || !(await triesOwnHost(driver, startsAgain))) throw error;
+  }
+}
+
+/** A lookup or a release may succeed although the service has turned it away, since both accept that a key is unknown. */
+const isServed = ({ hook, outcome, sent }: Called): boolean =>
+  (hook === 'reserve' || hook === 'post') && outcome === 'done' && sent.some(({ status = 500 }) => status < 300);
+
+/** Whether the service serves one order without a fault, in hooks that have just started. The order is paid only if `reserve` shows nothing. */
+async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<boolean> {
+  const { driver } = trial;
+  async function placeOrder(): Promise<boolean> {
+    await prepareControl(trial);
+    await driver.fixture.restartAt(providerUrl);
+    const order = driver.order({});
+    const reserve = trial.canReserve ? await driver.ask('reserve', order) : undefined;
+    if (reserve === undefined || (reserve.outcome === 'done' && !isServed(reserve)))
+      return isServed(await driver.ask('post', order));
+    await driver.ask('release', order);
+    return isServed(reserve);
+  }
+  return driver.aside(placeOrder).catch(() => false);
+}
+
+/** Places an order with the `Host` of the hooks, and if that fails, with the service's own. Returns whether the relay has changed its `Host`. */
+export async function learnHost(trial: HooksTrial): Promise<boolean> {
+  const { fixture, hooked } = trial.driver;
+  const { relay, provider } = fixture;
+  if (relay?.http.keepsHost !== true || !trial.canKill) return false;
+  const works = (): Promise<boolean> => servesOrder(trial, relay.url);
+  const { problem } = provider;
+  provider.problem = undefined;
+  const worksWithHostOfHooks = await works();
+  provider.problem = problem;
+  if (!worksWithHostOfHooks) return triesOwnHost(trial.driver, works);
+  hooked.vendorService?.host.keepHostOfHooks();
+  return false;
+}
+
+/** Withdraws the verdict of a trial that has had the wrong `Host`. The runner plays a trial that ends with this error once more. */
+export function playAgain(trial: HooksTrial): never {
+  trial.withdrawFailures();
+  trial.hopeless = null;
+  throw new NotReached(NEEDS_OWN_HOST);
+}
+
+/** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */
+export async function ruleOutHost(trial: HooksTrial): Promise<void> {
+  const { hooked, history, hasSentRequests } = trial.driver;
+  const host = hooked.vendorService?.host;
+  if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
+  if (history.calls.some(isServed)) host.keepHostOfHooks();
+  else if (await learnHost(trial)) playAgain(trial);
+}
