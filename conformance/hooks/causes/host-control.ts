@@ -1,44 +1,14 @@
 /**
- * The experiments of `provider/host-choice.ts`. Every trial passes through them, whether it plays a named case, a generated schedule
- * or a stored failure: once if its hooks do not start, and once at its end.
+ * The experiment of `provider/host-choice.ts` for hooks that have started. Every trial passes through it at its end, whether the trial
+ * plays a named case, a generated schedule or a stored failure.
  */
 import { NotReached } from '../../io/could-not-run.ts';
-import type { HooksDriver } from '../trial/driver.ts';
+import { triesOwnHost } from '../trial/either-host.ts';
 import type { Called } from '../trial/history.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { prepareControl } from './control-run.ts';
 
 const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
-
-/** A service may hang up on a wrong `Host`. That is a problem of the set-up only if the experiment does not help. */
-export async function triesOwnHost({ fixture, hooked }: HooksDriver, works: () => Promise<boolean>): Promise<boolean> {
-  const { relay, provider } = fixture;
-  const { problem } = provider;
-  if (relay === undefined || hooked.vendorService === undefined) return false;
-  provider.problem = undefined;
-  const helps = await hooked.vendorService.host.triesOwnHost(relay.http, works);
-  if (!helps) provider.problem = problem;
-  return helps;
-}
-
-/** Hooks may log in while they start. */
-export async function startWithEitherHost(driver: HooksDriver): Promise<void> {
-  async function startsAgain(): Promise<boolean> {
-    try {
-      await driver.fixture.connection.kill();
-      await driver.start();
-      return true;
-    } catch {
-      return false;
-    }
-  }
-  try {
-    await driver.start();
-  } catch (error) {
-    const hasCalledService = driver.provider.traffic > 0;
-    if (!hasCalledService || !(await triesOwnHost(driver, startsAgain))) throw error;
-  }
-}
 
 /** A lookup or a release may succeed although the service has turned it away, since both accept that a key is unknown. */
 const isServed = ({ hook, outcome, sent }: Called): boolean =>

@@ -3,12 +3,13 @@
  * two control runs repeat the calls on fresh keys: one through the relay, and one without it.
  */
 import { NotJudged } from '../../io/could-not-run.ts';
+import { triesOwnHost } from '../trial/either-host.ts';
 import type { Order } from '../trial/history.ts';
 import { answered } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { FailedCall } from '../trial/violation.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
-import { playAgain, ruleOutHost, triesOwnHost } from './host-control.ts';
+import { playAgain, ruleOutHost } from './host-control.ts';
 
 function whatToDo(keepsHost: boolean): string {
   const usual = keepsHost

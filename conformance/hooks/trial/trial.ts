@@ -9,7 +9,6 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
 import { type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../causes/circumstances.ts';
-import { startWithEitherHost } from '../causes/host-control.ts';
 import { takeTurn, turnsNeeded } from '../fixture/turns.ts';
 import type { Learnt } from '../learnt.ts';
 import { BROKEN_BEFORE, MoneyComparison } from '../money/comparison.ts';
@@ -17,6 +16,7 @@ import { PausePointChoice } from '../pause-points/choice.ts';
 import type { HooksTarget } from '../target.ts';
 import { whyTimeStands } from '../time/may-skip.ts';
 import { HooksDriver } from './driver.ts';
+import { startWithEitherHost } from './either-host.ts';
 import { findRecords } from './find-records.ts';
 import {
   type Answered,
