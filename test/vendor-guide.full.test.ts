@@ -56,7 +56,16 @@ function action(filter = '') {
 /** A bug for the tests after the page's own commands. */
 const REFUSE_A_REPEATED_POST = `sed -i "/^    post: atomic/a if (holdOf(key)?.state === 'posted') return 'refused';" hooks.ts`;
 
-test('its commands print what it shows', async () => {
+/** A warning is read only if the output of a fresh starter is short. */
+function expectShort(output: string) {
+  const gaps = output.match(/Not tested.*/g) ?? [];
+  expect(gaps.length, output).toBeGreaterThan(0);
+  expect(gaps).toEqual([...new Set(gaps)]);
+  expect(gaps.join(' ').split(' ').length, output).toBeLessThanOrEqual(120);
+  expect(Number(/(\d+) skipped/.exec(output)?.[1]), output).toBeLessThanOrEqual(6);
+}
+
+test('its commands print what it shows, and the run of the fresh starter is short', async () => {
   const postgres = await Postgres.start(serverFolder() ?? expect.unreachable('PostgreSQL is not installed'));
   onTestFinished(() => postgres.stop());
   const withServers = {
@@ -68,6 +77,7 @@ test('its commands print what it shows', async () => {
   expect(ran).toHaveLength(8);
   for (const { commands, code, output, shown } of ran)
     expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
+  expectShort(ran.find(({ commands }) => commands.trim() === 'npx vitest run')?.output ?? '');
 });
 
 test('its files pass tsc --strict', () => {

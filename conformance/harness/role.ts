@@ -16,6 +16,14 @@ import type { RoleOptions } from './runner/role-options.ts';
 import type { ScheduleGenerator } from './search/generator.ts';
 import type { Trial, TrialOptions } from './trial.ts';
 
+/** Cases that are only for some targets. A test runner shows them together. */
+export interface CaseGroup {
+  /** Such as "sinks that cannot reserve". */
+  readonly targets: string;
+  /** No option suggests that the cases apply, so the whole group is one test. */
+  readonly isOneTest?: boolean;
+}
+
 /** `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. */
 export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt extends object, Scenario = unknown> {
   /** As on the command line, and as `initialize` calls the role. */
@@ -48,8 +56,8 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   withExtras?(target: Target, extras: TargetExtras): Parsed<Target>;
   /** Whether a module runs this case in a process of its own, so that a kill takes its variables. */
   isolates?(each: Case): boolean;
-  /** The few targets that a case is for, such as "sinks that cannot reserve". A test runner has one test for all such cases. */
-  onlyFor?(each: Case, extras: TargetExtras): string | undefined;
+  /** The group of a case that is only for some targets. */
+  onlyFor?(each: Case, extras: TargetExtras): CaseGroup | undefined;
   /** What a module exports may have an interface of the role's own. */
   adapted?(create: CreateTarget): CreateTarget;
   /** Of the options that not every role has, those that this one obeys. Any other is refused. */

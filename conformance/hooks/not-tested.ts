@@ -1,4 +1,4 @@
-/** The gaps of one run, each with a remedy that its vendor can follow. The limits that every run has are in the manual. */
+/** The gaps of one run, each as one sentence of the form "gap: remedy". The limits that every run has are in docs/limits.md. */
 
 import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
@@ -15,49 +15,42 @@ import type { HooksTarget } from './target.ts';
 import type { Records } from './trial/history.ts';
 import type { HooksTrial } from './trial/trial.ts';
 
-const FAULTS = 'lost requests, lost replies and errors';
+const ERRORS_OF_FILES = 'an error when the hooks read from the data folder: check that lookup throws then';
 
-const ERRORS_OF_FILES =
-  'an error when the hooks read from the data folder, so a lookup that answers absent after an error would pass. Check yourself that lookup throws then';
-
-const GENERAL_LIMITS = 'what no run covers: see docs/limits.md';
-
-const ONE_INSTANCE =
-  'several replicas of the hooks: concurrent calls went to one instance, so a lock within one process passes. A module or a command can have `replicas: 2`';
+const ONE_INSTANCE = 'several replicas, so a lock within one process passes: give a module or a command `replicas: 2`';
 
 const ONE_CONNECTION =
-  'a concurrent call that overtakes the held call, if both share one connection, as in gRPC. A module or a command with `replicas: 2` has two';
+  'a concurrent call that overtakes the held call on a shared connection, as in gRPC: give a module or a command `replicas: 2`';
 
 const BEYOND_RECORDS: Readonly<Record<Records, readonly string[]>> = {
   'test provider': [
-    'what your real provider does with keys, expiry and late requests. The test provider took its place. Give the URL of a sandbox as `provider`',
+    'what your real provider does with keys, expiry and late requests: give the URL of a sandbox as `provider`',
   ],
   mock: [
-    'when the holds of your real provider expire, and without a preset whether it forgets keys. A mock took its place. Give the URL of a sandbox as "upstream"',
+    'when your real provider ends holds or, without a preset, forgets keys: give the URL of a sandbox as "upstream"',
   ],
   list: [],
   answers: [
-    'the books, and so a second effect: only return values were checked. A `ledger`, or "list" in a file, shows the books',
+    'a second effect in the books, since only return values were checked: give a `ledger`, or "list" in a file',
   ],
 };
 
 const OWN_LINKS =
-  'requests that follow a link: a response of the service links to its own address, which leads past the relay. If the hooks follow such links, let them take only the path, and send it to `providerUrl`';
+  'requests that follow a link, since the service links to its own address: send only the path of a link to `providerUrl`';
 
-const WITHOUT_REVERSE = 'compensations by the hook reverse. The case hooks-reverse tests them, or says why it cannot';
+const WITHOUT_REVERSE = 'compensations by the hook reverse: see the case hooks-reverse';
 
-const NO_MONEY =
-  'their own balances: none was checked, so a double debit would pass. The option `ledger` checks the money';
+const NO_MONEY = 'the balances, so a double debit would pass: give a `ledger`';
 
 const withoutFree = (canReverse: boolean): string =>
-  `${FREE_NOT_TESTED}, and so ${canReverse ? 'what reverse pays back, and ' : ''}two orders that compete for the last funds. If your accounts have a limit, let \`ledger.balance\` return \`free\` too`;
+  `${FREE_NOT_TESTED}, and so ${canReverse ? 'what reverse pays back, and ' : ''}two orders that compete for the last funds: if accounts have a limit, let \`ledger.balance\` return \`free\` too`;
 
 function wayToRelay({ isElsewhere, runsInHarness, vendorService }: HooksTarget): string {
-  if (vendorService !== undefined) return 'Let the hooks call `providerUrl`';
-  if (isElsewhere === true) return 'Give the command of the hooks in an effects file, with their service or store';
+  if (vendorService !== undefined) return 'let the hooks call `providerUrl`';
+  if (isElsewhere === true) return 'name it in an effects file, with the command of the hooks';
   return runsInHarness === true
-    ? 'Give the URL of an HTTP service as the option `provider`, or that of a store as `database`'
-    : 'In an effects file, name an HTTP service by "upstream", or a store by "kind". A test has the options `provider` and `database`';
+    ? 'give it as `provider` or `database`'
+    : 'name it by "upstream" or "kind" in an effects file, or give it to a test as `provider` or `database`';
 }
 
 function isAddressOf(url: string, { address }: Contact): boolean {
@@ -69,21 +62,20 @@ function isAddressOf(url: string, { address }: Contact): boolean {
 function remedyForBypass(contact: Contact, { driver: { fixture, hooked } }: HooksTrial): string {
   const { service, stores } = fixture;
   if (service !== undefined && isAddressOf(service.directUrl, contact))
-    return 'That is their service: let the hooks send every request to `providerUrl`';
+    return 'send every request for their service to `providerUrl`';
   if (stores.some(({ directUrl }) => URL.canParse(directUrl) && isAddressOf(directUrl, contact)))
-    return 'That is their store: let the hooks connect only to `databaseUrl`';
+    return 'connect to their store only by `databaseUrl`';
   if (contact.isHttp)
     return service === undefined
-      ? 'If that service keeps money, give its URL as the option `provider`, and call `providerUrl`'
-      : 'If that second service keeps money too, run the suite once more with the relay before that service';
+      ? 'if that service keeps money, give its URL as the option `provider`, and call `providerUrl`'
+      : 'if that second service keeps money too, run another suite with the relay before it';
   return hooked.stores?.size
-    ? 'If that is a further store, give all stores by name, as in `database: { books: …, cache: URL }`, and connect to `databaseUrls.cache`'
-    : 'If that is their store, give its URL as the option `database`, and connect to `databaseUrl`';
+    ? 'if that is a further store, name each store in `database`, and connect to its entry of `databaseUrls`'
+    : 'if that is their store, give its URL as the option `database`, and connect to `databaseUrl`';
 }
 
 function bypassLine(contact: Contact, trial: HooksTrial): string {
-  const server = contact.isHttp ? 'service' : 'store';
-  return `${addressText(contact.address)}, which the hooks call directly: no request there has met a fault, such as a lost reply or an error of the ${server}. ${remedyForBypass(contact, trial)}`;
+  return `${addressText(contact.address)}, which the hooks call directly, so no request there has met a fault: ${remedyForBypass(contact, trial)}`;
 }
 
 function leftOutOfFile({ source: { file } }: HooksTarget): readonly string[] {
@@ -135,10 +127,7 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
 function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles }: Learnt): readonly string[] {
   const canRun = [...REQUEST_FAULTS, ...STORE_FAULTS].some(({ at }) => at.some((kind) => relayed.includes(kind)));
   if (canRun || bypasses.length > 0 || wayToRelay === null) return [];
-  const where = hasFiles
-    ? 'a service or a store outside the data folder, if the hooks have one'
-    : 'a service or a store';
-  return [`${FAULTS} on the way to ${where}: no request of the hooks has met a fault. ${wayToRelay}`];
+  return [`lost requests and replies at a service or store${hasFiles ? ', if any' : ''}: ${wayToRelay}`];
 }
 
 function insideLeftOut({ holdsService, whyServiceIsDirect, gapOfService }: Learnt): readonly string[] {
@@ -150,8 +139,8 @@ function slowCallLeftOut({ relayed, records, hasLedger }: Learnt, judged: readon
   const isProviderOurs = records === 'test provider' || records === 'mock';
   const hasServer = relayed.some((kind) => kind !== 'request' || !isProviderOurs);
   if (!hasServer || judged.includes('hooks-slow-call')) return [];
-  const remedy = hasLedger ? CHECK_SLOW_CALLS_YOURSELF : 'With a `ledger`, the case hooks-slow-call tries that';
-  return [`${WITHOUT_SLOW_CALL}. ${remedy}`];
+  const remedy = hasLedger ? CHECK_SLOW_CALLS_YOURSELF : 'give a `ledger`';
+  return [`${WITHOUT_SLOW_CALL}: ${remedy}`];
 }
 
 /** The largest gap comes first. `judged` has the ids of the cases with a verdict. */
@@ -163,9 +152,7 @@ export function notTested(learnt: Learnt, judged: readonly string[]): readonly s
     ...(hasLedger || records === null || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
   ];
   const hasTriedToSkip = unmovedClocks.length > 0 || judged.includes('hooks-time');
-  const clocks = hasTriedToSkip
-    ? unmovedClocks
-    : [`${WITHOUT_TIME}: no clock was moved. The case hooks-time does that`];
+  const clocks = hasTriedToSkip ? unmovedClocks : [`${WITHOUT_TIME}: run the case hooks-time`];
   /** Hooks with files in their data folder are likely to have nothing else. */
   const largest = hasFiles ? [...money, ...clocks, ...faults] : [...faults, ...money, ...clocks];
   return [
@@ -178,6 +165,5 @@ export function notTested(learnt: Learnt, judged: readonly string[]): readonly s
     ...[...unseen, ...slowCallLeftOut(learnt, judged)].toSorted(),
     ...(canReverse && !judged.includes('hooks-reverse') ? [WITHOUT_REVERSE] : []),
     ...(hasFiles ? [WITHOUT_POWER_LOSS] : []),
-    GENERAL_LIMITS,
   ];
 }

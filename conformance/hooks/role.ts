@@ -127,12 +127,13 @@ export const HOOKS = defineRole({
   own: (name) => targetOf(name, sourceOf(name)),
   given: givenTarget,
   withExtras: (target, extras) => withOptions(target as HooksTarget, extras),
-  onlyFor({ needs }, { database, ledger }) {
-    if (needs.includes('reverse')) return 'hooks with reverse';
-    if (needs.includes('database') && database === undefined) return 'hooks with a `database`';
-    if (needs.includes('ledger') && ledger === undefined) return 'hooks with a `ledger`';
+  onlyFor({ needs }, { database, ledger, provider }) {
+    if (needs.includes('reverse')) return { targets: 'hooks with reverse', isOneTest: true };
+    if (needs.includes('database') && database === undefined)
+      return { targets: 'hooks with a `database`', isOneTest: true };
+    if (needs.includes('ledger') && ledger === undefined) return { targets: 'hooks with a `ledger`', isOneTest: true };
     return needs.some((need) => need === 'requests' || need === 'provider records' || need === 'acts')
-      ? 'hooks whose provider or books the test sees'
+      ? { targets: 'hooks whose provider or books the test sees', isOneTest: provider === undefined }
       : undefined;
   },
   file: {

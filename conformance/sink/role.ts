@@ -31,8 +31,9 @@ export const SINK = defineRole({
   factory: 'createSink',
   isolates: ({ needs = [] }) => needs.includes('crashes'),
   onlyFor({ profile, needs = [] }) {
-    if (profile !== undefined) return profile === 'mitigation' ? 'sinks that cannot reserve' : 'sinks that compensate';
-    return needs.some(isOptional) ? 'stdio targets and sinks with optional capabilities' : undefined;
+    if (profile !== undefined)
+      return { targets: profile === 'mitigation' ? 'sinks that cannot reserve' : 'sinks that compensate' };
+    return needs.some(isOptional) ? { targets: 'stdio targets and sinks with optional capabilities' } : undefined;
   },
   builtin: builtinSink,
   mutants: SINK_MUTANTS,

@@ -29,10 +29,13 @@ export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, Of
 const SECONDS = { case: 300, several: 900, ofChosenSize: 86_400 } as const;
 /** The harness ends a test before the runner does, since it can say why, and stop the target. */
 const MARGIN_SECONDS = 30;
+/** A timer of Node fires at once if it is set for longer. */
+const LONGEST_SECONDS = Math.floor(2 ** 31 / 1000);
 
 /**
  * Registers the suite for hooks with your test runner, as one test for each case. The suite repeats, races and interrupts the calls of
- * your hooks. A test fails if its case failed, could not run or was not judged.
+ * your hooks. A test fails if its case failed, could not run or was not judged. If `hooks-plain` fails, the other tests are skipped.
+ * Cases that need `reverse` or an option that is missing share one test for each need, unless you list them in `cases`.
  *
  * @example
  * describeConformance('hooks', createHooks, { describe, it, ledger, provider: process.env.PAYMENTS_URL });
@@ -45,7 +48,8 @@ export function describeConformance<Act = AnyAct>(
 /**
  * Registers the suite of a role with your test runner, as one test for each case.
  *
- * A test fails if its case failed, could not run or was not judged. If several tests fail for the same cause, only the first test explains
+ * A test fails if its case failed, could not run or was not judged, but it is skipped if the failure of the first test keeps it from
+ * running. If several tests fail for the same cause, only the first test explains
  * the cause; with `verbose: true`, every test shows all steps. A case that does not apply to the target is skipped. Cases that apply only
  * to some sinks or hooks are in groups, such as `the cases for hooks with reverse`, unless you list them in `cases`.
  *
@@ -68,27 +72,18 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const { seed: _seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
   const hasSearch = tests.some((each) => each.cases.length === 0);
   const suite = new SuiteTests(roleName, target, hasSearch ? asked : withoutSearch, tests);
-  const ofRunner = tests.map(
-    (test): RunnerTest => ({
-      name: test.name,
-      group: test.group,
-      seconds: test.seconds + MARGIN_SECONDS,
-      async run({ place, skip }) {
-        const whySkipped = await suite.run(test, place);
-        if (whySkipped !== undefined) skip(whySkipped);
-      },
-    }),
-  );
+  const ofRunner = runnerTestsOf(suite, tests);
+  const title = `${options.name ?? role.name} conformance`;
   const conclusion: RunnerTest = {
     name: 'some case applies',
     /** A runner may start it together with the others, and it waits for them. */
     seconds: Math.max(...ofRunner.map(({ seconds }) => seconds)),
-    async run({ note }) {
-      const notTested = suite.conclude();
+    async run({ note, place }) {
+      const notTested = suite.conclude(title, place);
       if (notTested !== undefined) note(notTested);
     },
   };
-  registerSuite({ describe, it }, `${options.name ?? role.name} conformance`, [...ofRunner, conclusion]);
+  registerSuite({ describe, it }, title, [...ofRunner, conclusion]);
 }
 
 /**
@@ -100,6 +95,26 @@ export function describeSinkConformance(sink: CreateTarget | Target, options: De
   const inProcess = (create: CreateTarget): Target =>
     withSharedState({ ...inProcessTarget(`the ${options.name ?? 'sink'}`, create), needsFolder: true }, 'module:FILE');
   describeConformance('sink', typeof sink === 'function' ? inProcess(sink) : sink, { patienceMs: 10_000, ...options });
+}
+
+/** A test of several cases has each of their ids in its name, with the colon that ends an id in every name. So any filter by id selects it. */
+function runnerTestsOf(suite: SuiteTests, tests: readonly Test[]): readonly RunnerTest[] {
+  return tests.flatMap((test): readonly RunnerTest[] => {
+    const parts = test.isPartOfOneTest === true ? tests.filter(({ group }) => group === test.group) : [test];
+    if (test !== parts[0]) return [];
+    const isAlone = parts.length === 1;
+    const seconds = parts.reduce((sum, part) => sum + part.seconds, MARGIN_SECONDS);
+    const runnerTest: RunnerTest = {
+      name: isAlone ? test.name : `${parts.map(({ id }) => `${id}:`).join(' ')} Each of these cases that applies.`,
+      group: test.group,
+      seconds: Math.min(seconds, LONGEST_SECONDS),
+      async run({ place, skip }) {
+        const whySkipped = await (isAlone ? suite.run(test, place) : suite.runAsOne(parts, place));
+        if (whySkipped !== undefined) skip(whySkipped);
+      },
+    };
+    return [runnerTest];
+  });
 }
 
 /** A target whose calls may take long gets time for ten of them. */
@@ -117,11 +132,12 @@ function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] 
     .filter((each) => isWanted(each, cases, powerLoss))
     .map((each): Test => {
       const { id, title } = each;
-      const targets = cases === undefined ? role.onlyFor?.(each, options) : undefined;
+      const group = cases === undefined ? role.onlyFor?.(each, options) : undefined;
       const test = { id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) };
-      if (targets === undefined) return test;
+      if (group === undefined) return test;
       /** Such a case may try every fault of a slow provider. */
-      return { ...test, group: `the cases for ${targets}`, seconds: secondsFor(SECONDS.several, options) };
+      const seconds = secondsFor(SECONDS.several, options);
+      return { ...test, group: `the cases for ${group.targets}`, isPartOfOneTest: group.isOneTest === true, seconds };
     });
   const groups = new Set([undefined, ...tests.map(({ group }) => group)]);
   return [...groups].flatMap((group) => tests.filter((test) => test.group === group));

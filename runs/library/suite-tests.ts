@@ -11,6 +11,7 @@ import { InputError } from '../input-error.ts';
 import { KEEPS_ITS_VERDICT, type Ruling } from '../store/gating.ts';
 import { ConformanceRun } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
+import { withoutRepeats } from './named-gaps.ts';
 import { optionsInProject, targetInProject } from './project-paths.ts';
 import { type AnyTarget, type RoleName, roleFrom } from './target.ts';
 import type { SuitePlace } from './test-runner.ts';
@@ -21,6 +22,8 @@ export interface Test {
   readonly name: string;
   /** The name of the group of tests that it belongs to. */
   readonly group?: string;
+  /** The runner shows all tests of the group as one. */
+  readonly isPartOfOneTest?: boolean;
   /** None for the test of the search. */
   readonly cases: readonly string[];
   readonly seconds: number;
@@ -31,6 +34,8 @@ interface Verdict {
   readonly text: string;
   /** Of a failed test. */
   readonly checks?: readonly Check[];
+  /** The test has no verdict only because the first test of the suite has failed. */
+  readonly isBlocked?: boolean;
 }
 
 const FAKE_TIMERS =
@@ -40,6 +45,19 @@ const FAKE_TIMERS =
 function testFailure(message: string, frames: readonly string[] = []): Error {
   const stack = [`Error: ${message}`, ...frames.map((frame) => `    at ${resolve(frame)}`)].join('\n');
   return Object.assign(new Error(message), { stack });
+}
+
+interface CaseFailure {
+  readonly id: string;
+  readonly error: Error;
+}
+
+/** Has the message of each failed case after its id, and the stack of the first. */
+function jointFailure(failures: readonly CaseFailure[]): Error {
+  const message = failures.map(({ id, error }) => `${id}: ${error.message}`).join('\n\n');
+  const first = failures[0]?.error;
+  const frames = first?.stack?.split(first.message).at(-1) ?? '';
+  return Object.assign(new Error(message), { stack: `Error: ${message}${frames}` });
 }
 
 const framesOf = ({ example }: Cause): readonly string[] =>
@@ -75,8 +93,11 @@ export class SuiteTests {
       is,
       text,
       checks = [],
+      isBlocked = false,
     } = this.verdicts.get(test) ?? (await this.judged(test, place).catch(inTermsOfOptions));
     if (is !== 'failed') return is === 'skipped' ? text : undefined;
+    /** A baseline may have accepted the first failure, and then the suite is not red yet. */
+    if (isBlocked && this.hasThrown) return text.split('\n', 1)[0];
     const ruling = this.ruling(checks);
     const { kind } = ruling;
     if (kind === 'accepted by the baseline' || kind === 'left to the gate') return `${kind}: ${text.split('\n', 1)[0]}`;
@@ -86,8 +107,31 @@ export class SuiteTests {
     throw testFailure(`${text}${remark}`, own && framesOf(own.cause));
   }
 
+  /**
+   * Runs several tests as one test of the runner. Throws if any of them fails. Returns why the whole is skipped: no case applies, or a
+   * failure is left to a baseline, to the CI gate or to an earlier test.
+   */
+  async runAsOne(tests: readonly Test[], place: SuitePlace): Promise<string | undefined> {
+    const failures: CaseFailure[] = [];
+    const skips = new Map<Test, string>();
+    for (const test of tests) {
+      try {
+        const whySkipped = await this.run(test, place);
+        if (whySkipped !== undefined) skips.set(test, whySkipped);
+      } catch (error) {
+        /** Without a verdict, the mistake is in the options, and every further case would report it again. */
+        if (!(error instanceof Error) || this.verdicts.get(test)?.is !== 'failed') throw error;
+        failures.push({ id: test.id, error });
+      }
+    }
+    if (failures.length > 0) throw jointFailure(failures);
+    const excused = tests.find((test) => this.verdicts.get(test)?.is === 'failed');
+    if (excused !== undefined) return skips.get(excused);
+    return skips.size === tests.length ? [...new Set(skips.values())].join('; ') : undefined;
+  }
+
   /** Throws if the suite would be green without a verdict, or with a record that the CI gate will refuse. Returns what its pass does not cover. */
-  conclude(): string | undefined {
+  conclude(title: string, place: SuitePlace): string | undefined {
     const verdicts = [...this.verdicts.values()];
     if (verdicts.every(({ is }) => is === 'skipped'))
       throw testFailure(`nothing was judged: ${verdicts.at(-1)?.text ?? 'no case was run'}`);
@@ -97,7 +141,11 @@ export class SuiteTests {
     if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
     const { run, suite } = this.begun;
     const { unseen } = run.described(suite.result(run.shown));
-    return unseen.map((line) => `Not tested: ${withOptionNames(line)}.`).join('\n') || undefined;
+    return (
+      withoutRepeats(unseen, title, place)
+        .map((line) => `Not tested: ${withOptionNames(line)}.`)
+        .join('\n') || undefined
+    );
   }
 
   private ruling(ofTest?: readonly Check[]): Ruling {
@@ -112,13 +160,16 @@ export class SuiteTests {
     }
     const { run, suite } = this.begun;
     const isSearch = test.cases.length === 0;
+    const wasHopeless = suite.isHopeless;
     const piece = await run.judge(
       ({ search, ...asked }) => suite.run({ ...asked, only: test.cases, ...(isSearch && search && { search }) }),
       test.seconds,
     );
     /** The case about all power cuts of the run belongs to the search, which comes last. */
     const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
-    const verdict = this.verdictOn(run.described({ ...piece, cases }), test);
+    const own = this.verdictOn(run.described({ ...piece, cases }), test);
+    const isBlocked = wasHopeless && own.checks?.every(({ verdict }) => verdict !== 'violated') === true;
+    const verdict = { ...own, isBlocked };
     this.verdicts.set(test, verdict);
     if (this.verdicts.size < this.tests.length) return verdict;
     run.finish(suite.result(run.shown));

@@ -40,7 +40,7 @@ interface Wallet {
   readonly lock: string;
   /** The runner's word for a skipped test. */
   readonly skipped: string;
-  /** The name of the test for `hooks-reverse`, which is in a group only if the whole suite runs. */
+  /** The name of the test for `hooks-reverse` up to its first colon. If the whole suite runs, it is the test of a group. */
   readonly reverse: string;
 }
 
@@ -136,7 +136,7 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
     file: 'src/wallet/wallet.service.ts',
     lock,
     skipped: 'pending',
-    reverse: 'the cases for hooks with reverse hooks-reverse',
+    reverse: 'the cases for hooks with reverse hooks-reverse-statements',
   });
 
   test.each(['library', 'driver-errors', 'bypass'])('%s in the sandbox', (name) => {

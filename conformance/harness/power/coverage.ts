@@ -4,8 +4,7 @@ import type { CaseResult } from '../../../properties/results/result.ts';
 import type { DiskUse } from '../../io/power/disk.ts';
 
 /** For a role's limitations. A run with the flag replaces it. */
-export const WITHOUT_POWER_LOSS =
-  'what a missing fsync loses at a power cut. Run a command with --power-loss to test that';
+export const WITHOUT_POWER_LOSS = 'what a missing fsync loses at a power cut: run a command with --power-loss';
 
 const SAME_BOOT =
   'a new boot_id after a cut, since this system allows no mount namespace: a store that asks for it, as LMDB does, may fail wrongly';

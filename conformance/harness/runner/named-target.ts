@@ -47,7 +47,7 @@ export const withServer = (target: Target, commands: HttpCommands): Target =>
 /** Of a user's code that stays in this process. `isolatedAs`: the kind of target that does not. */
 export const withSharedState = (target: Target, isolatedAs: string): Target => ({
   ...target,
-  survivesKill: () => `state outside the instance survives a kill here. To test that, give the target as ${isolatedAs}`,
+  survivesKill: () => `state outside the instance survives a kill: use ${isolatedAs}`,
 });
 
 async function moduleTarget(

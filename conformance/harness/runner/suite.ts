@@ -96,6 +96,11 @@ export class SuiteInPieces {
     this.whole = begun(role, question);
   }
 
+  /** The first piece has failed in such a way that no further case can be judged. */
+  get isHopeless(): boolean {
+    return this.whole.hopeless !== null;
+  }
+
   /** The result of this piece alone. */
   async run(asked: SuiteOptions): Promise<ConformanceResult> {
     const { whole } = this;

@@ -57,7 +57,7 @@ class BalanceCase {
     await (funds?.calibrate() ?? trial.finish('lookUp', account.order()));
     trial.freeFunds = funds;
     if (funds !== undefined)
-      trial.unseen.add('balances other than the available amount of one account. A `ledger` shows all');
+      trial.unseen.add('balances other than the available amount of one account: give a `ledger`');
     const before = audit && (await lasting(audit));
     if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
   }

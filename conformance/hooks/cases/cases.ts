@@ -32,7 +32,7 @@ const NEEDS_OF_TARGET = {
   requests: ({ driver }) =>
     driver.sendsRequests ? null : 'only for hooks that call a `provider`, the test provider or a mock',
   'provider records': ({ driver }) =>
-    driver.hasProviderRecords ? null : 'only for hooks that call a provider which the harness mocks',
+    driver.hasProviderRecords ? null : 'only for hooks that call the test provider or a mock',
   database(trial) {
     const { stores, vendorService } = targetOf(trial);
     const mayWriteToService = vendorService !== undefined && !trial.speaksOnlyHttp;
@@ -49,7 +49,10 @@ const NEEDS_OF_TARGET = {
 const NEEDS = {
   ...NEEDS_OF_TARGET,
   holds: (trial) => (trial.canReserve ? null : 'only for hooks that can reserve'),
-  acts: (trial) => (trial.driver.records === 'answers' ? 'only for hooks whose books the test can read' : null),
+  acts: (trial) =>
+    trial.driver.records === 'answers'
+      ? 'only for hooks that call the test provider or a mock, or whose effects file has "list"'
+      : null,
   reverse: ({ driver: { canReverse, records } }) =>
     !canReverse ? 'only for hooks with reverse' : records === 'mock' ? 'reverse is not tested at a mock' : null,
   refusals: (trial) =>

@@ -14,7 +14,7 @@ const POINTER = '`finality test effects` sends that order with the same file, as
 const NEEDS_THE_KIT = `a prepare (try) that arrives after its abort (cancel) was answered makes a hold that nothing ends. So this result holds only behind the kit, which sends a prepare of its own before such an abort; a TCC coordinator does not. Let the abort store a mark that the prepare obeys. ${POINTER}`;
 
 const untested = (why: string): string =>
-  `a prepare that arrives after its abort, since ${why}: the result holds only behind the kit, which sends a prepare of its own first; ${POINTER}`;
+  `a prepare that arrives after its abort, since ${why}: use these routes only behind the kit, or run \`finality test effects\` on the same file`;
 
 export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
   const binding = trial.source.file?.binding;

@@ -20,13 +20,13 @@ const USUAL_AMOUNT = 1_901;
 /** The case must end within the limit of its test, or within its share of the option `timeout`. */
 const FOR_PAST = { mostMs: 120_000, shareOfTimeout: 0.1 } as const;
 
-const NO_PAST = 'an account with many orders, so a lookup that reads only one page of a list would pass';
+const NO_PAST = 'an account with many orders, so hooks that read only one page of a list would pass';
 
 /** How many payments the account may get. Ends the case if it may get none. */
 function allowedOrders(trial: HooksTrial): number {
   const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.callsOtherMachine ? 0 : PAST_ORDERS);
   if (allowed > 0) return allowed;
-  trial.unseen.add(`${NO_PAST}. Allow the payments for that by \`ledger.pastOrders: ${PAST_ORDERS}\``);
+  trial.unseen.add(`${NO_PAST}: allow its payments by \`ledger.pastOrders: ${PAST_ORDERS}\``);
   throw new NotApplicable(
     '`ledger.pastOrders` is 0, which is its default with `yesSandbox`, and for hooks that call another machine',
   );
@@ -129,7 +129,7 @@ class ManyOrders {
     }
     if (this.paidSoFar < count)
       this.trial.unseen.add(
-        `an account with more than ${this.paidSoFar} orders, for which the time of a case was too short. Give a longer \`timeout\``,
+        `an account with more than ${this.paidSoFar} orders, for which the time of a case was too short: give a longer \`timeout\``,
       );
   }
 

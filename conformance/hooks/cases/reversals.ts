@@ -39,7 +39,7 @@ export async function reversals(trial: HooksTrial): Promise<void> {
   await trial.together([1, 2, 3].map(() => ['post', order, SLOW]));
   await ended(trial, order, 'post');
   if (trial.driver.hasProviderRecords) await declineRefund(trial);
-  else if (!trial.seesBalances) trial.unseen.add('what reverse does to the books. A `ledger` shows that');
+  else if (!trial.seesBalances) trial.unseen.add('what reverse does to the books: give a `ledger`');
   const sendsRequests = trial.driver.history.calls.some((called) => called.order === order && called.sent.length > 0);
   if (sendsRequests) await meetRequestFaults(trial);
 }

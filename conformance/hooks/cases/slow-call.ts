@@ -14,14 +14,12 @@ import { answered, ended, fresh, held } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { clockOrWhyNot } from './time.ts';
 
-export const WITHOUT_SLOW_CALL =
-  'minutes that pass during a call, so a lock whose lease expires would pass, and so would a poll whose timeout is taken for a refusal';
-export const CHECK_SLOW_CALLS_YOURSELF =
-  'Check yourself that each write under a lease is fenced, and that a timeout throws';
+export const WITHOUT_SLOW_CALL = 'minutes that pass during a call, in which a lease or a poll may run out';
+export const CHECK_SLOW_CALLS_YOURSELF = 'check that each write under a lease is fenced, and that a timeout throws';
 
 const HOOKS_STOPPED =
   'the hooks gave no definite response any more, as happens after a jump if their clock disagrees with that of a server';
-const STOPPED_EARLY = `some calls during which minutes pass: ${HOOKS_STOPPED}. ${CHECK_SLOW_CALLS_YOURSELF}`;
+const STOPPED_EARLY = `some slow calls, since the hooks stop working if their clock disagrees with a server's: ${CHECK_SLOW_CALLS_YOURSELF}`;
 
 const AT_RELAYS: readonly PointKind[] = ['request', 'reply', ...IN_STORES];
 const MOST_POINTS = 6;

@@ -86,7 +86,7 @@ export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Pro
   const isLeftToService = trial.driver.fixture.service?.isStarted === true && trial.driver.accounts === undefined;
   if (!isLeftToService)
     trial.unseen.add(
-      `races and faults in the database, where ${why}. If that hook uses the database, let it connect to \`databaseUrl\``,
+      `races and faults in the database, where ${why}: if that hook uses the database, let it connect to \`databaseUrl\``,
     );
   throw new NotApplicable(why);
 }

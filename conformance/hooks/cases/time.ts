@@ -24,7 +24,8 @@ const MORE_THAN_A_DAY_MS = 25 * 3_600_000;
 const LONG_HOLD_MS = 2 * 24 * 3_600_000 + 600_000;
 const LATE_TRIES = 3;
 
-const KILLED_IN_SKIP = `${WITHOUT_TIME}, by a timer: an uncaught error ended the hooks while time was skipped. Catch the errors of your timers and jobs`;
+const KILLED_IN_SKIP =
+  'what later timers do, since an uncaught error ended the hooks while time was skipped: catch the errors of your timers and jobs';
 const CLOCKS_DISAGREE =
   'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
 

@@ -31,12 +31,12 @@ interface Found {
 /** A test runner gives a case five minutes, and one wait for the locks of a dead client may take a minute and a half. */
 const MOST_RECOVERY_MS = 150_000;
 const SLOW_RECOVERY =
-  'some faults and kills in the store, since it keeps the locks of a lost connection for long. Shorten their lease for the test, as by transactionLifetimeLimitSeconds in MongoDB';
+  'some faults and kills in the store, since it keeps the locks of a lost connection for long: shorten their lease for the test, as by transactionLifetimeLimitSeconds in MongoDB';
 
 /** A case with a slow service must still end within the limit of its test, or within its share of the option `timeout`. */
 const IN_SERVICE = { mostMs: 150_000, shareOfTimeout: 0.1 } as const;
 const SLOW_SERVICE =
-  'some races and faults inside your service, for which the time of a case was too short. Start a faster build of the service, or give a longer `timeout`';
+  'some races and faults inside your service, for which the time of a case was too short: start a faster build of the service, or give a longer `timeout`';
 
 export class Interrupter {
   private readonly trial: HooksTrial;

@@ -17,7 +17,7 @@ import type { TestAccount } from './accounts.ts';
 import { type Balance, type Due, differenceOf, dueOf, movedBy, type Position, positionAfter } from './due.ts';
 
 export const BROKEN_BEFORE =
-  '`always` in the cases before whose first call it failed already. Begin with books in which `always` holds';
+  '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';
 
 /** The last call that may have moved money, with the steps that led to it. */
 interface Move {

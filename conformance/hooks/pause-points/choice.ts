@@ -17,10 +17,9 @@ import type { PausePoints, PointKind } from './pause-points.ts';
 /** Hooks that have just started may turn calls away for so long. */
 const STARTING_MS = 3_000;
 
-const SHOW_THE_BOOKS = 'Let each write go to the data folder, or through a relay of the test';
+const SHOW_THE_BOOKS = 'let each write go to the data folder, or through a relay of the test';
 
-const betweenWrites = (why: string): string =>
-  `a kill or a concurrent call exactly between two writes of one hook, since ${why}`;
+const betweenWrites = (why: string): string => `a kill or race exactly between two writes, since ${why}`;
 
 /** Undefined if the hooks fail to start or to run. */
 const unlessUnusable = <T>(work: Promise<T>): Promise<T | undefined> =>
@@ -68,10 +67,10 @@ export class PausePointChoice {
     const exact = found.filter((kind) => kind !== 'moment');
     const hasOnlyFiles = exact.length === 1 && exact.includes('file write');
     if (interruption === 'kill' && hasOnlyFiles && !(await this.keepsBooksInFiles()))
-      return this.onlyMoments(`the books are not in FINALITY_DATA_DIR. ${SHOW_THE_BOOKS}`);
+      return this.onlyMoments(`the books are not in FINALITY_DATA_DIR: ${SHOW_THE_BOOKS}`);
     if (exact.length === 0 && found.includes('moment'))
       return this.onlyMoments(
-        this.files?.whyNone ?? `the calls change no file in FINALITY_DATA_DIR. ${SHOW_THE_BOOKS}`,
+        this.files?.whyNone ?? `the calls change no file in FINALITY_DATA_DIR: ${SHOW_THE_BOOKS}`,
       );
     const mayRaceElsewhere =
       exact.includes('file write') || (this.driver.fixture.hasFiles && this.driver.sendsRequests);
@@ -88,9 +87,9 @@ export class PausePointChoice {
     const { fixture, sendsRequests } = this.driver;
     /** The hooks may be setting up their books, which a restart must not break off. */
     await this.comeUp();
-    if (fixture.stores.length > 0) return { whyNone: `some calls write nothing to the database. ${SHOW_THE_BOOKS}` };
+    if (fixture.stores.length > 0) return { whyNone: `some calls write nothing to the database: ${SHOW_THE_BOOKS}` };
     if (sendsRequests && !(await this.writesFiles()))
-      return { whyNone: `some calls send no request. ${SHOW_THE_BOOKS}` };
+      return { whyNone: `some calls send no request: ${SHOW_THE_BOOKS}` };
     const watched = await this.supervise();
     /** Otherwise the points at the requests would hide this gap. */
     if (sendsRequests && watched.whyNone !== undefined) this.notTested.add(betweenWrites(watched.whyNone));
@@ -99,16 +98,16 @@ export class PausePointChoice {
 
   private async supervise(): Promise<FilePoints> {
     const { fixture } = this.driver;
-    const remedy = fixture.hasFiles || !this.canKill ? '. Give hooks:module:FILE or hooks:COMMAND to test that' : '';
-    if (fixture.isFunction || !this.canKill)
-      return { whyNone: `the harness does not start the hooks as a process${remedy}` };
+    if (!this.canKill) return { whyNone: 'the hooks run already: use hooks:COMMAND' };
+    if (fixture.isFunction)
+      return { whyNone: `the hooks are a function${fixture.hasFiles ? ': use hooks:module:FILE' : ''}` };
     const supervisor = supervisorProgram();
     if ('whyNot' in supervisor) return { whyNone: `the supervisor cannot run: ${supervisor.whyNot}` };
     const watch = await fixture.watch(supervisor.path);
     if (await this.comeUp()) return { points: fileWrites(watch) };
     await fixture.unwatch();
     return {
-      whyNone: 'lookup gave no clear answer under the supervisor. Let lookup respond within three seconds of a start',
+      whyNone: 'lookup gave no clear answer under the supervisor: let lookup respond within three seconds of a start',
     };
   }
 

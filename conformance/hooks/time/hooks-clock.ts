@@ -34,10 +34,9 @@ const JOBS_OF_SKIP_MS = 20_000;
 const JOBS_OF_JUMP_MS = 300;
 const REST_MS = 3_000;
 
-const OUTSIDE_FUNCTION =
-  'timers that the hooks start outside createHooks and their calls, as at import, other threads or processes, and SQLite: their clocks were not moved. hooks:module:FILE moves all clocks of a module';
+const OUTSIDE_FUNCTION = "timers outside createHooks and its hooks, and SQLite's clock: use hooks:module:FILE";
 const UNFINISHED =
-  'what a job does in the end, since it was still sending statements when the test went on. Begin with empty tables';
+  'what a job does in the end, since it was still sending statements when the test went on: begin with empty tables';
 const OF_SERVICE = "expiry by the service's own clock, which stood still";
 const ONLY_IF_STARTED = 'it moves only in a service that the test starts, as with `provider: { run: COMMAND }`';
 /** A job of a process may send several requests, and rest between them. */

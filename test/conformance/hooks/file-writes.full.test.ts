@@ -8,7 +8,7 @@ import { blamedIn, inFolder, testDesign } from './run.ts';
 
 const KILLS = { cases: ['hooks-restart-between-tries'] };
 const RACES = { cases: ['hooks-release-meets-reserve'] };
-const TIMED = 'exactly between two writes of one hook';
+const TIMED = 'exactly between two writes';
 
 const program = (name: string): string => `'${fileURLToPath(new URL(`programs/${name}`, import.meta.url))}'`;
 const journal = (fault = ''): string => `hooks:stdio:python3 -BS ${program('journal.py')} ${fault}`;
@@ -88,6 +88,6 @@ describe('kills come at moments of time, and the report says why,', () => {
   test('if the hooks are a function', async () => {
     const run = await testDesign((setting) => new OwnBooks(setting), KILLS);
     expect(run.exitCode, run.text).toBe(0);
-    expect(unseenIn(run)).toContain(`${TIMED}, since the harness does not start the hooks as a process`);
+    expect(unseenIn(run)).toContain(`${TIMED}, since the hooks are a function`);
   });
 });

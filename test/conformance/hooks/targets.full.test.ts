@@ -114,13 +114,13 @@ describe('a service, by its routes', () => {
     const sources = ['--sources', at('programs/service.mjs'), '--runs', '8'];
     expect(run('test', 'sink', file(withBank('')), ...sources, '--verbose')).toMatchObject({
       code: 0,
-      text: expect.stringContaining('what no run covers'),
+      text: expect.stringContaining('Not tested'),
     });
     expect(run('gate', 'latest', '--write-policy', 'policy.json').code).toBe(0);
     expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);
     expect(run('test', 'sink', file(alone('')), ...sources, '--verbose')).toMatchObject({
       code: 0,
-      text: expect.stringContaining('lost requests, lost replies and errors on the way to a service'),
+      text: expect.stringContaining('lost requests and replies at a service or store'),
     });
     expect(run('gate', 'latest', '--policy', 'policy.json')).toMatchObject({
       code: 1,

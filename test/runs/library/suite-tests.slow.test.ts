@@ -1,11 +1,19 @@
 /** The tests of a suite as a runner shows them, and the one record that they leave for the gate. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { HOOKS_CASES } from '../../../conformance/hooks/cases/cases.ts';
 import { referenceSink } from '../../../conformance/sink/builtin.ts';
-import { type CreateHooks, type DescribeOptions, describeConformance, runConformance } from '../../../index.ts';
+import {
+  type CreateHooks,
+  type DescribeOptions,
+  describeConformance,
+  type HookFields,
+  runConformance,
+} from '../../../index.ts';
 import { folder } from '../../bin/folder.ts';
 import { ledger, wallet } from '../../conformance/hooks/file-wallet.ts';
-import { cards, leavesNoMark, refusesARepeat } from '../../conformance/hooks/gift-cards.ts';
+import { cards, cardsOn, leavesNoMark, refusesARepeat } from '../../conformance/hooks/gift-cards.ts';
 import { fullTest } from '../../level.ts';
 
 const STORED = { store: true, sources: ['cards.txt'] };
@@ -24,7 +32,7 @@ afterEach(() => {
   project.remove();
 });
 
-async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filter = /./, id = 'a') {
+async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filter = /./, id = 'a', filePath?: string) {
   const bodies: ((context: object) => Promise<void>)[] = [];
   const [failed, skipped, notes] = [[], [], []] as [Error[], string[], string[]];
   describeConformance('hooks', hooks, {
@@ -34,6 +42,7 @@ async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filt
   });
   const context = {
     task: { suite: { id } },
+    filePath,
     skip: (why: string) => skipped.push(why),
     diagnostic: (text: string) => notes.push(text),
   };
@@ -59,6 +68,51 @@ test('a further test with the same cause points to the first', async () => {
     expect.stringContaining('Fix '),
     expect.stringMatching(/^the same cause as in the test hooks-overtaking: .*$/),
   ]);
+});
+
+const refusesEveryPost = () => ({ post: () => 'refused' });
+
+test('if hooks-plain fails, the other tests are skipped, and the record has their cases as not judged', async () => {
+  const { failed, skipped } = await shown(cards(refusesEveryPost), STORED);
+  expect(failed).toEqual([expect.stringContaining('the hook post refuses what it must accept')]);
+  expect(new Set(skipped)).toEqual(new Set(['not judged: repair hooks-plain first']));
+  expect(report('text')).toContain(`1 failed, ${HOOKS_CASES.length} not judged`);
+});
+
+test('a baseline that accepts the failure of hooks-plain does not make the blocked tests green', async () => {
+  const plain = { ...STORED, cases: ['hooks-plain'] };
+  await shown(cards(refusesEveryPost), plain);
+  gate('--write-policy', 'policy.json');
+  judged('--baseline=known.json', '--update-baseline', '--reason=later', '--owner=cards', '--expires=2099-01-01');
+  vi.stubEnv('FINALITY_GATE_POLICY', 'policy.json').stubEnv('FINALITY_GATE_BASELINE', 'known.json');
+  const { failed, skipped } = await shown(cards(refusesEveryPost), { ...STORED, ...FEW });
+  expect(skipped[0]).toMatch(/^accepted by the baseline/);
+  expect(failed).toHaveLength(1);
+});
+
+test('the one test of a group is skipped if no case applies, passes if one does, and names the case that fails', async () => {
+  const ofGroup = (hooks: CreateHooks) => shown(hooks, {}, /hooks-reverse:/);
+  expect(await ofGroup(cards())).toMatchObject({ failed: [], skipped: [expect.stringContaining('with reverse')] });
+  const reverses = (books: Map<string, string>) => ({
+    reverse(fields: HookFields) {
+      books.set(fields.key, 'posted');
+      return cardsOn(books).lookup(fields);
+    },
+  });
+  expect(await ofGroup(cards(reverses))).toMatchObject({ failed: [], skipped: [] });
+  expect((await ofGroup(cards(() => ({ reverse: () => 'refused' })))).failed).toEqual([
+    expect.stringMatching(/^hooks-reverse: the hook reverse refuses/),
+  ]);
+});
+
+test('a suite only counts the gaps that another suite of its test file has printed', async () => {
+  const gapsOf = async (name: string, file: string) =>
+    (await shown(cards(), { cases: ['hooks-plain'], name }, /./, name, join(project.path, file))).notes.join();
+  const first = await gapsOf('pay', 'a.test.ts');
+  expect(await gapsOf('stock', 'a.test.ts')).toBe(
+    `Not tested: ${first.split('\n').length} gaps that "pay conformance" has named.`,
+  );
+  expect([await gapsOf('pay', 'a.test.ts'), await gapsOf('stock', 'b.test.ts')]).toEqual([first, first]);
 });
 
 test('the code of a failed search names no file, and fails when it is pasted', async () => {
@@ -144,7 +198,7 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
     rmSync('.finality', { recursive: true, force: true });
     return shown(hooks, STORED);
   };
-  expect((await anew(cards())).skipped).toHaveLength(26);
+  expect((await anew(cards())).skipped).toHaveLength(6);
   gate('--write-policy', 'policy.json');
   await anew(cards(leavesNoMark));
   expect(judged().out.match(/is violated/g)).toHaveLength(1);
@@ -220,6 +274,6 @@ test('a policy notices a suite that has lost its ledger and its invariant', asyn
   gate('--write-policy', 'policy.json');
   rmSync('.finality', { recursive: true });
   const { notes } = await shown(wallet(), options);
-  expect(notes.join()).toMatch(/Not tested: their own balances: none was checked.* `ledger`/);
+  expect(notes.join()).toMatch(/Not tested: the balances, so a double debit would pass: give a `ledger`/);
   expect(judged()).toMatchObject({ code: 1, out: expect.stringMatching(/without\s+ledger,\s+always/) });
 });

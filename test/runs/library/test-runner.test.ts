@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type CreateHooks, describeConformance } from '../../../index.ts';
+import { HOOKS_CASES } from '../../../conformance/hooks/cases/cases.ts';
+import { type CreateHooks, type DescribeOptions, describeConformance } from '../../../index.ts';
 
 /** `npm run types` checks that it needs no cast, for its act or for a single response. */
 const createHooks: CreateHooks<{ amount: number }> = () => {
@@ -52,24 +53,43 @@ test('a runner that takes the timeout from the running test, as Mocha does, is g
 });
 
 /** The full names of the tests. `suite` is what the runner gives to the body of a group as `this`. */
-function fullNames(suite?: object): readonly string[] {
+function fullNames(suite?: object, options: Partial<DescribeOptions> = {}): readonly string[] {
   const [names, groups] = [[], []] as [string[], string[]];
   describeConformance('hooks', createHooks, {
+    ...options,
     describe(name, body) {
       groups.push(name);
       body.call(suite);
       groups.pop();
     },
-    it: (name) => names.push([...groups, name.replace(/:.*/, '')].join(' > ')),
+    it: (name) => names.push([...groups, name].join(' > ')),
   });
   return names;
 }
 
-test('each case is a test of its own, in a group that a filter of release 0.9.0 selects', () => {
+test('a group whose option is missing is one test, which the id of each of its cases selects', () => {
   const names = fullNames();
+  const groups = names.filter((name) => name.includes('the cases for')).map((name) => name.split(' > ')[1]);
+  expect([groups.length, new Set(groups).size]).toEqual([4, 4]);
+  for (const { id } of HOOKS_CASES)
+    expect(
+      names.filter((name) => name.includes(`${id}:`)),
+      id,
+    ).toHaveLength(1);
+});
+
+test('a case that `cases` names is a test of its own', () => {
+  const names = fullNames(undefined, { cases: ['hooks-reverse-statements', 'hooks-reverse'] });
+  expect(names.map((name) => name.replace(/:.*/, ''))).toEqual(
+    ['hooks-reverse-statements', 'hooks-reverse', 'some case applies'].map((name) => `hooks conformance > ${name}`),
+  );
+});
+
+test('with its option, each case is a test of its own, in a group that a filter of release 0.9.0 selects', () => {
+  const names = fullNames(undefined, { provider: 'http://127.0.0.1:1' });
   const group = 'hooks conformance > the cases for hooks whose provider or books the test sees';
   expect(names.filter((name) => name.startsWith(`${group} > hooks-`))).toHaveLength(15);
-  expect(names.filter((name) => name.includes('the cases for hooks with reverse'))).toHaveLength(2);
+  expect(names.filter((name) => name.includes('the cases for hooks with reverse'))).toHaveLength(1);
   expect(names.at(-1)).toBe('hooks conformance > some case applies');
 });
 

@@ -13,7 +13,7 @@ const said = (code: number, text: RegExp) => ({ code, text: expect.stringMatchin
 test('a missing sync passes without the flag, which is named, and is blamed with it', () => {
   const { run } = user();
   const words = ['test', 'sink', ledger('rename'), ...RESTARTS];
-  expect(run(...words, '--verbose')).toEqual(said(0, /Not tested .*a missing fsync .* with --power-loss to test that/));
+  expect(run(...words, '--verbose')).toEqual(said(0, /Not tested .*a missing fsync .* with --power-loss/));
   expect(run(...words, '--power-loss')).toEqual(
     said(1, /answered done while \d+ bytes of books were not synced; a plain kill at the same place passes Fix flush/),
   );

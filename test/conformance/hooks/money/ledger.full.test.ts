@@ -66,7 +66,7 @@ test.concurrent.each([
   ['gives back twice', 'balance', 1, 'the hook release leaves a wrong balance'],
   ['gives nothing back', 'balance', 2, 'A `ledger` can tell'],
   ['stock', 'plain', 2, '`act` in the option `ledger`'],
-  ['', 'time', 0, 'timers that the hooks start outside createHooks'],
+  ['', 'time', 0, 'timers outside createHooks'],
 ])('without a ledger, the wallet "%s" in the case %s exits with %i', async (trait, id, exitCode, part) => {
   expect(await tested(wallet(trait), id)).toMatchObject(saying(exitCode, part));
 });

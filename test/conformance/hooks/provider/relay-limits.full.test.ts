@@ -29,7 +29,7 @@ test(
     expect([run.exitCode, first, others.join()]).toEqual([
       0,
       expect.stringContaining('links to its own address'),
-      expect.stringContaining('That is their service'),
+      expect.stringContaining('send every request for their service to `providerUrl`'),
     ]);
     expect(flat(run)).not.toMatch(/option `(provider|ledger)`/);
   },

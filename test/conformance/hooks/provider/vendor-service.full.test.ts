@@ -198,7 +198,7 @@ describe('one mistake in the set-up gives one message, no violation and no pass:
     ['the service did not start', () => ({ provider: { run: 'exit 7' } })],
     ['the test provider has no route', () => ({ provider: undefined, ledger: directLedger })],
   ])('%s', async (message, optionsAt) => {
-    const bodies: (() => Promise<unknown>)[] = [];
+    const bodies: ((context: object) => Promise<unknown>)[] = [];
     const runner = {
       describe: (...values: unknown[]) => Object(values.find((each) => typeof each === 'function'))(),
       it: (...values: unknown[]) => bodies.push(Object(values.find((each) => typeof each === 'function'))),
@@ -209,17 +209,18 @@ describe('one mistake in the set-up gives one message, no violation and no pass:
       ledger,
       ...optionsAt(await portOfStoppedServer()),
     });
-    const messages: string[] = [];
+    const [messages, skips]: [string[], string[]] = [[], []];
     for (const body of bodies)
       messages.push(
-        await body().then(
-          () => 'passed',
+        await body({ skip: (why: string) => skips.push(why) }).then(
+          () => 'no failure',
           (error) => error.message.replace(/\s+/g, ' '),
         ),
       );
-    const [first, ...others] = messages;
+    const [first, ...others] = messages.filter((each) => each !== 'no failure');
+    expect([others.length, skips.length]).toEqual([1, bodies.length - 2]);
     expect(first).toContain(message);
-    expect(others.filter((each) => !/see the (message of|test) hooks-plain/.test(each))).toEqual([]);
+    expect([...others, ...skips].filter((each) => !/see the (message of|test) hooks-plain/.test(each))).toEqual([]);
     expect(messages.join()).not.toMatch(/hunter2|HOOK-/);
   });
 });

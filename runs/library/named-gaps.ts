@@ -1,0 +1,30 @@
+/** The suites of one test file mostly have the same gaps, so only the first suite that has a gap prints it. */
+import { counted } from '../../reports/characters.ts';
+import type { SuitePlace } from './test-runner.ts';
+
+interface Suite {
+  readonly title: string;
+  /** Stays the same if a runner repeats a test or a file in one process. */
+  readonly id: string;
+}
+
+/** For each test file, the suite that has printed each gap. */
+const namedInFile = new Map<string, Map<string, Suite>>();
+
+/** Returns the gaps that no other suite of the test file has printed, and for each other suite a line that counts the rest. */
+export function withoutRepeats(gaps: readonly string[], title: string, place: SuitePlace): readonly string[] {
+  const { testFile, suiteId: id = title } = place;
+  if (testFile === undefined) return gaps;
+  const namedBy = namedInFile.get(testFile) ?? new Map<string, Suite>();
+  namedInFile.set(testFile, namedBy);
+  const newGaps: string[] = [];
+  const repeatsOfSuite = new Map<string, number>();
+  for (const gap of gaps) {
+    const first = namedBy.get(gap) ?? { title, id };
+    namedBy.set(gap, first);
+    if (first.id === id) newGaps.push(gap);
+    else repeatsOfSuite.set(first.title, (repeatsOfSuite.get(first.title) ?? 0) + 1);
+  }
+  const references = [...repeatsOfSuite].map(([other, count]) => `${counted(count, 'gap')} that "${other}" has named`);
+  return [...newGaps, ...references];
+}
