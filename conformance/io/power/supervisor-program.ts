@@ -1,21 +1,10 @@
 /** The supervisor as a program: compiled at its first use, kept in the user's cache, and tried before it is trusted. */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import {
-  chmodSync,
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
-import { homedir, release, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { release, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
-import { attempt } from '../launch/tree.ts';
+import { provideBuild } from '../c-build.ts';
 import { builtFile, IS_SOURCE, packaged } from '../package-files.ts';
 import { realProcess } from '../real-process.ts';
 
@@ -46,23 +35,9 @@ function provide(): Supervisor {
 /** Returns why that cannot be done, if so. */
 function compileTo(path: string): string | undefined {
   const folder = IS_SOURCE ? packaged('conformance/io/power/supervisor') : builtFile('supervisor');
-  const sources = readdirSync(folder).flatMap((name) => (/\.[ch]$/.test(name) ? [join(folder, name)] : []));
-  const system = [process.arch, attempt(() => readFileSync('/etc/os-release')), ...FLAGS];
-  const digest = createHash('sha256').update([...system, ...sources.map((each) => readFileSync(each))].join());
-  const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
-  const cached = join(cache, 'composite-finality', `supervisor-${digest.digest('hex').slice(0, 16)}`);
-  /** A crash of the machine can leave it empty. */
-  if (attempt(() => statSync(cached).size > 0 && [copyFileSync(cached, path)])) return undefined;
-  const units = sources.filter((each) => each.endsWith('.c'));
-  const { status, stderr, error } = spawnSync('cc', ['-o', path, ...units, ...FLAGS], { encoding: 'utf8' });
-  if (error !== undefined) return 'it needs a C compiler, and cc was not found: install gcc and libc6-dev';
-  if (status !== 0) return `cc could not compile the supervisor: ${excerpt(/error.*/.exec(stderr)?.[0] ?? stderr)}`;
-  attempt(() => {
-    mkdirSync(dirname(cached), { recursive: true, mode: 0o700 });
-    copyFileSync(path, `${cached}.${process.pid}`);
-    renameSync(`${cached}.${process.pid}`, cached);
-  });
-  return undefined;
+  const problem = provideBuild({ fileName: (digest) => `supervisor-${digest}`, folder, flags: FLAGS }, path);
+  if (problem?.kind === 'does not compile') return `cc could not compile the supervisor: ${problem.error}`;
+  return problem && 'it needs a C compiler, and cc was not found: install gcc and libc6-dev';
 }
 
 /** Runs a command that writes nothing. */

@@ -31,6 +31,22 @@ static _Atomic unsigned signal_counts[4093];
 #define SIGNAL_COUNT(condition) signal_counts[(uintptr_t)(condition) % 4093]
 /* glibc keeps the attributes of a condition in the lowest bits of __wrefs. */
 enum { IS_SHARED = 1, IS_MONOTONIC = 2 };
+#define ATTRIBUTES(condition) ((condition)->__data.__wrefs & (IS_SHARED | IS_MONOTONIC))
+
+/* That field is private, and an update of glibc may move it. A program that is started with $FINALITY_CHECK_CONDITIONS exits
+ * with 0 only if each combination of attributes is read as it was set. */
+__attribute__((constructor(101))) static void check_conditions(void) {
+  if (!getenv("FINALITY_CHECK_CONDITIONS")) return;
+  for (unsigned wanted = 0; wanted <= (IS_SHARED | IS_MONOTONIC); wanted++) {
+    pthread_condattr_t attributes;
+    pthread_cond_t condition;
+    pthread_condattr_init(&attributes);
+    pthread_condattr_setpshared(&attributes, wanted & IS_SHARED ? PTHREAD_PROCESS_SHARED : PTHREAD_PROCESS_PRIVATE);
+    pthread_condattr_setclock(&attributes, wanted & IS_MONOTONIC ? CLOCK_MONOTONIC : CLOCK_REALTIME);
+    if (pthread_cond_init(&condition, &attributes) || ATTRIBUTES(&condition) != wanted) _exit(1);
+  }
+  _exit(0);
+}
 
 #define COUNTED(name) \
   int name(pthread_cond_t *condition) { \
@@ -45,14 +61,14 @@ COUNTED(pthread_cond_broadcast)
 int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *mutex, clockid_t c, const spec *limit) {
   REAL(pthread_cond_clockwait);
   if (!is_timed(limit)) return real(condition, mutex, c, limit);
-  unsigned count = SIGNAL_COUNT(condition), is_shared = condition->__data.__wrefs & IS_SHARED;
+  unsigned count = SIGNAL_COUNT(condition), is_shared = ATTRIBUTES(condition) & IS_SHARED;
   struct wait w = wait_for(c, limit);
   SLEEP_THROUGH(w, c, SIG_UNBLOCK, real(condition, mutex, c, &timeout), result == ETIMEDOUT && SIGNAL_COUNT(condition) == count && !is_shared);
   return result == ETIMEDOUT && time_left(&w) ? 0 : result;
 }
 
 int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, const spec *limit) {
-  clockid_t c = condition->__data.__wrefs & IS_MONOTONIC ? CLOCK_MONOTONIC : CLOCK_REALTIME;
+  clockid_t c = ATTRIBUTES(condition) & IS_MONOTONIC ? CLOCK_MONOTONIC : CLOCK_REALTIME;
   return pthread_cond_clockwait(condition, mutex, c, limit);
 }
 

@@ -1,0 +1,59 @@
+/** Compiles the parts of the harness that are shipped as C, and keeps each build in the user's cache. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { excerpt } from '../../model/excerpt.ts';
+import { attempt } from './launch/tree.ts';
+
+export interface CBuild {
+  /** The name of its file in the cache. */
+  fileName(digest: string): string;
+  /** The folder of its sources. */
+  readonly folder: string;
+  readonly flags: readonly string[];
+  /** Whether the build at this path works with the C library of this machine. A build that does not is neither kept nor reused. */
+  fits?(path: string): boolean;
+}
+
+export type BuildProblem =
+  | { readonly kind: 'no compiler' | 'does not fit' }
+  | { readonly kind: 'does not compile'; readonly error: string };
+
+/** The bytes of the C library that a program gets if it starts now. An update can change its private structures, and keep its version. */
+function cLibrary(): Buffer | undefined {
+  const env = { ...process.env, LD_TRACE_LOADED_OBJECTS: '1' };
+  const loaded = spawnSync('/bin/sh', ['-c', ':'], { env, encoding: 'utf8' }).stdout ?? '';
+  const path = /libc\.so\S* => (.+) \(0x/.exec(loaded)?.[1];
+  return path === undefined ? undefined : attempt(() => readFileSync(path));
+}
+
+function pathInCache({ fileName, flags }: CBuild, sources: readonly string[]): string {
+  const system = [process.arch, attempt(() => readFileSync('/etc/os-release')), cLibrary()];
+  const hash = createHash('sha256');
+  for (const part of [...system, ...flags, ...sources.map((each) => readFileSync(each))]) hash.update(part ?? '');
+  const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
+  return join(cache, 'composite-finality', fileName(hash.digest('hex').slice(0, 16)));
+}
+
+/** Puts the build at `path`. Returns why that cannot be done, if so. */
+export function provideBuild(build: CBuild, path: string): BuildProblem | undefined {
+  const { folder, flags, fits = () => true } = build;
+  const sources = readdirSync(folder).flatMap((name) => (/\.[ch]$/.test(name) ? [join(folder, name)] : []));
+  const cached = pathInCache(build, sources);
+  /** A crash of the machine can leave the file empty. */
+  const isCopied = attempt(() => statSync(cached).size > 0 && [copyFileSync(cached, path)]);
+  if (isCopied && fits(path)) return undefined;
+  const units = sources.filter((each) => each.endsWith('.c'));
+  const { status, stderr, error } = spawnSync('cc', ['-o', path, ...units, ...flags], { encoding: 'utf8' });
+  if (error !== undefined) return { kind: 'no compiler' };
+  if (status !== 0) return { kind: 'does not compile', error: excerpt(/error.*/.exec(stderr)?.[0] ?? stderr) };
+  if (!fits(path)) return { kind: 'does not fit' };
+  attempt(() => {
+    mkdirSync(dirname(cached), { recursive: true, mode: 0o700 });
+    copyFileSync(path, `${cached}.${process.pid}`);
+    renameSync(`${cached}.${process.pid}`, cached);
+  });
+  return undefined;
+}
