@@ -1,17 +1,35 @@
 /** A folder for as long as a run takes. The folder and every process that was started with a data folder in it end with the run. */
-import { mkdtempSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killStrays } from '../conformance/io/launch/process.ts';
+import { announceTag, startJanitorOfAll } from '../conformance/harness/process/janitor.ts';
+import { killStrays, START_LISTENERS } from '../conformance/io/launch/process.ts';
+import type { Tag } from '../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../conformance/io/mounts.ts';
 import { realProcess } from '../conformance/io/real-process.ts';
 import { systemReason } from './files.ts';
 import { badInput } from './input-error.ts';
 import { notice } from './notices.ts';
 
+/** The folders of this process begin with the same name, so that thousands of short runs need only one janitor. */
+const NAME = `finality-${randomBytes(4).toString('hex')}`;
+const prefixesWithJanitor = new Set<string>();
+
+/**
+ * A signal ends a process without the event `exit`. A listener for the signal would change how the user's process ends, so another
+ * process cleans up.
+ */
+function ensureJanitor(prefix: string): void {
+  if (!prefixesWithJanitor.has(prefix)) startJanitorOfAll(prefix);
+  prefixesWithJanitor.add(prefix);
+}
+
 function made(): string {
   try {
-    return mkdtempSync(join(tmpdir(), 'finality-'));
+    const prefix = join(tmpdir(), NAME);
+    ensureJanitor(prefix);
+    return mkdtempSync(prefix);
   } catch (error) {
     throw badInput(
       `no folder can be made in ${tmpdir()}: ${systemReason(error)}; set TMPDIR to a place where this user may write`,
@@ -25,6 +43,7 @@ export class Scratch {
   constructor() {
     /** For a process that ends before its run does: a second Ctrl-C, or an error that nothing caught. */
     realProcess.once('exit', this.end);
+    START_LISTENERS.add(this.tellJanitor);
   }
 
   /** A new one, and empty. */
@@ -32,7 +51,15 @@ export class Scratch {
     return mkdtempSync(join(this.path, 'data-'));
   }
 
+  private readonly tellJanitor = (dataDir: string, tag: Tag): void => {
+    if (!dataDir.startsWith(this.path)) return;
+    const site = join(this.path, 'processes');
+    mkdirSync(site, { recursive: true });
+    announceTag(site, tag);
+  };
+
   readonly end = (): void => {
+    START_LISTENERS.delete(this.tellJanitor);
     realProcess.removeListener('exit', this.end);
     killStrays(this.path);
     const mountPoint = removeUnlessMounted(this.path);

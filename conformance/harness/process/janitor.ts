@@ -1,6 +1,7 @@
 /** Removes what a search leaves on the machine, also if the harness is killed first. */
 import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { attempt, newTag, type Tag } from '../../io/launch/tree.ts';
 import { removeUnlessMounted } from '../../io/mounts.ts';
@@ -17,21 +18,28 @@ export function removeFolder(folder: string): void {
   attempt(remove);
 }
 
-/** A new tag for the processes of a site. It is written down first, so that the janitor knows it whenever the harness dies. */
-export function announceTag(siteFolder: string): Tag {
-  const tag = newTag();
+/** A tag for the processes of a site. It is written down first, so that the janitor knows it whenever the harness dies. */
+export function announceTag(siteFolder: string, tag = newTag()): Tag {
   appendFileSync(join(siteFolder, 'tags'), `${tag * 1024}\n`);
   return tag;
 }
 
-/** A shell that waits for the end of this process, and then cleans up. The function that is returned dismisses it. */
-export function startJanitor(folder: string): () => void {
-  const script = 'read -r _; exec "$0" -e "$1" "$2"';
-  const janitor = spawn('/bin/sh', ['-c', script, process.execPath, JANITOR, folder], {
+/** A shell that waits for the end of this process, and then runs `script`. The function that is returned dismisses it. */
+function afterThisProcess(script: string, path: string): () => void {
+  const janitor = spawn('/bin/sh', ['-c', `read -r _; ${script}`, process.execPath, JANITOR, path], {
     detached: true,
     env: { PATH: process.env.PATH },
     stdio: ['pipe', 'ignore', 'ignore'],
   });
   janitor.on('error', () => {}).unref();
+  (janitor.stdin as Socket | null)?.unref();
   return () => void janitor.kill('SIGKILL');
+}
+
+/** Cleans the folder up once this process has ended. The function that is returned dismisses the janitor. */
+export const startJanitor = (folder: string): (() => void) => afterThisProcess('exec "$0" -e "$1" "$2"', folder);
+
+/** One janitor for all folders of this user whose paths begin with `prefix`, also for those that are made later. */
+export function startJanitorOfAll(prefix: string): void {
+  afterThisProcess('for each in "$2"*; do [ -O "$each" ] && [ ! -L "$each" ] && "$0" -e "$1" "$each"; done', prefix);
 }

@@ -56,6 +56,9 @@ const NOT_FOUND = 127;
 
 const dataDirs = new Map<Tag, string>();
 
+/** Each is called before a process with a data folder starts. */
+export const START_LISTENERS = new Set<(dataDir: string, tag: Tag) => void>();
+
 export class Process {
   readonly child: ChildProcess;
   /** Resolves when the command itself has ended. What it has started may still run. */
@@ -72,7 +75,10 @@ export class Process {
     const { command, kind, cwd, env = process.env, dataDir, prefix = [], tag = newTag() } = launch;
     this.launch = launch;
     this.tag = tag;
-    if (dataDir !== undefined) dataDirs.set(tag, dataDir);
+    if (dataDir !== undefined) {
+      dataDirs.set(tag, dataDir);
+      for (const listener of START_LISTENERS) listener(dataDir, tag);
+    }
     /** The shell changes the folder, because entering a namespace resets it. */
     const entering = cwd === undefined ? '' : `cd ${shellWord(cwd)} || exit 126; `;
     const script = `${tagging(tag)}${entering}${kind === 'script' ? command : asOneProcess(command)}`;

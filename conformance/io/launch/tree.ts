@@ -1,7 +1,8 @@
 /**
  * Finds and kills all that a command has started. Its processes carry a tag, which is a random and huge limit on their
  * resident memory. Linux does not enforce that limit, and a daemon inherits it although it leaves its group and clears its
- * environment. On other systems no process is found, and only the group can be killed.
+ * environment. If a hard limit (`ulimit -m`) forbids the tag, a variable holds it, which a daemon may clear. On other systems no
+ * process is found, and only the group can be killed.
  */
 import { randomInt } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -17,7 +18,8 @@ const FEW_PIDS = 64;
 export const newTag = (): Tag => 2 ** 40 + randomInt(2 ** 40);
 
 /** What a shell runs first, so that it and its descendants carry the tag. */
-export const tagging = (tag: Tag): string => (process.platform === 'linux' ? `ulimit -S -m ${tag} 2>/dev/null; ` : '');
+export const tagging = (tag: Tag): string =>
+  process.platform === 'linux' ? `ulimit -S -m ${tag} 2>/dev/null || export FINALITY_TAG=${tag}; ` : '';
 
 /** The running processes from `firstPid` on that have a wanted tag, and their children, whose limits `su` may have reset. */
 export function findTree(isWanted: (tag: Tag) => boolean, firstPid = 1): readonly number[] {
@@ -53,7 +55,12 @@ export function pidsFrom(first: number): readonly number[] {
     .filter((pid) => pid >= first || (latest < first && pid <= latest));
 }
 
-const tagOf = (pid: number): Tag => Number(/^Max resident set +(\d+)/m.exec(procFile(`${pid}/limits`))?.[1]) / 1024;
+function tagOf(pid: number): Tag {
+  const [, soft, hard] = /^Max resident set +(\d+) +(\w+)/m.exec(procFile(`${pid}/limits`)) ?? [];
+  const hasHardLimit = hard !== undefined && hard !== 'unlimited';
+  const inVariable = hasHardLimit ? /(?:^|\0)FINALITY_TAG=(\d+)/.exec(procFile(`${pid}/environ`))?.[1] : undefined;
+  return inVariable === undefined ? Number(soft) / 1024 : Number(inVariable);
+}
 
 /** Whether a thread of the process or of a descendant runs, or waits only for a processor or a disk. */
 export const isBusy = (pid: number): boolean => withDescendants(pid).some(hasBusyThread);
