@@ -24,6 +24,7 @@ import { matrixChecks } from './matrix-checks.ts';
 import { planChecks } from './plan-checks.ts';
 import { lostProofChecks, proofChecks } from './proof-checks.ts';
 import { exploredWhy, killVerdict, mutantVerdict, propertyWhy, replayVerdict } from './reasons.ts';
+import { checksOfWarnings, failingWarnings } from './remarks.ts';
 import type { Report } from './report.ts';
 
 export type { Check, Conclusion };
@@ -39,12 +40,15 @@ export function conclusionOf(checks: readonly Check[]): Conclusion {
 const checksByResult = new WeakMap<Report['result'], readonly Check[]>();
 
 export function checksOf(report: Report): readonly Check[] {
-  const checks = checksByResult.get(report.result) ?? newChecksOf(report);
+  const checks = checksByResult.get(report.result) ?? [
+    ...checksOfVerdicts(report),
+    ...checksOfWarnings(failingWarnings(report)),
+  ];
   checksByResult.set(report.result, checks);
   return checks;
 }
 
-function newChecksOf(report: Report): readonly Check[] {
+function checksOfVerdicts(report: Report): readonly Check[] {
   switch (report.kind) {
     case 'main':
       return mainChecks(report.result);

@@ -5,6 +5,7 @@ import { jobOfParts, joined, type RunHeader } from '../../reports/index.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { finishTest } from '../../runs/library/test-run.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
+import { planWithoutWarningRules } from '../../runs/library/warning-rules.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { checkRelease } from '../../runs/store/earlier-parts.ts';
 import { currentJob } from '../../runs/store/job.ts';
@@ -43,7 +44,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
       /** An unknown role is refused by the schema, which says where it stands. */
       const tester = testerNamed(Object(header.plan).role) ?? DEFAULT_TESTER;
       checkRelease(header);
-      const plan = tester.planSchema.safeParse(header.plan);
+      const plan = tester.planSchema.safeParse(planWithoutWarningRules(header));
       if (!plan.success) throw new InputError(names[0] ?? '', problemsOf(plan.error.issues, header.plan));
       const run = new OpenRun(header, options, units);
       const records = parts.map(({ record }) => record);

@@ -2,7 +2,7 @@
 import { Command, Option } from 'commander';
 import { CROSS_CHECK_RUNS, MAX_VIEWS, prove } from '../../runs/library/prove.ts';
 import type { ProveOptions } from '../../runs/library/prove-options.ts';
-import { type Reporting, typed, withReporting } from '../options/shared-options.ts';
+import { type Reporting, typed, withReporting, withWarningRules } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 
 export function proveCommand(): Command {
@@ -25,7 +25,7 @@ export function proveCommand(): Command {
     .option('--max-views <n>', 'give up an invariant that has more views', MAX_VIEWS)
     .option('--runs <n>', 'seeded runs under the same faults, which cross-check the proof; 0: none', CROSS_CHECK_RUNS)
     .option('--despite-lint', 'go on if the lint refuses the document');
-  return withReporting(command)
+  return withReporting(withWarningRules(command))
     .addHelpText(
       'after',
       `

@@ -155,7 +155,8 @@ Examples:
   finality test sink builtin:reference+releasesByTimer   # a sink with one bug`;
 
 /** The help of a sink is the first that a vendor reads, so it has only these options, and fits on two screens. */
-const USUAL_FOR_SINKS = /^(case|failFast|level|powerLoss|runs|seed|searchOnly|yesSandbox|sources|verbose|html)$/;
+const USUAL_FOR_SINKS =
+  /^(case|failFast|failOnWarnings|acceptWarnings|level|powerLoss|runs|seed|searchOnly|yesSandbox|sources|verbose|html)$/;
 
 export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
 

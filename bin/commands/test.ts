@@ -12,7 +12,7 @@ import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_MAX_STATES, type Tester } from '../../runs/library/tester.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
 import { roleIn } from '../options/role.ts';
-import { type Reporting, setOption, withReporting } from '../options/shared-options.ts';
+import { type Reporting, setOption, withReporting, withWarningRules } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
 import { note } from '../output/terminal.ts';
 import { helpFor, isShown, isSink } from './test-help.ts';
@@ -107,7 +107,7 @@ export function testCommand(): Command {
     .option('--shard <i/n>', 'do only part i of n; `finality runs merge` puts the parts together')
     .option('--resume', 'continue a run with the same options that was killed, if the target is unchanged');
   return withReporting(
-    command,
+    withWarningRules(command),
     "print every step, cause and clause, and the target's log and messages of each failed case",
   )
     .configureHelp({

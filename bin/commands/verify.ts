@@ -11,7 +11,7 @@ import {
   type VerifyOptions,
 } from '../../runs/library/verify-options.ts';
 import { ALLOWANCE_HELP, withExploration } from '../options/exploration-options.ts';
-import { type Reporting, setOption, typed, withReporting } from '../options/shared-options.ts';
+import { type Reporting, setOption, typed, withReporting, withWarningRules } from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
 import { runAndShow } from '../output/conclude.ts';
 
@@ -43,7 +43,7 @@ export function verifyCommand(): Command {
     .option('--deadlock', 'for your own system: fail if a party may wait for ever (default: a warning)')
     .option('--runs <n>', 'seeded runs for properties that need a clock or the end of a run', DEFAULTS.runs)
     .option('--without <ids>', 'drop assumptions of Theorem 2: A5, A6, A7, joined by commas');
-  return withReporting(command)
+  return withReporting(withWarningRules(command))
     .addHelpText(
       'after',
       `

@@ -6,6 +6,7 @@ import type { Output } from '../output/conclude.ts';
 export type Reporting = Output & RunPlace;
 
 const REPORTS = 'Reports:';
+const WARNINGS = 'Warnings:';
 
 export const withReporting = (command: Command, verbose = 'print every step, cause and table'): Command =>
   command
@@ -18,6 +19,18 @@ export const withReporting = (command: Command, verbose = 'print every step, cau
         '--events <file>',
         'write the record of this run to FILE (default: a new file under .finality/runs)',
       ).helpGroup(REPORTS),
+    );
+
+export const withWarningRules = (command: Command): Command =>
+  command
+    .addOption(
+      new Option('--fail-on-warnings', 'a run with a warning is no pass, and exits with 2').helpGroup(WARNINGS),
+    )
+    .addOption(
+      new Option(
+        '--accept-warnings <ids...>',
+        'the warnings that you mean, by the ids in their square brackets',
+      ).helpGroup(WARNINGS),
     );
 
 export const withWorkers = (command: Command): Command =>

@@ -3,6 +3,7 @@
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
+import { remark } from '../../properties/results/remarks/index.ts';
 import type { ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { CouldNotRun } from '../io/could-not-run.ts';
@@ -57,7 +58,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
 
   /** Without `serve`, the implementation may call no method of the harness. */
   protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
-    const oddity = (what: string) => this.warn(what);
+    const oddity = (what: string) => this.remark('outside-contract', what);
     const serve = (method: string) => {
       oddity(`a call of ${method}: the role ${contract.role} calls no method of the harness`);
       return {
@@ -102,7 +103,8 @@ export abstract class AdapterTrial<M extends Methods> extends Trial {
   }
 
   warnOfVersion(version: string, demand: string): void {
-    this.caseWarning = `it does not ${demand}, which version ${version} of the contract demands`;
+    const text = `it does not ${demand}, which version ${version} of the contract demands`;
+    this.caseWarning = remark('newer-contract', text);
   }
 
   get lastAsked(): string | undefined {

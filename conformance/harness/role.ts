@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import type { DocumentKind } from '../../model/files/document.ts';
 import type { Parsed } from '../../model/input.ts';
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { Published } from '../kit/contract/adapter-schemas.ts';
 import type { CaseRow } from './case-row.ts';
@@ -141,7 +142,7 @@ export interface SummaryQuestion {
 
 /** What only the role can say of a result. */
 export interface Summary extends Partial<Pick<ConformanceResult, 'profile' | 'coverage' | 'posture'>> {
-  readonly warnings?: readonly string[];
+  readonly remarks?: readonly Remark[];
   /** What the run cannot have shown. */
   readonly limitations?: readonly string[];
 }

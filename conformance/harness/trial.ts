@@ -1,6 +1,8 @@
 /** The base of every trial: one case, played once against one implementation, and the checks that it made. */
+
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { Reason } from '../../properties/results/reasons/index.ts';
+import { type Remark, type RemarkDetails, type RemarkName, remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult, ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import type { KnownComposites } from './played/issuer.ts';
@@ -74,7 +76,7 @@ export interface Check {
 /** How an implementation calls itself. */
 export type Identity = NonNullable<ConformanceResult['sink']>;
 
-const MAX_WARNINGS = 100;
+const MAX_REMARKS = 100;
 
 export abstract class Trial {
   readonly options: TrialOptions;
@@ -82,10 +84,10 @@ export abstract class Trial {
   readonly name: string;
   readonly slower: number;
   private readonly made: Check[] = [];
-  /** What the implementation did that the contract has no place for. They are listed once for the run. */
-  readonly warnings: string[] = [];
-  /** What people must know about this case although it passed. */
-  caseWarning: string | undefined;
+  /** The report lists each of these once for the whole run. */
+  readonly remarks: Remark[] = [];
+  /** The report shows this warning with the timeline of the case, if the case passes. */
+  caseWarning: Remark | undefined;
   /** The result has its timeline, also if it passes. */
   isDrawn = false;
   /** Why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */
@@ -114,8 +116,11 @@ export abstract class Trial {
     this.made.splice(0, this.made.length, ...this.made.filter(({ ok }) => ok));
   }
 
-  warn(what: string): void {
-    if (this.warnings.length < MAX_WARNINGS) this.warnings.push(what);
+  /** A program can cause any number of remarks, so there is a limit. The first remark of each id is always kept. */
+  remark(name: RemarkName, text: string, details?: RemarkDetails): void {
+    const added = remark(name, text, details);
+    const isFirstOfItsId = !this.remarks.some(({ id }) => id === added.id);
+    if (isFirstOfItsId || this.remarks.length < MAX_REMARKS) this.remarks.push(added);
   }
 
   get checks(): readonly Check[] {

@@ -1,11 +1,11 @@
 /** A sink under test. */
 
 import * as z from 'zod';
+import { unknownCapabilities } from '../harness/contract/unknown-capabilities.ts';
 import { firstTurnOf } from '../harness/played/acts.ts';
 import { defineRole } from '../harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../harness/runner/role-options.ts';
 import { NotJudged } from '../io/could-not-run.ts';
-import { unknownCapabilities } from '../kit/contract/contract.ts';
 import { PROBE_METHODS } from '../kit/contract/probe-methods.ts';
 import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from '../kit/contract/sink-methods.ts';
 import { builtinSink, SINK_MUTANTS } from './builtin.ts';
@@ -76,7 +76,7 @@ export const SINK = defineRole({
   summary: ({ capabilities, sight }, question) => ({
     profile: capabilities === null ? null : capabilities.prepare ? 'strict' : 'mitigation',
     coverage: pathCoverage(question.judged),
-    warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+    remarks: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
     limitations: capabilities === null ? [] : unseenAt(capabilities, sight, question),
   }),
 });

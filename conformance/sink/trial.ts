@@ -48,7 +48,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       recorder,
       monitor,
       connect: (surroundings) => this.connect(SINK_CONTRACT, surroundings),
-      warn: (what) => this.warn(what),
+      warn: (what) => this.remark('outside-contract', what),
     });
     this.incarnations = this.driver.incarnations;
     this.diagnosis = new Diagnosis(this);

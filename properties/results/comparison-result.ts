@@ -6,10 +6,12 @@
  * `properties` has the verdicts of both drafts on all properties. If B is worse in a property that stands for no claim,
  * that is a *departure*, which the author may accept. "The source" in a text below is the specification.
  */
+
 import * as z from 'zod';
 import { changeVectorsSchema, sinkOnVectorsSchema } from './change-vectors-result.ts';
 import { scheduleStepSchema } from './failure.ts';
 import type { Plain } from './plain.ts';
+import { REMARK_FIELDS } from './remarks/index.ts';
 import { timelineSchema } from './timeline.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
@@ -220,5 +222,6 @@ export const comparisonResultSchema = z.object({
     .optional()
     .describe('With `--vectors` or `--sink`: scripts after which the children of the two drafts differ from outside.'),
   sink: sinkOnVectorsSchema.optional().describe('With `--sink`: what a real sink did in those scripts.'),
+  ...REMARK_FIELDS,
 });
 export type ComparisonResult = Plain<typeof comparisonResultSchema>;

@@ -2,10 +2,12 @@
  * The results of `finality test` and `finality doctor`, which run a real program, the *target*. `test` runs named cases
  * and then searches over schedules of faults. `doctor` only checks that the target can be started and spoken to.
  */
+
 import * as z from 'zod';
 import { scheduleStepSchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { reasonsSchema } from './reasons/index.ts';
+import { REMARK_FIELDS, remarkSchema } from './remarks/index.ts';
 import { timelineSchema } from './timeline.ts';
 import { checkVerdictSchema, faultSchema } from './verdict.ts';
 
@@ -30,6 +32,7 @@ export const caseResultSchema = z.object({
     .string()
     .optional()
     .describe('Of a case that holds: what no clause forbids, and people must know all the same.'),
+  remarks: z.array(remarkSchema).optional().describe('What `warning` says, with its id and its meaning.'),
   timeline: timelineSchema.optional().describe('Of a failed case, and of one with a warning.'),
   messages: z
     .string()
@@ -266,7 +269,8 @@ export const conformanceResultSchema = z.object({
   cases: z.array(caseResultSchema),
   coverage: pathsWalkedSchema,
   random: randomResultSchema.nullable().describe('Null if no random schedules were requested.'),
-  oddities: z.array(z.string()).describe('Messages of the implementation that the contract does not define.'),
+  oddities: z.array(z.string()).describe('The texts of `remarks`.'),
+  ...REMARK_FIELDS,
   unseen: z
     .array(z.string())
     .describe('What this run could not observe, and which real parts were replaced by substitutes.'),

@@ -3,9 +3,11 @@
  * *views*: a view is the state of the coordinator and the log together with that of one child. It collects every view
  * that may be reachable. That set is an inductive invariant, and a property is proved if it holds in each view.
  */
+
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
+import { REMARK_FIELDS } from './remarks/index.ts';
 
 const provedPropertySchema = z.object({
   property: propertyIdSchema,
@@ -46,6 +48,7 @@ export const proofResultSchema = z.object({
       'Transitions that the draft changes and that never come up under these faults. The proof says nothing of them.',
     ),
   warnings: z.array(z.string()).optional().describe('The faults that may reach those transitions.'),
+  ...REMARK_FIELDS,
   unchecked: uncheckedSchema.optional(),
   properties: z.array(provedPropertySchema),
   failures: z.array(failureSummarySchema),

@@ -1,7 +1,9 @@
 /** The result of `finality verify`. */
+
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
+import { REMARK_FIELDS } from './remarks/index.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
 /** The verdict on one property over every schedule within the bounds. */
@@ -81,6 +83,7 @@ export const verificationResultSchema = z.object({
     .optional()
     .describe('The properties that are violated only in a state that `within` cuts, each with a shortest run to one.'),
   warnings: z.array(z.string()).optional().describe('What the machines do that the verdict does not cover.'),
+  ...REMARK_FIELDS,
   unchecked: uncheckedSchema.optional(),
   deadlock: deadlockSchema.optional().describe("Of a system of one's own: present if a party may wait for ever."),
 });

@@ -2,9 +2,13 @@
  * GitHub Actions annotations: commands on standard output, one per line. GitHub shows ten errors per step and silently
  * drops the others, so the tenth says how many there are.
  */
+
+import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine, truncated } from '../characters.ts';
 import { causesOf, isExplained } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
+import { warningText } from '../remarks.ts';
+import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
 import { conclusionText } from '../text/conclusion.ts';
 import { causeLines } from '../text/failure.ts';
@@ -16,14 +20,20 @@ const LONGEST_LINE = 1_000;
 
 /** Ends with a line break. */
 export function annotations(...runs: readonly RunRecord[]): string {
-  const conclusion = [conclusionText(runs.flatMap(judgedChecks))];
+  const conclusion = [conclusionText(runs.flatMap(judgedChecks), runs.flatMap(remarksOfRun))];
+  const warnings = runs.flatMap(warningsOf).slice(0, SHOWN);
   if (runs.every((run) => openChecks(judgedChecks(run)).length === 0))
-    return command('notice', null, 'composite-finality', conclusion);
+    return [...warnings, command('notice', null, 'composite-finality', conclusion)].join('');
   const all = runs.flatMap(errorsOf);
   const more = all.length - SHOWN;
   const last = more > 0 ? [command('error', null, counted(more, 'more check'), conclusion)] : [];
-  return [...all.slice(0, SHOWN), ...last].join('');
+  return [...all.slice(0, SHOWN), ...last, ...warnings].join('');
 }
+
+const warningsOf = (run: RunRecord): readonly string[] =>
+  remarksOfRun(run)
+    .filter((each) => isWarning(each) && each.isAccepted !== true)
+    .map((each) => command('warning', run.header.artifact, `warning: ${each.id}`, [warningText(each)]));
 
 /** An error that belongs to no file. */
 export const errorAnnotation = (title: string, lines: readonly string[]): string =>
@@ -45,7 +55,12 @@ function errorsOf(run: RunRecord): readonly string[] {
   return [...causes, ...others];
 }
 
-function command(kind: 'error' | 'notice', file: string | null, title: string, lines: readonly string[]): string {
+function command(
+  kind: 'error' | 'warning' | 'notice',
+  file: string | null,
+  title: string,
+  lines: readonly string[],
+): string {
   const place = file === null || file === '' ? '' : `file=${property(oneLine(file))},`;
   const message = lines.map((line) => truncated(oneLine(line), LONGEST_LINE)).join('\n');
   return `::${kind} ${place}title=${property(truncated(oneLine(title), LONGEST_TITLE))}::${data(message)}\n`;

@@ -1,5 +1,6 @@
 /** A run as one JSON document, for tools that do not read NDJSON. */
 
+import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { checkSchema } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { inOrder } from '../in-order.ts';
@@ -25,6 +26,7 @@ export function runJson(run: RunRecord, envelope: RunEnvelope | null): string {
     shard,
     about: run.about.map(({ name, value }) => ({ name, value })),
     checks: checks.map((each) => inOrder(checkSchema, each)),
+    remarks: run.end?.remarks?.map((each) => inOrder(remarkSchema, each)),
     envelope,
   };
   return `${JSON.stringify(document, null, 2)}\n`;

@@ -6,10 +6,14 @@
  * The check of a clause only sums up the cases that test the clause. So that a bug is not counted twice, those checks
  * (`summedClauses`) become `<property>` elements, and only the others (`countedChecks`) become `<testcase>` elements.
  */
+
+import { isWarning } from '../../properties/results/remarks/index.ts';
 import { xmlCharacters } from '../characters.ts';
 import { type Check, SUITES } from '../check.ts';
 import { countedChecks, explain, inCauseOrder, isExplained, summedClauses } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
+import { warningText } from '../remarks.ts';
+import { remarksOfRun } from '../run/about.ts';
 import { type Named, type RunEnvelope, type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
 import { explanationLines } from '../text/failure.ts';
 import { judgedChecks } from './judged-checks.ts';
@@ -39,6 +43,7 @@ function suitesOf({ record, envelope }: TimedRun, label: string | undefined, nam
     ...record.about,
     ...summedClauses(judged).map(({ name, verdict }) => ({ name: `clause ${name}`, value: verdict })),
   ]);
+  const firstSuite = SUITES.find((suite) => checks.some((check) => check.suite === suite));
   return SUITES.flatMap((suite) => {
     const cases = checks
       .filter((check) => check.suite === suite)
@@ -46,8 +51,17 @@ function suitesOf({ record, envelope }: TimedRun, label: string | undefined, nam
     if (cases.length === 0) return [];
     const name = attribute(label === undefined ? suite : `${suite} of ${label}`);
     const open = `  <testsuite name="${name}"${counted(cases)} skipped="${numberOf(cases, 'skipped')}">`;
-    return [{ cases, xml: `${open}\n${facts}${cases.map(({ xml }) => xml).join('')}  </testsuite>\n` }];
+    const body = [facts, ...cases.map(({ xml }) => xml), suite === firstSuite ? warningsOutput(record) : ''];
+    return [{ cases, xml: `${open}\n${body.join('')}  </testsuite>\n` }];
   });
+}
+
+/** JUnit has no status for a warning, so the warnings are the error output of a suite. */
+function warningsOutput(record: RunRecord): string {
+  const lines = remarksOfRun(record)
+    .filter(isWarning)
+    .map((each) => `Warning: ${warningText(each)}`);
+  return lines.length === 0 ? '' : `    <system-err>${content(lines.join('\n'))}</system-err>\n`;
 }
 
 function statusOf({ required, verdict }: Check): Status {

@@ -3,11 +3,14 @@
  * Everything is limited, because GitHub drops a summary of more than 1 MiB completely.
  */
 
+import { isWarning, type Remark } from '../../properties/results/remarks/index.ts';
 import { grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { comparisonReport } from '../comparison-report.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { type Cause, causesOf } from '../explanation/index.ts';
+import { warningText } from '../remarks.ts';
+import { isWarningFact, remarksOfRun } from '../run/about.ts';
 import { isComparisonRow } from '../run/comparison-facts.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
 import { conclusionText } from '../text/conclusion.ts';
@@ -19,6 +22,7 @@ import { newCauses } from './told-before.ts';
 
 const OPEN = 50;
 const FACTS = 50;
+const REMARKS = 50;
 const COUNTEREXAMPLES = 3;
 const SEEN = 3;
 const NOTES = 8;
@@ -29,6 +33,7 @@ export function markdown(run: RunRecord, envelope: RunEnvelope | null, earlier: 
   const comparison = comparisonReport(run.about, checks);
   const lines = [
     ...(comparison === undefined ? failureLines(run, checks, earlier) : comparisonMarkdown(comparison)),
+    ...remarkLines(remarksOfRun(run)),
     '',
     '<details><summary>What was run</summary>',
     '',
@@ -43,12 +48,22 @@ function failureLines(run: RunRecord, checks: readonly Check[], earlier: readonl
   const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
   const open = openChecks(checks).filter((check) => !repeated.has(check));
   return [
-    `### composite-finality ${run.header.kind}: ${conclusionText(checks)}`,
+    `### composite-finality ${run.header.kind}: ${conclusionText(checks, remarksOfRun(run))}`,
     ...newCauses(causesOf(checks), run, earlier)
       .slice(0, COUNTEREXAMPLES)
       .flatMap((cause) => ['', ...section(cause)]),
     ...(open.length === 0 ? [] : ['', ...openTable(open)]),
   ];
+}
+
+function remarkLines(remarks: readonly Remark[]): readonly string[] {
+  const lineOf = (each: Remark): string =>
+    isWarning(each)
+      ? `- **Warning:** ${literal(warningText(each))}`
+      : `- ${each.kind === 'note' ? 'Note' : 'Not tested'}: ${literal(each.text)}`;
+  const more = remarks.length - REMARKS;
+  const lines = [...remarks.slice(0, REMARKS).map(lineOf), ...(more > 0 ? [`- ${more} more.`] : [])];
+  return lines.length === 0 ? [] : ['', ...lines];
 }
 
 function openTable(open: readonly Check[]): readonly string[] {
@@ -63,7 +78,7 @@ function factTable({ header, about }: RunRecord, envelope: RunEnvelope | null): 
   const facts = [
     { name: 'release', value: header.release },
     ...(header.artifact === null ? [] : [{ name: 'file', value: header.artifact }]),
-    ...about.filter((fact) => !isComparisonRow(fact)).slice(0, FACTS),
+    ...about.filter((fact) => !isComparisonRow(fact) && !isWarningFact(fact)).slice(0, FACTS),
     ...(envelope === null
       ? []
       : [{ name: 'seconds', value: Math.max(0, Math.round((envelope.endedAt - envelope.startedAt) / 1000)) }]),

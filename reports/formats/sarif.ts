@@ -3,10 +3,14 @@
  * judged are not findings: each makes the invocation unsuccessful and adds a notification, so that an empty list is
  * never taken for a pass.
  */
+
+import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine, truncated } from '../characters.ts';
 import type { Check, Evidence } from '../check.ts';
 import { causesOf, repeatedFailures } from '../explanation/causes.ts';
 import type { Explanation } from '../explanation/index.ts';
+import { warningText } from '../remarks.ts';
+import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
 import { elided } from '../text/layout.ts';
 import { fingerprint } from './fingerprint.ts';
@@ -139,7 +143,9 @@ function oneForEachBug(run: RunRecord, earlier: readonly RunRecord[]): readonly 
 }
 
 /** `left`: number of findings that are not in the file. */
-function invocationOf({ end }: RunRecord, checks: readonly Check[], left: number): object {
+function invocationOf(run: RunRecord, checks: readonly Check[], left: number): object {
+  const { end } = run;
+  const warnings = remarksOfRun(run).filter(isWarning);
   const unjudged = checks.filter(
     ({ required, verdict }) => required && (verdict === 'not judged' || verdict === 'not exercised'),
   );
@@ -151,6 +157,7 @@ function invocationOf({ end }: RunRecord, checks: readonly Check[], left: number
         level: 'error',
         message: { text: plain(`${name}: ${verdict}: ${why}`) },
       })),
+      ...warnings.map((each) => ({ level: 'warning', message: { text: plain(warningText(each)) } })),
       ...(left === 0 ? [] : [{ level: 'warning', message: { text: `${counted(left, 'more finding')} left out` } }]),
     ],
   };

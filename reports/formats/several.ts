@@ -1,7 +1,10 @@
 /** One report of several runs, such as all runs of a job. It is red if one of them is. */
+
 import { counted } from '../characters.ts';
 import { conclusionOf } from '../checks.ts';
 import { PLAIN } from '../paint.ts';
+import { warningCount } from '../remarks.ts';
+import { remarksOfRun } from '../run/about.ts';
 import { type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
 import { annotations } from './annotations.ts';
 import { ctrfOfRuns } from './ctrf.ts';
@@ -47,7 +50,11 @@ export function markdownOfRuns(runs: readonly TimedRun[]): string {
 
 function summary(records: readonly RunRecord[]): string {
   const held = records.filter((record) => conclusionOf(judgedChecks(record)) === 'held').length;
-  return `${conclusionOf(records.flatMap(judgedChecks))}: ${held} of ${counted(records.length, 'run')} held`;
+  const counts = [
+    `${held} of ${counted(records.length, 'run')} held`,
+    warningCount(records.flatMap(remarksOfRun)) ?? [],
+  ];
+  return `${conclusionOf(records.flatMap(judgedChecks))}: ${counts.flat().join('; ')}`;
 }
 
 /** The runs as one, for a page. Each fact says which run it is of. */
@@ -59,6 +66,9 @@ function pooled(records: readonly RunRecord[]): RunRecord {
   const about = records.flatMap((record) =>
     record.about.map(({ name, value }) => ({ name: `${subjectOf(record)}: ${name}`, value })),
   );
+  const remarks = records.flatMap((record) =>
+    remarksOfRun(record).map((each) => ({ ...each, text: `${subjectOf(record)}: ${each.text}` })),
+  );
   const header = { ...first.header, artifact: counted(records.length, 'run') };
-  return { header, units: [], about, checks, end: { conclusion: conclusionOf(checks), exitCode: 0 } };
+  return { header, units: [], about, checks, end: { conclusion: conclusionOf(checks), exitCode: 0, remarks } };
 }

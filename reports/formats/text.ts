@@ -3,22 +3,30 @@
 import { grouped } from '../characters.ts';
 import { comparisonReport } from '../comparison-report.ts';
 import { type Paint, PLAIN } from '../paint.ts';
+import { isWarningFact, remarksOfRun } from '../run/about.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
-import { conclusionText, type Fact, framed } from '../text/conclusion.ts';
+import { conclusionLines, type Fact, framed } from '../text/conclusion.ts';
 import { storedComparisonLines } from '../text/stored-comparison.ts';
 import { judgedChecks } from './judged-checks.ts';
 
 export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Paint = PLAIN, isVerbose = false): string {
   const { kind, release, artifact } = run.header;
   const checks = judgedChecks(run);
+  const remarks = remarksOfRun(run);
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined)
-    return [...storedComparisonLines(comparison, paint, isVerbose), '', conclusionText(checks)].join('\n');
+    return [
+      ...storedComparisonLines(comparison, paint, isVerbose),
+      '',
+      ...conclusionLines(checks, PLAIN, undefined, remarks),
+    ].join('\n');
   const facts: readonly Fact[] = [
     ['Run', `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${lasted(envelope)})`],
-    ...run.about.map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),
+    ...run.about
+      .filter((fact) => !isWarningFact(fact))
+      .map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),
   ];
-  return framed({ checks, facts }, paint, isVerbose);
+  return framed({ checks, facts, remarks }, paint, isVerbose);
 }
 
 function lasted(envelope: RunEnvelope | null): string {

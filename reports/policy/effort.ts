@@ -9,6 +9,7 @@
 
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
+import { isAcceptedBy } from '../../properties/results/remarks/index.ts';
 import { ITS_SCRIPT } from '../../properties/results/test-form.ts';
 import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
@@ -35,14 +36,23 @@ const combined = (a: Effort, b: Effort): Effort => ({
   atMost: { ...a.atMost, ...b.atMost },
   with: [...(a.with ?? []), ...(b.with ?? [])],
   without: a.without === undefined ? b.without : [...a.without, ...(b.without ?? [])],
+  acceptedWarnings: a.acceptedWarnings ?? b.acceptedWarnings,
 });
 
-/** An empty `without` stays, because it says that no fault may be left out. */
-const withoutEmptyFields = ({ atLeast = {}, atMost = {}, with: features = [], without, tests }: Effort): Effort => ({
+/** An empty `without` stays, because it says that no fault may be left out. So does an empty `acceptedWarnings`. */
+const withoutEmptyFields = ({
+  atLeast = {},
+  atMost = {},
+  with: features = [],
+  without,
+  acceptedWarnings,
+  tests,
+}: Effort): Effort => ({
   ...(Object.keys(atLeast).length === 0 ? {} : { atLeast }),
   ...(Object.keys(atMost).length === 0 ? {} : { atMost }),
   ...(features.length === 0 ? {} : { with: features }),
   ...(without === undefined ? {} : { without }),
+  ...(acceptedWarnings === undefined ? {} : { acceptedWarnings }),
   ...(tests === undefined ? {} : { tests }),
 });
 
@@ -71,6 +81,8 @@ export function commonEffort(a: Effort, b: Effort): Effort {
     atMost: commonAmounts('atMost', Math.max),
     with: [...features].filter((name) => hasFeature(a, name) && hasFeature(b, name)),
     without: a.without && b.without && withoutDuplicates([...a.without, ...b.without]),
+    acceptedWarnings:
+      a.acceptedWarnings && b.acceptedWarnings && withoutDuplicates([...a.acceptedWarnings, ...b.acceptedWarnings]),
     tests: a.tests && b.tests && withoutDuplicates([...a.tests, ...b.tests]),
   });
 }
@@ -83,11 +95,13 @@ function withoutDuplicates<Item>(items: readonly Item[]): Item[] {
 export function weaknesses(asked: Effort, done: Effort): readonly string[] {
   const features = missingFeatures(asked, done);
   const faults = wronglyOmittedFaults(asked, done);
+  const warnings = wronglyAcceptedWarnings(asked, done);
   return [
     ...weakerAmounts('atLeast', asked, done),
     ...weakerAmounts('atMost', asked, done),
     ...(features.length === 0 ? [] : [`it ran without ${features.join(', ')}`]),
     ...(faults.length === 0 ? [] : [`it leaves out faults that the policy asks for: ${faults.join(', ')}`]),
+    ...(warnings.length === 0 ? [] : [`it accepts warnings that the policy does not: ${warnings.join(', ')}`]),
   ];
 }
 
@@ -123,6 +137,13 @@ const missingFeatures = (asked: Effort, done: Effort): readonly string[] =>
 function wronglyOmittedFaults({ without: allowed }: Effort, { without: omitted = [] }: Effort): readonly string[] {
   if (allowed === undefined) return [];
   return omitted.filter((fault) => !allowed.some((each) => fault === each || fault.endsWith(`: ${each}`)));
+}
+
+function wronglyAcceptedWarnings(
+  { acceptedWarnings: allowed }: Effort,
+  { acceptedWarnings = [] }: Effort,
+): readonly string[] {
+  return allowed === undefined ? [] : acceptedWarnings.filter((id) => !isAcceptedBy(allowed, id));
 }
 
 /** Names the parts of a run's effort that the policy does not constrain, so that a later run could weaken them. */

@@ -8,8 +8,10 @@
  * An older policy must keep its answers. So let a new member add to `atLeast`, `atMost` or `with` of the effort, since
  * a policy does not constrain what it does not name there.
  */
+
 import * as z from 'zod';
 import { type Effort, effortSchema, SEEDED_RUNS } from '../../properties/results/effort.ts';
+import { warningRulesSchema } from '../../properties/results/remarks/index.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
 import { DISHONEST_COORDINATOR } from '../text/claims.ts';
 import {
@@ -70,6 +72,11 @@ const EFFORT = compared(effortSchema, withLedgerAsSeen);
 /** The corpus is the list of schedules that once failed, and that each run replays first. */
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
 
+/** An accepted warning weakens only a run that warnings would otherwise fail. */
+const WARNING_RULES = compared(warningRulesSchema, ({ fails, accepted }) =>
+  fails ? { with: ['--fail-on-warnings'], acceptedWarnings: accepted } : {},
+);
+
 /** The plan of `sim` and `main`. */
 const CAMPAIGN = {
   kind: DERIVED,
@@ -123,6 +130,7 @@ const CONFORMANCE = {
   system: AS_TEST,
   as: compared(z.string(), (role) => ({ with: [`--as ${role}`] })),
   maxStates: IN_EFFORT,
+  warningRules: WARNING_RULES,
 };
 
 /** The plan of `verify`. One of `act`, `delegation` and `plan` is the document that describes the transaction. */
@@ -132,6 +140,7 @@ const VERIFICATION = {
   delegation: AS_TEST,
   plan: AS_TEST,
   bounds: AS_FACT,
+  warningRules: WARNING_RULES,
   settings: {
     members: {
       runs: compared(z.number(), (runs) => atLeast(SEEDED_RUNS, runs)),
@@ -174,6 +183,7 @@ const COMPARISON = {
   mostStates: compared(z.number(), (states) => atLeast('--max-states', states)),
   vectors: compared(flag, (areListed) => withIf(areListed, '--vectors')),
   sink: { members: { target: AS_FACT, probe: CONFORMANCE.probe, effort: EFFORT } },
+  warningRules: WARNING_RULES,
 };
 
 /** The plan of `check`. */
@@ -198,7 +208,7 @@ export const PLAN_MEMBERS = {
   verification: VERIFICATION,
   comparison: COMPARISON,
   trace: TRACE,
-  proof: { draft: AS_FACT, subject: AS_FACT, effort: EFFORT },
+  proof: { draft: AS_FACT, subject: AS_FACT, effort: EFFORT, warningRules: WARNING_RULES },
   lint: { document: AS_FACT, draft: compared(z.string(), (draft) => ({ with: [`--draft ${draft}`] })) },
   replay: { failure: AS_FACT, draft: AS_FACT },
   mutations: {

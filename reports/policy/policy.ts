@@ -2,9 +2,11 @@
  * A policy lists the runs that the CI gate requires, with one entry for each tested subject. This file has the schema
  * of a policy, finds the runs that an entry is about, and derives a policy from runs for `--write-policy`.
  */
+
 import * as z from 'zod';
 import { effortSchema } from '../../properties/results/effort.ts';
 import { isAsked } from '../check.ts';
+import { isWarningCheck } from '../remarks.ts';
 import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { noneTwice } from './none-twice.ts';
@@ -235,7 +237,7 @@ function strictestEntryFor(run: RunRecord): PolicyEntry {
     facts: asObject(identifying),
     atLeast: asObject(sizes),
     effort: effortOf(run),
-    checks: run.checks.filter(isAsked).map(({ name }) => name),
+    checks: run.checks.filter((check) => isAsked(check) && !isWarningCheck(check)).map(({ name }) => name),
   };
 }
 

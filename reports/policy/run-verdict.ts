@@ -4,7 +4,8 @@ import { counted } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
-import { isWarningFact } from '../run/about.ts';
+import { warningCount } from '../remarks.ts';
+import { isWarningFact, remarksOfRun } from '../run/about.ts';
 import { checksOfRun, type NamedRecord, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { type Excuses, isViolated } from './gate.ts';
@@ -45,7 +46,7 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
   const excused = required.filter(({ check, excuse }) => isViolated(check) && excuse !== undefined).length;
   const held = `${counted(required.length - excused, 'required check')} held`;
   const summary = excused === 0 ? held : `${held}, ${excused} accepted by the baseline`;
-  return [reason('yes', [summary, ...caveatsOf(run)].join('; '))];
+  return [reason('yes', [summary, warningCount(remarksOfRun(record)) ?? [], caveatsOf(run)].flat().join('; '))];
 }
 
 /** The baseline excuses only violations, so a check without a verdict is always missing evidence. */

@@ -4,6 +4,7 @@
  * because a merge needs them.
  */
 
+import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { type Check, checkSchema } from '../check.ts';
 import { inOrder } from '../in-order.ts';
 import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
@@ -73,7 +74,8 @@ export function runLines({ header, units, about, checks, end }: RunRecord): read
   ];
   if (end === null) return lines;
   const { conclusion, exitCode } = end;
-  const last = { event: 'finished', conclusion, exitCode, checks: checks.length };
+  const remarks = end.remarks?.map((each) => inOrder(remarkSchema, each));
+  const last = { event: 'finished', conclusion, exitCode, checks: checks.length, remarks };
   const seal = new Seal();
   for (const line of [...lines, JSON.stringify(last)]) seal.add(line);
   return [...lines, JSON.stringify({ ...last, digest: seal.digest() })];

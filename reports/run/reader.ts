@@ -5,6 +5,7 @@
 
 import * as z from 'zod';
 import type { InputProblem } from '../../model/input.ts';
+import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { testFormSchema } from '../../properties/results/test-form.ts';
 import { type Check, CONCLUSIONS, checkSchema, recordText as text } from '../check.ts';
 import { headerFrom3, unitFrom3 } from './events-3.ts';
@@ -83,6 +84,7 @@ const lineSchema = z.discriminatedUnion('event', [
     conclusion: z.enum([...CONCLUSIONS, 'part']),
     exitCode: z.int().min(0).max(255),
     checks: z.int().min(0),
+    remarks: z.array(remarkSchema).max(10_000).optional(),
     digest: text,
   }),
 ]);
@@ -207,11 +209,12 @@ export class RunReader {
     }
   }
 
-  private readEnd({ event, conclusion, exitCode, checks, digest }: z.infer<typeof lineSchema> & { event: 'finished' }) {
-    this.seal.add(JSON.stringify({ event, conclusion, exitCode, checks }));
+  private readEnd(line: z.infer<typeof lineSchema> & { event: 'finished' }): boolean {
+    const { event, conclusion, exitCode, checks, remarks, digest } = line;
+    this.seal.add(JSON.stringify({ event, conclusion, exitCode, checks, remarks }));
     if (digest !== this.seal.digest())
       return this.refuse('the file was changed after the run', 'restore it as it was written, or run it again');
-    this.finish = { conclusion, exitCode };
+    this.finish = { conclusion, exitCode, ...(remarks && { remarks }) };
     return true;
   }
 

@@ -3,6 +3,7 @@
  * and `reader.ts` reads. Reports and the CI gate's decision are made from records, without running anything again.
  */
 
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { Check } from '../check.ts';
 import type { Conclusion } from '../checks.ts';
@@ -82,6 +83,8 @@ export interface RunEnd {
   /** `part`: a shard, which has no conclusion without the others. */
   readonly conclusion: Conclusion | 'part';
   readonly exitCode: number;
+  /** The warnings, the gaps and the notes of the run. Absent if it has none, and before release 0.11.0. */
+  readonly remarks?: readonly Remark[] | undefined;
 }
 
 export interface RunRecord {

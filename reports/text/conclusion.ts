@@ -1,8 +1,11 @@
 /** The frame of every text: the causes, what has no verdict, a few facts, and the conclusion with its count. */
+
+import { isWarning, type Remark } from '../../properties/results/remarks/index.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { type Check, type Conclusion, conclusionOf } from '../checks.ts';
 import { causesOf, countedChecks, isExplained, outcomeOf, tallyText } from '../explanation/index.ts';
 import { type Paint, roomIn } from '../paint.ts';
+import { failingIdsIn, howToAccept, isWarningCheck, warningCount, warningText } from '../remarks.ts';
 import { causeLines } from './failure.ts';
 import { labelled, wrapped } from './layout.ts';
 
@@ -23,6 +26,8 @@ export interface Frame {
   readonly checks: readonly Check[];
   /** The most important first: without --verbose only those are printed that fit. */
   readonly facts: readonly Fact[];
+  /** The remarks follow the facts, with the warnings last. None of them is held back. */
+  readonly remarks?: readonly Remark[];
   /** The facts are the result, so none is held back. */
   readonly hasAllFacts?: boolean;
   /** Runs that violate what is not required. They follow the failures. */
@@ -36,7 +41,7 @@ export interface Frame {
 }
 
 export function framed(
-  { checks, facts, hasAllFacts = false, excused = [], unlisted = [], details = [], beside }: Frame,
+  { checks, facts, remarks = [], hasAllFacts = false, excused = [], unlisted = [], details = [], beside }: Frame,
   paint: Paint,
   isVerbose: boolean,
 ): string {
@@ -50,33 +55,66 @@ export function framed(
       paint,
       isVerbose,
     ),
-    ...factLines(facts, paint, isVerbose || hasAllFacts),
-    lastLine(checks, paint, beside),
+    ...factLines([...facts, ...remarkFacts(remarks, checks)], paint, isVerbose || hasAllFacts),
+    lastLine(checks, remarks, paint, beside),
   ].join('\n');
 }
 
-/** `violated: 2 failed, 3 passed (5)`. */
-export const conclusionText = (checks: readonly Check[]): string => `${conclusionOf(checks)}: ${tallyText(checks)}`;
-
-/** For a text that has shown its failures itself. */
-export const conclusionLines = (checks: readonly Check[], paint: Paint, beside?: string): readonly string[] => [
-  ...openLines(checks, checks, paint, false),
-  lastLine(checks, paint, beside),
-];
-
-function lastLine(checks: readonly Check[], paint: Paint, beside: string | undefined): string {
-  const conclusion = conclusionOf(checks);
-  const word = paint.bold(paint[COLOUR[conclusion]](conclusion));
-  return `${word}: ${tallyText(checks)}${beside === undefined ? '' : `; ${oneLine(beside)}`}`;
+function remarkFacts(remarks: readonly Remark[], checks: readonly Check[]): readonly Fact[] {
+  const ofKind = (kind: Remark['kind']) => remarks.filter((each) => each.kind === kind);
+  return [
+    ...ofKind('not tested').map(({ text }): Fact => ['Not tested', text, 'always']),
+    ...ofKind('note').map(({ text }): Fact => ['Note', text, 'always']),
+    ...warningFacts(remarks, checks),
+  ];
 }
 
-/** Those of `some` that count and are not green, one entry for each reason. Failures come first. */
+function warningFacts(remarks: readonly Remark[], checks: readonly Check[]): readonly Fact[] {
+  const failingIds = failingIdsIn(checks);
+  return [
+    ...remarks.filter(isWarning).map((each): Fact => ['Warning', warningText(each), 'always']),
+    ...(failingIds.length === 0 ? [] : [['To accept', howToAccept(failingIds), 'always'] as const]),
+  ];
+}
+
+/** `2 failed, 3 passed (5); 1 warning`. */
+const countsText = (checks: readonly Check[], remarks: readonly Remark[]): string =>
+  [tallyText(checks), warningCount(remarks) ?? []].flat().join('; ');
+
+/** `violated: 2 failed, 3 passed (5)`. */
+export const conclusionText = (checks: readonly Check[], remarks: readonly Remark[] = []): string =>
+  `${conclusionOf(checks)}: ${countsText(checks, remarks)}`;
+
+/** For a text that has shown its failures itself. */
+export const conclusionLines = (
+  checks: readonly Check[],
+  paint: Paint,
+  beside?: string,
+  remarks: readonly Remark[] = [],
+): readonly string[] => [
+  ...openLines(checks, checks, paint, false),
+  ...factLines(remarkFacts(remarks, checks), paint, true),
+  lastLine(checks, remarks, paint, beside),
+];
+
+function lastLine(
+  checks: readonly Check[],
+  remarks: readonly Remark[],
+  paint: Paint,
+  beside: string | undefined,
+): string {
+  const conclusion = conclusionOf(checks);
+  const word = paint.bold(paint[COLOUR[conclusion]](conclusion));
+  return `${word}: ${countsText(checks, remarks)}${beside === undefined ? '' : `; ${oneLine(beside)}`}`;
+}
+
+/** Those of `some` that count and are not green, one entry for each reason. Failures come first, and warnings have their own lines. */
 function openLines(some: readonly Check[], all: readonly Check[], paint: Paint, isVerbose: boolean): readonly string[] {
   const counts = new Set(countedChecks(all).filter(({ required, verdict }) => required && verdict !== 'held'));
   const groups = (['failed', 'error', 'not judged'] as const).flatMap((outcome) => {
     const names = new Map<string, string[]>();
     for (const check of some)
-      if (counts.has(check) && outcomeOf(check) === outcome)
+      if (counts.has(check) && outcomeOf(check) === outcome && !isWarningCheck(check))
         (names.get(check.why) ?? names.set(check.why, []).get(check.why))?.push(check.name);
     return [...names].map(([why, each]) => ({ outcome, why, names: each }));
   });

@@ -5,12 +5,14 @@
  * - `test party` and `check --system` compare with a user's model, and set `party` (`party.ts`).
  * - Every other role, such as sink, has a suite of named cases, and may add `random` schedules (`suite-facts.ts`).
  */
+
 import type { CaseResult, ConformanceResult } from '../../properties/results/result.ts';
 import { counted, oneLine } from '../characters.ts';
 import { type Check, checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
 import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
+import { remarksOf, rulesInDoubt } from '../remarks.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { blindSpots, checksLeftByEarlyEnd, effectsFacts } from './effects-facts.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
@@ -25,13 +27,14 @@ const TEXT_WIDTH = 100;
 export function conformanceText(result: ConformanceResult, paint: Paint, isVerbose = false): string {
   const { cases, search, unseen, party } = result;
   const checks = checksOf({ kind: 'conformance', result });
+  const remarks = remarksOf({ kind: 'conformance', result });
   const conclusion = conclusionOf(checks);
   const hasFailed = conclusion === 'violated';
   const skipped = checks.filter((check) => check.suite === 'cases' && outcomeOf(check) === 'skipped');
   const facts = [
     ...(search === undefined ? brokenClauseFacts(checks) : []),
     ...factsOfShape(result),
-    ...warningFacts(result, checks),
+    ...factsWithLabel('Delegators', result.posture ?? []),
     /** `unseen` says what a pass does not cover. */
     ...(search === undefined
       ? factsWithLabel(isTestOfSink(result) ? 'Not tested' : 'Not seen', unseen)
@@ -45,13 +48,13 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   const details = [
     ...(search === undefined ? [] : cases.flatMap((each) => unconfirmedRunLines(each, paint))),
     paint.bold('Clauses'),
-    ...indented(clauseLines(result)),
+    ...indented(clauseLines(result, rulesInDoubt(remarks))),
     ...(skipped.length === 0 ? [] : ['', paint.bold('Skipped')]),
     ...indented(skipped.flatMap(({ name, why }) => wrapped(`${name}: ${why}`))),
   ];
-  const beside = isReplay(result) ? REPLAYED[conclusion] : caveatOf(result, checks);
+  const beside = isReplay(result) ? REPLAYED[conclusion] : caveatOf(result, conclusion === 'held');
   const unlisted = hasFailed ? checksLeftByEarlyEnd(result, checks) : [];
-  return framed({ checks, facts, unlisted, hasAllFacts: isLogFile(party), details, beside }, paint, isVerbose);
+  return framed({ checks, facts, remarks, unlisted, hasAllFacts: isLogFile(party), details, beside }, paint, isVerbose);
 }
 
 function factsWithLabel(label: string, texts: readonly string[]): readonly Fact[] {
@@ -68,34 +71,14 @@ function brokenClauseFacts(checks: readonly Check[]): readonly Fact[] {
   return broken.length === 0 ? [] : [['Broken', broken.map(({ name }) => name).join(', ')]];
 }
 
-function warningFacts(result: ConformanceResult, checks: readonly Check[]): readonly Fact[] {
-  const { cases, role, level, posture: adviceToCallers = [], oddities: unknownMessages } = result;
-  /** An agent carries out tasks for its callers, the delegators. Its test is about the cancellation of a task. */
-  const occasion = role === 'agent' ? 'after the cancel ' : '';
-  const ofCases = cases.flatMap(({ id, warning }) => (warning === undefined ? [] : `${occasion}${warning} (${id})`));
-  const ofUncountedFailures = checks
-    .filter(({ suite, verdict, required }) => suite === 'cases' && verdict === 'violated' && !required)
-    .map(({ name, why }) => `${name} fails, but does not count at level ${level}: ${why}`);
-  return [
-    ...factsWithLabel('Warning', [...ofCases, ...ofUncountedFailures]),
-    ...factsWithLabel('Delegators', adviceToCallers),
-    ...factsWithLabel('Warning', unknownMessages),
-  ];
-}
-
 /** A suite has no flag for a replay. It then runs no case, one saved schedule (`kept`), and no random schedule. */
 function isReplay({ search, party, cases, random }: ConformanceResult): boolean {
   return (search ?? party)?.isReplay ?? (cases.length === 0 && random?.kept === 1 && random.requested === 0);
 }
 
-/** Someone who reads only the last line of the report must still learn of warnings and gaps. */
-function caveatOf({ cases, party }: ConformanceResult, checks: readonly Check[]): string | undefined {
-  const warned = cases.filter(({ warning }) => warning !== undefined).length;
-  const hasPassed = conclusionOf(checks) === 'held';
-  const caveats = [
-    ...(warned === 0 ? [] : [`${counted(warned, 'case has', 'cases have')} a warning`]),
-    ...(party === undefined ? [] : partyCaveats(party, hasPassed)),
-  ];
+/** Someone who reads only the last line of the report must still learn of a party's gaps. */
+function caveatOf({ party }: ConformanceResult, hasPassed: boolean): string | undefined {
+  const caveats = party === undefined ? [] : partyCaveats(party, hasPassed);
   return caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
 }
 
@@ -107,9 +90,11 @@ function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, paint: Paint
 }
 
 /** Lists each clause that has not passed with its reason, and then the ids of those that have. */
-function clauseLines(result: ConformanceResult): readonly string[] {
+function clauseLines(result: ConformanceResult, inDoubt: ReadonlySet<string>): readonly string[] {
   const withVerdict = (verdict: string) => result.clauses.filter((each) => each.verdict.verdict === verdict);
   const passed = withVerdict('passed').map(({ clause }) => clause);
+  const warned = passed.filter((clause) => inDoubt.has(clause));
+  const kept = passed.filter((clause) => !inDoubt.has(clause));
   return [
     ...['failed', 'could not run', 'not applicable'].flatMap((verdict) =>
       withVerdict(verdict).flatMap((each) => {
@@ -117,6 +102,7 @@ function clauseLines(result: ConformanceResult): readonly string[] {
         return labelled(verdict, 16, wrapped(text, TEXT_WIDTH));
       }),
     ),
-    ...labelled('kept', 16, packed(passed, ' ', TEXT_WIDTH)),
+    ...labelled('with a warning', 16, packed(warned, ' ', TEXT_WIDTH)),
+    ...labelled('kept', 16, packed(kept, ' ', TEXT_WIDTH)),
   ];
 }

@@ -1,9 +1,11 @@
 /** Prints the result of `finality prove`: what is proved, under which assumptions, and by which invariant. */
+
 import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
 import { counted } from '../characters.ts';
 import { checksOf } from '../checks.ts';
 import type { Paint } from '../paint.ts';
 import { neverRanText, proofCaveat } from '../proof-checks.ts';
+import { remarksOf } from '../remarks.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { indented, wrapped } from './layout.ts';
 
@@ -18,7 +20,6 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
     ...(unreached.length === 0
       ? []
       : [['Never reached', `these changes of the draft: ${unreached.join(', ')}`] as const]),
-    ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
     ...assumptions.map((text): Fact => ['Assumed', text]),
     ...result.invariant.map(invariantFact),
     ...listOf('Proved', 'proved', result),
@@ -34,7 +35,8 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
     ...indented(properties.flatMap(({ property, verdict, rule }) => wrapped(`${property}, ${verdict}: ${rule}`))),
   ];
   const checks = checksOf({ kind: 'proof', result });
-  return framed({ checks, facts, hasAllFacts: true, details, beside: proofCaveat(result) }, paint, isVerbose);
+  const remarks = remarksOf({ kind: 'proof', result });
+  return framed({ checks, facts, remarks, hasAllFacts: true, details, beside: proofCaveat(result) }, paint, isVerbose);
 }
 
 /**

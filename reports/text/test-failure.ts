@@ -1,10 +1,12 @@
 /** The message of a failed test in a test runner. It has no facts about the run, names options and not flags, and ends in code. */
+
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { oneLine } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conformanceChecks } from '../conformance-checks.ts';
 import { type Cause, causesOf, countedChecks, isExplained } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
+import { checksOfWarnings, failingWarnings } from '../remarks.ts';
 import { findingLines } from './failure.ts';
 
 export interface FailureStyle {
@@ -56,5 +58,6 @@ export function openMessages(checks: readonly Check[]): readonly string[] {
 export function failureMessage(result: ConformanceResult, style: FailureStyle = {}): string {
   const checks = conformanceChecks({ inCode: { options: {} }, ...result });
   const causes = causesOf(checks).map((cause) => causeMessage(cause, style));
-  return [...causes, ...openMessages(checks)].join('\n\n');
+  const ofWarnings = checksOfWarnings(failingWarnings({ kind: 'conformance', result }));
+  return [...causes, ...openMessages([...checks, ...ofWarnings])].join('\n\n');
 }

@@ -2,11 +2,13 @@
  * Prints the result of `finality verify`, the model checker: the bounds and size of its search, the verdict on every
  * property, and the shortest failing schedules.
  */
+
 import type { ExploredProperty, MachineCoverage, VerificationResult } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';
 import { checksOf } from '../checks.ts';
 import type { Paint } from '../paint.ts';
 import { exploredWhy } from '../reasons.ts';
+import { remarksOf } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
 import { unclaimedFacts, verdictCell } from './campaign.ts';
 import { type Fact, framed } from './conclusion.ts';
@@ -22,11 +24,12 @@ export function verificationText(result: VerificationResult, paint: Paint, isVer
     ...indented(coverageTable(result.coverage, paint)),
   ];
   const checks = checksOf({ kind: 'verification', result });
+  const remarks = remarksOf({ kind: 'verification', result });
   const beside = caveatsOf(result).join('; ') || undefined;
   const excuseOf = (id: string) => result.properties.find(({ property }) => property === id)?.excuse;
   const excused = excusedLines(checks, excuseOf, paint, isVerbose);
   return framed(
-    { checks, facts: factsOf(result), hasAllFacts: result.warnings !== undefined, excused, details, beside },
+    { checks, facts: factsOf(result), remarks, hasAllFacts: result.warnings !== undefined, excused, details, beside },
     paint,
     isVerbose,
   );
@@ -62,7 +65,6 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     ['Closure', result.closure ?? 'not judged'],
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
-    ...(result.warnings ?? []).map((warning): Fact => ['Warning', warning]),
     ...violationsBeyondBound(result),
     ...deadlockFacts(result),
   ];

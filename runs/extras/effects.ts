@@ -20,6 +20,7 @@ import { refuseMisspeltOptions } from '../library/option-names.ts';
 import type { Outcome, RunOptions } from '../library/outcome.ts';
 import { concealed } from '../library/target.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from '../library/test-run.ts';
+import type { WarningOptions } from '../library/warning-rules.ts';
 import { notice } from '../notices.ts';
 import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
 import { concealing } from '../secrets.ts';
@@ -38,7 +39,7 @@ type Shared =
   | 'failFast'
   | 'maxFailures';
 
-export interface EffectsOptions extends RunOptions, Pick<ConformanceOptions, Shared>, Containment {
+export interface EffectsOptions extends RunOptions, WarningOptions, Pick<ConformanceOptions, Shared>, Containment {
   /** A saved failure, or a folder of them, to replay in place of the search. */
   readonly schedule?: string;
   /** The most faults in one schedule: 1, 2 (the default) or 3. */
@@ -100,6 +101,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
     },
     options,
     'the program is still the same',
+    written,
   );
   const conceal = concealingOf(spec);
   try {

@@ -8,9 +8,9 @@ import type { EffectsOptions } from './effects.ts';
 import type { PartyOptions } from './own-models/party.ts';
 
 const ALSO_FOR_PARTIES =
-  /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|powerLoss|failFast|verbose|json|junit|html|events|help)$/;
+  /^(jobs|timeout|callTimeout|runs|seed|sources|schedule|powerLoss|failFast|failOnWarnings|acceptWarnings|verbose|json|junit|html|events|help)$/;
 const ALSO_FOR_EFFECTS =
-  /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|maxFailures|powerLoss|yesSandbox|verbose|json|junit|html|events|help)$/;
+  /^(jobs|depth|timeout|timeBudget|runs|seed|shard|resume|sources|schedule|corpus|failFast|failOnWarnings|acceptWarnings|maxFailures|powerLoss|yesSandbox|verbose|json|junit|html|events|help)$/;
 
 export const EFFECTS_TESTER: Tester = {
   name: EFFECTS.name,

@@ -21,8 +21,9 @@ import { refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Naming } from './target.ts';
 import { meansIn, type TargetOptions } from './target-options.ts';
+import type { WarningOptions } from './warning-rules.ts';
 
-export interface ConformanceOptions extends TargetOptions, RunOptions {
+export interface ConformanceOptions extends TargetOptions, RunOptions, WarningOptions {
   /** The ids of the cases to run. By default, all cases run. */
   readonly cases?: readonly string[];
   /** Only the cases that did not hold in the last stored run against this target. */

@@ -36,6 +36,7 @@ import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
 import type { SuitePlace } from './test-runner.ts';
+import { underWarningRules } from './warning-rules.ts';
 
 /** Of a case that did not pass: the target's own log, and all messages to and from it. */
 export interface CaseLog {
@@ -172,7 +173,7 @@ export class ConformanceRun {
     const flags = [targetOptionsIn(options, conceal.command), judgingOptionsIn(options)].filter(
       (each) => each !== undefined,
     );
-    const result = conceal(judged);
+    const result = underWarningRules(conceal(judged), this.open().header);
     const isAbsent = result.sink === null && hasNoProgram(this.name);
     const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
     /** The first line of hooks is their largest gap. */
@@ -217,7 +218,12 @@ export class ConformanceRun {
     const { suiteId, testFile } = this.place ?? {};
     const plan = { ...Object(header.plan), ...classified('conformance', suiteId === undefined ? {} : { suiteId }) };
     const artifact = header.artifact ?? (testFile === undefined ? null : nameOfFile(testFile));
-    this.record = openTest({ ...header, artifact, plan, test }, options, `${shown} is still the same ${role.name}`);
+    this.record = openTest(
+      { ...header, artifact, plan, test },
+      options,
+      `${shown} is still the same ${role.name}`,
+      target?.written,
+    );
     if (this.place !== undefined) this.record.mayBeCutShort();
     return this.record;
   }

@@ -108,8 +108,11 @@ function runnerTestsOf(suite: SuiteTests, tests: readonly Test[]): readonly Runn
       name: isAlone ? test.name : `${parts.map(({ id }) => `${id}:`).join(' ')} Each of these cases that applies.`,
       group: test.group,
       seconds: Math.min(seconds, LONGEST_SECONDS),
-      async run({ place, skip }) {
-        const whySkipped = await (isAlone ? suite.run(test, place) : suite.runAsOne(parts, place));
+      async run({ place, skip, note }) {
+        const ended = isAlone ? suite.run(test, place) : suite.runAsOne(parts, place);
+        const whySkipped = await ended.finally(() => {
+          for (const warning of suite.warningsOf(parts)) note(warning);
+        });
         if (whySkipped !== undefined) skip(whySkipped);
       },
     };

@@ -53,11 +53,14 @@ const OPTIONS: Readonly<Record<keyof ConformanceOptions, true>> = {
   sources: true,
   workflow: true,
   shard: true,
+  failOnWarnings: true,
+  acceptWarnings: true,
 };
 
 const REPORT = ['junit', 'html', 'paint', 'verbose', 'events', 'store'] as const;
 const CONTROL = ['signal', 'onStart', 'onProgress'] as const;
 const RUN = [...REPORT, ...CONTROL, 'resume'] as const;
+const WARNINGS = ['failOnWarnings', 'acceptWarnings'] as const;
 const MODEL = ['draft', 'despiteLint'] as const;
 
 /** The options of the library's other functions. A test keeps these lists complete, since those functions import this file. */
@@ -78,6 +81,7 @@ export const OPTIONS_OF = {
   ],
   verify: [
     ...RUN,
+    ...WARNINGS,
     ...MODEL,
     'set',
     'children',
@@ -97,11 +101,12 @@ export const OPTIONS_OF = {
     'without',
     'runs',
   ],
-  prove: [...RUN, ...MODEL, 'document', 'allow', 'logAccess', 'maxViews', 'runs'],
+  prove: [...RUN, ...WARNINGS, ...MODEL, 'document', 'allow', 'logAccess', 'maxViews', 'runs'],
   replay: [...REPORT, 'draft', 'full'],
   check: [...REPORT, 'draft', 'trust', 'require', 'rogueCoordinator', 'name'],
   checkPartyLog: [...REPORT, 'name', 'system', 'set', 'complete'],
   testParty: [
+    ...WARNINGS,
     ...REPORT,
     ...CONTROL,
     'set',
@@ -119,6 +124,7 @@ export const OPTIONS_OF = {
   ],
   testEffects: [
     ...RUN,
+    ...WARNINGS,
     'jobs',
     'timeout',
     'timeBudget',

@@ -4,8 +4,9 @@ import { usageError } from '../input-error.ts';
 import type { Count } from '../inputs/documents.ts';
 import type { DraftInput, Input } from './given.ts';
 import type { RunOptions } from './outcome.ts';
+import type { WarningOptions } from './warning-rules.ts';
 
-export interface ProveOptions extends RunOptions {
+export interface ProveOptions extends RunOptions, WarningOptions {
   /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
   readonly draft?: DraftInput;
   /** A composite, for its profile and join rule; a delegated task; or a protocol of one's own. */

@@ -20,6 +20,7 @@ import { type Given, given } from './given.ts';
 import { refuseMisspeltOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import type { ProveOptions } from './prove-options.ts';
+import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
 import { inSlices } from './work.ts';
 
 export interface Proof extends Outcome<ProofResult> {
@@ -44,13 +45,15 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
   const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
   const plan = { draft: provable.system.name, subject: provable.subject, effort };
-  const run = openRun({ ...headerOf('proof', files, plan), test }, options);
+  const header = withWarningRules({ ...headerOf('proof', files, plan), test }, warningRulesFrom(options));
+  const run = openRun(header, options);
   const { value, seconds } = await inSlices(
     ownProving?.(mostViews, runs) ?? proving(provable, mostViews, runs),
     ({ phase = 'search for a counterexample', states }) => `${phase}: ${states} so far`,
     options,
   );
-  const { result, traces, failures } = value;
+  const { traces, failures } = value;
+  const result = underWarningRules(value.result, header);
   notice(`${result.settings.reduce((sum, { views }) => sum + views, 0)} views in ${seconds.toFixed(1)} s`);
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));

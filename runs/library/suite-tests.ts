@@ -1,11 +1,14 @@
 /** The tests of one suite in a test runner. They add up to one run, whose record ends only once every test has run. */
+
 import { resolve } from 'node:path';
 import { SuiteInPieces } from '../../conformance/harness/runner/suite.ts';
 import { areTimersFake } from '../../conformance/io/timers.ts';
+import { isWarning, type Remark, textsOf } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { conformanceChecks } from '../../reports/conformance-checks.ts';
 import { type Cause, causesOf, isSameCause } from '../../reports/explanation/causes.ts';
 import { type Check, oneLine } from '../../reports/index.ts';
+import { checksOfWarnings, failingWarnings, remarksOf, warningText } from '../../reports/remarks.ts';
 import { causeMessage, openMessages, withOptionNames } from '../../reports/text/test-failure.ts';
 import { InputError } from '../input-error.ts';
 import { KEEPS_ITS_VERDICT, type Ruling } from '../store/gating.ts';
@@ -72,6 +75,8 @@ export class SuiteTests {
   private readonly tests: readonly Test[];
   private readonly verdicts = new Map<Test, Verdict>();
   private readonly explained: { readonly cause: Cause; readonly test: Test }[] = [];
+  /** Each warning belongs to the first test after which the run had it. */
+  private readonly warnings = new Map<string, Test>();
   /** Some case or schedule has held, or has shown a violation. */
   private hasVerdict = false;
   private hasThrown = false;
@@ -130,6 +135,13 @@ export class SuiteTests {
     return skips.size === tests.length ? [...new Set(skips.values())].join('; ') : undefined;
   }
 
+  /** Returns the lines of the warnings that these tests have found. */
+  warningsOf(tests: readonly Test[]): readonly string[] {
+    return [...this.warnings].flatMap(([text, test]) =>
+      tests.includes(test) ? `Warning: ${withOptionNames(oneLine(text))}` : [],
+    );
+  }
+
   /** Throws if the suite would be green without a verdict, or with a record that the CI gate will refuse. Returns what its pass does not cover. */
   conclude(title: string, place: SuitePlace): string | undefined {
     const verdicts = [...this.verdicts.values()];
@@ -140,12 +152,12 @@ export class SuiteTests {
     if (ruling.kind === 'refused') throw testFailure(ruling.why);
     if (this.begun === undefined || verdicts.some(({ is }) => is === 'failed')) return undefined;
     const { run, suite } = this.begun;
-    const { unseen } = run.described(suite.result(run.shown));
-    return (
-      withoutRepeats(unseen, title, place)
-        .map((line) => `Not tested: ${withOptionNames(line)}.`)
-        .join('\n') || undefined
-    );
+    const result = run.described(suite.result(run.shown));
+    const remarks = remarksOf({ kind: 'conformance', result });
+    const textsOfKind = (kind: Remark['kind']) => textsOf(remarks.filter((each) => each.kind === kind));
+    const gaps = withoutRepeats([...result.unseen, ...textsOfKind('not tested')], title, place);
+    const lines = [...gaps.map((gap) => `Not tested: ${gap}.`), ...textsOfKind('note').map((text) => `Note: ${text}.`)];
+    return lines.map((line) => withOptionNames(oneLine(line))).join('\n') || undefined;
   }
 
   private ruling(ofTest?: readonly Check[]): Ruling {
@@ -187,13 +199,23 @@ export class SuiteTests {
     const problems = [...causesOf(checks).map((cause) => this.explanationOf(cause, test)), ...openMessages(checks)];
     /** A timer that never fires can show as any failure: a missing response, a missing retry, or a start that does not end. */
     const hints = areTimersFake() ? [FAKE_TIMERS] : [];
-    if (problems.length > 0) return { is: 'failed', text: [...problems, ...hints].join('\n\n'), checks };
+    const ofWarnings = this.checksOfNewWarnings(result, test);
+    const messages = [...problems, ...(problems.length > 0 ? hints : []), ...ofWarnings.map(({ why }) => oneLine(why))];
+    if (messages.length > 0) return { is: 'failed', text: messages.join('\n\n'), checks: [...checks, ...ofWarnings] };
     if (checks.some(({ verdict }) => verdict === 'held')) return { is: 'passed', text: '' };
     const [first] = checks;
     return {
       is: 'skipped',
       text: first ? whySkipped(first) : (result.unseen.at(-1) ?? 'no schedule applies to the target'),
     };
+  }
+
+  /** Gives the test the warnings that no earlier test has found. Returns a check for those that fail the run. */
+  private checksOfNewWarnings(result: ConformanceResult, test: Test): readonly Check[] {
+    const report = { kind: 'conformance', result } as const;
+    for (const text of remarksOf(report).filter(isWarning).map(warningText))
+      if (!this.warnings.has(text)) this.warnings.set(text, test);
+    return checksOfWarnings(failingWarnings(report).filter((each) => this.warnings.get(warningText(each)) === test));
   }
 
   private explanationOf(cause: Cause, test: Test): string {

@@ -1,4 +1,5 @@
 /** What every run of `finality test` does, whatever its role: it reads its limits, opens its record, may be ended, and reports. */
+
 import { savedSchedules } from '../../conformance/harness/search/saved.ts';
 import { clearTimeout, setTimeout } from '../../conformance/io/timers.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -11,6 +12,7 @@ import type { OpenRun } from '../store/open-run.ts';
 import { saveSchedule } from '../store/results.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions } from './conformance-plan.ts';
 import { finish, finishPart, type Outcome, openRun, type ReportOptions, type RunOptions } from './outcome.ts';
+import { underWarningRules, type WarningOptions, warningRulesFrom, withWarningRules } from './warning-rules.ts';
 
 /** Also refuses what no role can obey. */
 export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, sources = [] }: ConformanceOptions) {
@@ -30,8 +32,17 @@ export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, source
   };
 }
 
-/** What another build has passed must not count for this one. `isSame`: what a resumed run must be sure of, as a clause. */
-export function openTest(header: RunHeader, options: RunOptions, isSame: string): OpenRun {
+/**
+ * What another build has passed must not count for this one. `isSame`: what a resumed run must be sure of, as a clause.
+ * `file` is the content of the file that describes the test.
+ */
+export function openTest(
+  begun: RunHeader,
+  options: RunOptions & WarningOptions,
+  isSame: string,
+  file?: WarningOptions,
+): OpenRun {
+  const header = withWarningRules(begun, warningRulesFrom(options, file));
   const resume = options.resume === true && header.build === 'files';
   if (options.resume === true && !resume)
     notice(`--resume: nothing says that ${isSame}, so it begins anew; --sources can say it`);
@@ -71,9 +82,10 @@ export interface Tested {
 /** Ends a conformance run, also one that was merged from shards. */
 export function finishTest(
   run: OpenRun,
-  { result, schedules = savedSchedules(result) }: Tested,
+  { result: judged, schedules = savedSchedules(judged) }: Tested,
   options: ReportOptions & Pick<RunOptions, 'signal'>,
 ): Outcome<ConformanceResult> {
+  const result = underWarningRules(judged, run.header);
   const interrupted = options.signal?.aborted === true;
   if (interrupted)
     notice(`interrupted: what is printed covers only the ${result.search ? 'schedules' : 'cases'} that were done`);

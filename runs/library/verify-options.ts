@@ -5,8 +5,9 @@ import { EARLIER } from '../inputs/exploration.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
 import { type DraftInput, type Given, refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
+import type { WarningOptions } from './warning-rules.ts';
 
-export interface VerifyOptions extends RunOptions, SettingOptions {
+export interface VerifyOptions extends RunOptions, WarningOptions, SettingOptions {
   /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
   readonly draft?: DraftInput;
   /** Required children of a composite, or participants of a protocol. */

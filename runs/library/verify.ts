@@ -14,6 +14,7 @@ import { type Given, given, type Input } from './given.ts';
 import { refuseMisspeltOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import { VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from './verify-options.ts';
+import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
 import { inSlices } from './work.ts';
 
 export interface Verification extends Outcome<VerificationResult> {
@@ -50,12 +51,14 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);
   const { plan, test, model, slices, unchecked, reported } = await planned(search, asked, options);
-  const run = openRun({ ...headerOf('verification', asked.files, plan), test }, options);
+  const header = withWarningRules({ ...headerOf('verification', asked.files, plan), test }, warningRulesFrom(options));
+  const run = openRun(header, options);
   const { value: found, seconds } = await inSlices(slices, progressText, options);
   notice(`${found.result.states} states in ${seconds.toFixed(1)} s`);
   const value = reported?.(found) ?? found;
   const { interrupted, traces } = value;
-  const result: VerificationResult = { ...value.result, ...(model && { model }), ...(unchecked && { unchecked }) };
+  const searched: VerificationResult = { ...value.result, ...(model && { model }), ...(unchecked && { unchecked }) };
+  const result = underWarningRules(searched, header);
   const failures = [...(value.savedPaths ?? []), ...(value.failingRuns ?? [])];
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));

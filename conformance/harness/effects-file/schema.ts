@@ -305,6 +305,11 @@ export const effectsFileSchema = z.strictObject({
     .optional()
     .describe('Effects or books that must all be applied for an order, or none of them.'),
   without,
+  failOnWarnings: z.boolean().optional().describe('`true` says that a run with a warning is no pass.'),
+  acceptWarnings: z
+    .array(text)
+    .optional()
+    .describe('The ids of the warnings that you mean. They are still shown, and do not fail the run.'),
   limits: z
     .strictObject({
       runMs: z

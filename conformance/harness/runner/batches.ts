@@ -108,14 +108,14 @@ export class Batches {
 }
 
 /** A schedule that breaks only clauses below the level has passed. */
-function outcomeOf({ result, schedule, broken, warnings }: Play, isDrawn: boolean): Visit['outcome'] {
+function outcomeOf({ result, schedule, broken, remarks }: Play, isDrawn: boolean): Visit['outcome'] {
   const [label] = broken;
   const isExcused = result.verdict.verdict === 'failed' && label === undefined;
   return {
     verdict: isExcused ? { verdict: 'passed' } : result.verdict,
     faults: schedule.steps.length,
     isDrawn,
-    ...(warnings.length > 0 && { warnings }),
+    ...(remarks.length > 0 && { warnings: remarks }),
     ...(label !== undefined && { failure: { label, schedule, result } }),
   };
 }

@@ -1,12 +1,14 @@
 /** The result of a case, and what it showed of the implementation, as JSON. `--resume` and `finality runs merge` read it. */
+
 import * as z from 'zod';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
 import { reasonsSchema } from '../../../properties/results/reasons/index.ts';
+import { remarkSchema, storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { timelineSchema } from '../../../properties/results/timeline.ts';
 import { type CheckVerdict, FAULTS } from '../../../properties/results/verdict.ts';
 import type { Role } from '../role.ts';
-import { learn, type Notes } from './one-case.ts';
+import { learn, type Notes, noteRemarks } from './one-case.ts';
 
 const text = z.string().max(65_536);
 const few = 10_000;
@@ -36,6 +38,7 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
   /** Records of earlier releases do not have these. */
   reasons: reasonsSchema,
   warning: text.optional(),
+  remarks: z.array(remarkSchema).max(few).optional(),
   timeline: timelineSchema.optional(),
   messages: text.optional(),
 });
@@ -47,7 +50,7 @@ const recordSchema = z.strictObject({
     isDriven: z.boolean(),
     hopeless: text.nullable(),
     now: z.number(),
-    oddities: z.array(text).max(few),
+    oddities: z.array(storedRemarkSchema).max(few),
   }),
   /** Of the role. */
   learnt: z.unknown(),
@@ -58,9 +61,9 @@ export const caseKey = (id: string): string => `case ${id}`;
 /** Whether the implementation answers follows from the verdicts. */
 export function caseRecord(
   result: CaseResult,
-  { oddities, answers: _, learnt, ...notes }: Notes,
+  { remarks, answers: _, learnt, ...notes }: Notes,
 ): z.infer<typeof recordSchema> {
-  return { result, notes: { ...notes, oddities: [...oddities] }, learnt: { ...learnt } };
+  return { result, notes: { ...notes, oddities: [...remarks.values()] }, learnt: { ...learnt } };
 }
 
 /** Which version the implementation said it was; undefined if it never answered. */
@@ -81,6 +84,6 @@ export function recalledCase(id: string, value: unknown, notes: Notes, role: Rol
   notes.answers ||= read.data.result.verdict.verdict === 'passed';
   notes.isDriven = then.isDriven;
   notes.now = then.now;
-  for (const oddity of oddities) notes.oddities.add(oddity);
+  noteRemarks(notes, oddities);
   return read.data.result;
 }

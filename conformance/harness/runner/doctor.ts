@@ -3,6 +3,7 @@
  * change. It judges nothing; `suite.ts` does.
  */
 
+import { textsOf } from '../../../properties/results/remarks/index.ts';
 import type { CheckupResult, CheckupStep } from '../../../properties/results/result.ts';
 import type { Fault } from '../../../properties/results/verdict.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
@@ -43,7 +44,7 @@ export async function examine(
   } finally {
     await trial.end();
   }
-  return { target: target.name, role: role.name, steps, oddities: trial.warnings };
+  return { target: target.name, role: role.name, steps, oddities: textsOf(trial.remarks) };
 }
 
 /** The steps after `initialize` that roles with an adapter share. */

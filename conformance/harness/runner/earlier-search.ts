@@ -53,5 +53,5 @@ export function mergedChunks(
   }
   const found = [...(kept?.found ?? []), ...fresh].map(described);
   const asked = stuck === null && runs > 0 ? runs : (requested ?? 0);
-  return { random: { seed, kept: corpus.length, runs, requested: asked, found, stuck }, warnings: [], limitations: [] };
+  return { random: { seed, kept: corpus.length, runs, requested: asked, found, stuck }, remarks: [], limitations: [] };
 }

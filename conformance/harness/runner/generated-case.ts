@@ -1,6 +1,7 @@
 /** Plays generated schedules as cases of their role, and turns one that fails into a finding: shrunk, confirmed and described. */
 
 import { isPropertyId, property } from '../../../properties/registry.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceLevel, FoundScheduleResult } from '../../../properties/results/result.ts';
 import { breathe, preciseTime } from '../../io/clock.ts';
 import { ruleNamed } from '../contract/rules.ts';
@@ -25,7 +26,7 @@ export interface Play {
   readonly calls: Calls;
   /** The clauses and properties that it broke and that count at the level; the first is its label. */
   readonly broken: readonly string[];
-  readonly warnings: readonly string[];
+  readonly remarks: readonly Remark[];
   readonly transcript: Transcript | undefined;
 }
 
@@ -73,7 +74,7 @@ export class SchedulePlayer {
       transcript = last;
     };
     const settings = { ...this.settings, heard, ...(how.spare && { spare: how.spare }) };
-    const notes = { ...this.notes, learnt: { ...learnt }, oddities: new Set<string>() };
+    const notes = { ...this.notes, learnt: { ...learnt }, remarks: new Map<string, Remark>() };
     await breathe();
     const result = await turns.beside(async () =>
       how.isHasty === true
@@ -84,13 +85,13 @@ export class SchedulePlayer {
     this.notes.answers ||= notes.answers;
     this.notes.hopeless ??= notes.hopeless;
     const { points = [], struck = [], played = [] } = injectors.at(-1) ?? {};
-    const warning = result.warning === undefined ? [] : [`in a generated schedule, ${result.warning}`];
+    const ofCase = (result.remarks ?? []).map((each) => ({ ...each, text: `in a generated schedule, ${each.text}` }));
     return {
       result,
       schedule: { scenario, steps: [...played] },
       calls: { points, struck },
       broken: this.brokenIn(result),
-      warnings: [...notes.oddities, ...warning],
+      remarks: [...notes.remarks.values(), ...ofCase],
       transcript,
     };
   }

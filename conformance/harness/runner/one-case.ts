@@ -4,6 +4,7 @@
 
 import { isPropertyId } from '../../../properties/registry.ts';
 import type { RuleReason } from '../../../properties/results/reasons/index.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { SLOWER, TOO_LATE_MS, watchLateness } from '../../io/clock.ts';
@@ -42,7 +43,8 @@ export interface Notes {
   answers: boolean;
   /** ms of the trial. */
   now: number;
-  readonly oddities: Set<string>;
+  /** By their texts, so that each is listed once. */
+  readonly remarks: Map<string, Remark>;
   /** See `RoleDefinition.learnt`. */
   readonly learnt: object;
 }
@@ -53,9 +55,17 @@ export const emptyNotes = (role: Role): Notes => ({
   hopeless: null,
   answers: false,
   now: 0,
-  oddities: new Set(),
+  remarks: new Map(),
   learnt: role.learnt.parse({}),
 });
+
+export function noteRemarks({ remarks }: Notes, added: readonly Remark[]): void {
+  for (const each of added) remarks.set(each.text, each);
+}
+
+/** In the order of their texts, which does not depend on the order in which the cases have ended. */
+export const remarksIn = ({ remarks }: Notes): readonly Remark[] =>
+  [...remarks.values()].sort((one, other) => (one.text < other.text ? -1 : 1));
 
 export function learn({ learnt }: Notes, more: object = {}): void {
   for (const [name, value] of Object.entries(more)) {
@@ -81,7 +91,7 @@ export async function runCase(
     /** A server that outlives a trial must not meet the same ids again. */
     const again = () => ({ ...caseOf(true), id: `${result.id}-control-${++controls}` });
     const controlled = control === 'unsupervised' ? unheard : { ...unheard, powerLoss, control };
-    const ownNotes = { ...notes, learnt: { ...notes.learnt }, oddities: new Set<string>() };
+    const ownNotes = { ...notes, learnt: { ...notes.learnt }, remarks: new Map<string, Remark>() };
     return (await runPatiently(again, role, controlled, ownNotes, turns)).result;
   });
 }
@@ -118,8 +128,10 @@ async function runPatiently(
     const why = `it failed, and could not be tried again: ${last.verdict.why} (${seenIn(first)})`;
     return { result: { ...last, verdict: { verdict: 'could not run', fault: 'target', why } } };
   }
-  if (last.verdict.verdict === 'passed')
-    notes.oddities.add(`${first.id} failed in real time, and did not with more time: ${seenIn(first)}`);
+  if (last.verdict.verdict === 'passed') {
+    const text = `${first.id} failed in real time, and did not with more time: ${seenIn(first)}`;
+    noteRemarks(notes, [remark('passed-with-more-time', text)]);
+  }
   return played;
 }
 
@@ -154,7 +166,7 @@ export async function runOnce(
     notes.answers ||= verdict.verdict === 'passed';
     notes.now = trial.now();
     notes.hopeless ??= trial.hopeless;
-    for (const oddity of trial.warnings) notes.oddities.add(oddity);
+    noteRemarks(notes, trial.remarks);
     /** Before the trial ends: a case that was cut short goes on until it notices, and what it sees then does not count. */
     const result = resultOf(each, trial, verdict, () => transcript.latest(MOST_SHOWN, settings.nonce));
     const { failures, isExact } = trial;
@@ -261,6 +273,6 @@ function resultOf(
     hint: failed.find(({ fix }) => fix !== undefined)?.fix ?? hint,
     ...(verdict.verdict === 'failed' ? { timeline: trial.timeline(), messages: messages() } : {}),
     ...(verdict.verdict === 'passed' && trial.isDrawn ? { timeline: trial.timeline() } : {}),
-    ...(warning === undefined ? {} : { warning, timeline: trial.timeline() }),
+    ...(warning === undefined ? {} : { warning: warning.text, remarks: [warning], timeline: trial.timeline() }),
   };
 }

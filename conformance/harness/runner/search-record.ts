@@ -1,6 +1,8 @@
 /** What a search is asked, what it keeps in the journal, and its result from that. `--resume` and `finality runs merge` read it. */
+
 import * as z from 'zod';
 import { foundScheduleResultSchema } from '../../../properties/results/conformance-result.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
 import { faultSchema } from '../../../properties/results/verdict.ts';
 import type { Journal } from '../../../sims/run/campaign/journal.ts';
@@ -35,7 +37,7 @@ export interface Searched {
   /** Null if a default search does not apply. */
   readonly random: RandomResult | null;
   readonly isDefault?: boolean;
-  readonly warnings: readonly string[];
+  readonly remarks: readonly Remark[];
   readonly limitations: readonly string[];
 }
 
@@ -72,7 +74,7 @@ export function searchedFrom(plan: SearchPlan, { extent, replayed, tally, found 
   const { seed, corpus, depth, isDefault } = plan;
   const isLeftOut = isDefault && extent.runs === 0;
   const limitations = isLeftOut && extent.whyNot !== null ? [`generated schedules: ${extent.whyNot}`] : [];
-  if (isLeftOut && corpus.length === 0) return { random: null, warnings: [], limitations };
+  if (isLeftOut && corpus.length === 0) return { random: null, remarks: [], limitations };
   const own = tally.result(found, isPart);
   /** Two labels may shrink to one schedule. */
   const distinct = own.found.filter(({ id }, index) => own.found.findIndex((each) => each.id === id) === index);
@@ -80,7 +82,7 @@ export function searchedFrom(plan: SearchPlan, { extent, replayed, tally, found 
   return {
     random: { seed, kept: corpus.length, ...own, found: [...replayed.found, ...distinct], stuck, depth },
     isDefault,
-    warnings: tally.warnings,
+    remarks: tally.remarks,
     limitations,
   };
 }

@@ -18,7 +18,7 @@ import { type Extent, type Outcome, Tally } from '../search/tally.ts';
 import type { TrialSettings } from '../trial.ts';
 import { Batches } from './batches.ts';
 import { type Play, SchedulePlayer } from './generated-case.ts';
-import { introduced, type Notes } from './one-case.ts';
+import { introduced, type Notes, noteRemarks } from './one-case.ts';
 import {
   batchSize,
   KEPT,
@@ -168,7 +168,7 @@ export class Search {
       onDrawnSchedule?.(play);
       const { verdict } = play.result;
       const label = play.broken.find((each) => saved.breaks.includes(each)) ?? play.broken[0];
-      for (const warning of play.warnings) this.notes.oddities.add(warning);
+      noteRemarks(this.notes, play.remarks);
       if (label !== undefined) found.push(player.finding(label, null, play));
       else if (verdict.verdict === 'could not run') stuck ??= { fault: verdict.fault, why: verdict.why };
       else if (verdict.verdict === 'not applicable') stuck ??= { fault: 'limit', why: verdict.why };

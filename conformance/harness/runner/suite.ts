@@ -3,6 +3,7 @@
  * each clause; then the role's search, if one is asked for. A case whose point was never reached shows nothing, and one that could not run is never a pass.
  */
 
+import { remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
 import type {
   CaseResult,
   ConformanceLevel,
@@ -22,7 +23,7 @@ import type { CaseRow, Role } from '../role.ts';
 import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
 import { clausesOf } from './clause-results.ts';
-import { emptyNotes, type Notes, runCase } from './one-case.ts';
+import { emptyNotes, type Notes, remarksIn, runCase } from './one-case.ts';
 import { Search, type SearchOptions } from './search.ts';
 import { SEARCH_DEFAULTS, type Searched, type SearchPlan } from './search-record.ts';
 import { Turns } from './turns.ts';
@@ -209,7 +210,8 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
     isDriven: notes.isDriven,
     probe: question.probe,
   });
-  const { profile = null, coverage = NO_COVERAGE, warnings = [], limitations = [], posture } = summary ?? {};
+  const { profile = null, coverage = NO_COVERAGE, limitations = [], posture } = summary ?? {};
+  const remarks = [...remarksIn(notes), ...(searched?.remarks ?? []), ...(summary?.remarks ?? [])];
   const random = searched?.random ? besideCases(searched, searched.random, cases) : null;
   const fresh = (random?.found ?? []).flatMap((each) => (each.isKnown === true ? [] : (each.case ?? [])));
   return {
@@ -224,7 +226,8 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
     cases,
     coverage,
     random,
-    oddities: [...[...notes.oddities].sort(), ...(searched?.warnings ?? []), ...warnings],
+    oddities: textsOf(remarks),
+    ...remarksField(remarks),
     unseen: [
       ...(power?.limitations ?? []),
       ...limitations.filter((each) => power === undefined || each !== WITHOUT_POWER_LOSS),

@@ -2,9 +2,11 @@
  * Adds up what the schedules of a search have shown, in the order of their numbers. So the result, and the point at which
  * enough was found, depend neither on jobs nor on shards or kills.
  */
+
 import * as z from 'zod';
 import { caseResultSchema } from '../../../properties/results/conformance-result.ts';
 import type { Plain } from '../../../properties/results/plain.ts';
+import { type Remark, remark, storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
 import { checkVerdictSchema } from '../../../properties/results/verdict.ts';
 
@@ -15,7 +17,7 @@ export const outcomeSchema = z.object({
   /** How many faults struck. */
   faults: z.int(),
   isDrawn: z.boolean(),
-  warnings: z.array(z.string()).optional(),
+  warnings: z.array(storedRemarkSchema).optional(),
   failure: z
     .object({
       label: z.string(),
@@ -43,7 +45,7 @@ const FAILING_PER_KIND = { driven: 8, real: 2 } as const;
 const MAX_NOT_JUDGED = 0.1;
 /** In fewer schedules than these, chance may have it that no fault strikes. */
 const MIN_RUNS_WITH_FAULTS = 20;
-const MAX_WARNINGS = 20;
+const MAX_REMARKS = 20;
 
 export class Tally {
   /** The first failure of each label. */
@@ -56,7 +58,7 @@ export class Tally {
   /** Their failures do not count as enough. */
   private readonly knownRules: ReadonlySet<string>;
   private readonly failing = new Map<string, number>();
-  private readonly warned = new Map<string, string>();
+  private readonly remarked = new Map<string, Remark>();
   private readonly byFaults: number[] = [];
   private readonly notJudged: string[] = [];
   private drawn = 0;
@@ -79,7 +81,7 @@ export class Tally {
     for (const { run, verdict, faults, isDrawn, warnings = [], failure } of outcomes) {
       if (this.isOver) return;
       this.played++;
-      for (const warning of warnings) this.warn(warning);
+      for (const each of warnings) this.addRemark(each);
       if (verdict.verdict === 'not applicable') continue;
       if (verdict.verdict === 'could not run') {
         if (verdict.fault === 'limit') this.notJudged.push(verdict.why);
@@ -95,16 +97,18 @@ export class Tally {
     }
   }
 
-  /** Warnings that differ only in numbers are given once. */
-  warn(warning: string): void {
-    const kind = warning.replace(/\b[\da-f]{8,}\b|\d+/g, '');
-    if (this.warned.size < MAX_WARNINGS && !this.warned.has(kind)) this.warned.set(kind, warning);
+  /** Remarks that differ only in numbers are given once. The first remark of each id is kept also beyond the limit. */
+  private addRemark(added: Remark): void {
+    const key = `${added.id} ${added.text.replace(/\b[\da-f]{8,}\b|\d+/g, '')}`;
+    const isFirstOfItsId = ![...this.remarked.values()].some(({ id }) => id === added.id);
+    const hasRoom = isFirstOfItsId || this.remarked.size < MAX_REMARKS;
+    if (hasRoom && !this.remarked.has(key)) this.remarked.set(key, added);
   }
 
-  get warnings(): readonly string[] {
+  get remarks(): readonly Remark[] {
     const [why] = this.notJudged;
     const open = `${this.notJudged.length} of the generated schedules had no verdict, the first because: ${why}`;
-    return [...this.warned.values(), ...(why === undefined ? [] : [open])];
+    return [...this.remarked.values(), ...(why === undefined ? [] : [remark('schedules-without-verdict', open)])];
   }
 
   /** `found`: the failures, shrunk. `isPart`: of one shard, which may have got few schedules or none. */

@@ -47,7 +47,11 @@ class BalanceCase {
     /** A refund need not go back to the free funds. */
     await account.plain('reverse');
     if (funds === undefined || (await funds.areDue())) await this.meetAll(['reverse']);
-    else trial.warn('one reverse does not add its amount to the free funds, so what it does to balances is not seen');
+    else
+      trial.remark(
+        'reverse-not-tested',
+        'one reverse does not add its amount to the free funds, so what it does to balances is not seen',
+      );
   }
 
   private async begin(): Promise<void> {

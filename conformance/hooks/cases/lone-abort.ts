@@ -41,6 +41,6 @@ async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<vo
   if (status >= 300) return void trial.unseen.add(untested(`an abort without a hold gets HTTP ${status}`));
   await trial.driver.ask('reserve', order);
   if (!(await routes.states()).includes('held')) return;
-  trial.warn(NEEDS_THE_KIT);
+  trial.remark('late-hold', NEEDS_THE_KIT);
   await answered(trial, 'release', order);
 }

@@ -2,6 +2,7 @@
  * One account gets more orders than a page of a list has. Then the case goes back to its first keys, and on to a new one. Only a wrong
  * response about a key fails: a new order may be refused by a limit that is meant, and the test's own ledger may read only one page.
  */
+import type { RemarkDetails, RemarkName } from '../../../properties/results/remarks/index.ts';
 import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
@@ -12,6 +13,8 @@ import { PAUSES_MS } from '../trial/retries.ts';
 import { answered, ended, expectPromiseKept, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
+/** Either hook may have moved the wrong amount. */
+const RULES_OF_BALANCE = ['HOOK-RESERVE', 'HOOK-POST'];
 /** Few APIs have pages of more than 100 items. */
 const PAST_ORDERS = 110;
 /** The account also has a first payment, an early reservation and a last payment, and a released key may be reserved by mistake. */
@@ -70,12 +73,14 @@ class ManyOrders {
     try {
       const finding = await this.trial.money.findingIn(this.charge.account);
       if (finding !== undefined)
-        this.warn(
+        this.remark(
+          'balance-after-many-orders',
           `${finding}. That is a bug, unless a fee or a reward is meant, or \`ledger.balance\` reads only one page`,
+          { rules: RULES_OF_BALANCE },
         );
     } catch (error) {
       if (!(error instanceof CouldNotRun)) throw error;
-      this.warn(`the balance was not checked, since ${error.message}`);
+      this.remark('balance-not-read', `the balance was not checked, since ${error.message}`);
     }
   }
 
@@ -97,15 +102,26 @@ class ManyOrders {
     return order;
   }
 
-  private warn(what: string): void {
-    this.trial.warn(`after ${this.paidSoFar} further orders of one account, ${what}`);
+  private remark(name: RemarkName, what: string, details?: RemarkDetails): void {
+    this.trial.remark(name, `after ${this.paidSoFar} further orders of one account, ${what}`, details);
+  }
+
+  private warnOfResponse(hook: HookName, isRefused: boolean, what: string): void {
+    const subject = hook.toLowerCase();
+    const name = isRefused ? 'refusal-after-many-orders' : 'no-outcome-after-many-orders';
+    this.remark(name, what, { subject, rules: [`HOOK-${subject.toUpperCase()}`] });
   }
 
   /** Whether the hook is done with the order. A post that refuses a reservation fails, and anything else only warns. */
   private async isDone(hook: HookName, order: Order): Promise<boolean> {
     const outcome = await answered(this.trial, hook, order);
     await expectPromiseKept(this.trial, { hook, order, outcome }, this.circumstance);
-    if (outcome !== 'done') this.warn(`${hook} answers ${outcome}. That is right only if an account has such a limit`);
+    if (outcome !== 'done')
+      this.warnOfResponse(
+        hook,
+        outcome === 'refused',
+        `${hook} answers ${outcome}. That is right only if an account has such a limit`,
+      );
     return outcome === 'done';
   }
 
@@ -139,7 +155,7 @@ class ManyOrders {
       if (isClear((await this.trial.call('lookUp', order)).outcome)) return;
       await sleep(pause);
     }
-    this.warn('lookup gives no definite response');
+    this.warnOfResponse('lookUp', false, 'lookup gives no definite response');
   }
 
   private async revisit(paid: Order): Promise<void> {
@@ -148,7 +164,8 @@ class ManyOrders {
     const repeat = await trial.driver.ask('post', paid);
     if ((await trial.review(paid)).isInferred) trial.report(judgeReference(repeat, trial.driver.history), repeat);
     await expectPromiseKept(trial, repeat, this.circumstance);
-    if (repeat.outcome === 'refused') this.warn('post answers refused for the first key, which is paid');
+    if (repeat.outcome === 'refused')
+      this.warnOfResponse('post', true, 'post answers refused for the first key, which is paid');
     if (trial.canReserve) await trial.driver.ask('reserve', paid);
     await this.lookUp(paid);
   }

@@ -17,7 +17,10 @@ async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
   if (sent.length > 0) return !sent.some(({ path }) => path.startsWith('/refunds'));
   /** That may be a bug, or a provider that the test cannot reach. */
   if (outcome === 'unknown')
-    trial.warn(`reverse fails before any request to the test provider, and is not tested${why ? `: ${why}` : ''}`);
+    trial.remark(
+      'reverse-not-tested',
+      `reverse fails before any request to the test provider, and is not tested${why ? `: ${why}` : ''}`,
+    );
   return outcome !== 'done' || (await trial.driver.ask('lookUp', order)).outcome === 'done';
 }
 

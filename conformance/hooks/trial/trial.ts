@@ -121,7 +121,7 @@ export class HooksTrial extends Trial {
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
     this.demands = demands;
-    this.stopWebhooks = this.driver.receiveWebhooks((text) => this.warn(text));
+    this.stopWebhooks = this.driver.receiveWebhooks((text) => this.remark('webhook-refused', text));
   }
 
   start(): Promise<void> {

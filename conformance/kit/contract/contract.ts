@@ -2,6 +2,7 @@
  * What is spoken with an implementation, as zod schemas: the methods that it is asked depend on its role, the methods
  * that it may call are in `harness-methods.ts`. Unknown members are ignored on the wire, so all objects are loose.
  */
+
 import * as z from 'zod';
 
 /** The first version of every role's contract. `initialize` always names it, because older targets repeat what they are told. */
@@ -56,9 +57,3 @@ export type Answer<Result> =
     }
   /** The implementation was killed before it answered. */
   | { readonly kind: 'crashed' };
-
-/** A warning for each declared capability that the role's contract does not have: it is most often misspelt. */
-export const unknownCapabilities = (declared: object | null, known: readonly string[]): readonly string[] =>
-  Object.keys(declared ?? {})
-    .filter((name) => !known.includes(name))
-    .map((name) => `a capability "${name}", which the contract does not have`);

@@ -195,7 +195,7 @@ export class Lane {
         this.refusedCancel = saw;
         return;
       }
-      if (tries === 1) this.trial.warn(`a cancel is answered with ${saw}`);
+      if (tries === 1) this.trial.remark('cancel-error', `a cancel is answered with ${saw}`);
       if (this.trial.now() >= until) return;
       await sleep(RETRY_MS);
     }

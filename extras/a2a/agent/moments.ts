@@ -61,7 +61,10 @@ async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
   }
   /** Without the extension this task only measures how long a canceled one is watched. */
   if (lane.trial.card.extension === undefined)
-    return lane.trial.warn('a task takes longer than --call-timeout, so a canceled one was watched only for that long');
+    return lane.trial.remark(
+      'call-timed-out',
+      'a task takes longer than --call-timeout, so a canceled one was watched only for that long',
+    );
   throw new NotReached(
     'the task does not end by itself: give an --order that takes less time, or a longer --call-timeout',
   );

@@ -3,6 +3,7 @@
 import { sleep } from '../../../conformance/io/clock.ts';
 import { NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { property } from '../../../properties/registry.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
 import { isTerminal } from './a2a-client.ts';
 import { Asking } from './asking.ts';
 import { type AgentCase, begin, CANCELED, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
@@ -206,7 +207,8 @@ async function noteWhatStands(lane: Lane): Promise<void> {
   const left = (await standingIn(lane)).map(({ reference }) => reference);
   if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
   trial.story.warn(`still has ${left.join(', ')}`);
-  trial.caseWarning = `${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;
+  const text = `after the cancel ${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;
+  trial.caseWarning = remark('left-standing', text);
   trial.left = left;
 }
 

@@ -1,4 +1,5 @@
 /** Looks at an agent. Cards, codes and the form of statements are checked here; the monitors judge all else. */
+
 import { createHash } from 'node:crypto';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotReached } from '../../../conformance/io/could-not-run.ts';
@@ -12,6 +13,7 @@ import {
   NO_TASK,
 } from '../../../properties/delegation/wire/agent-account.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
 import { isTerminal } from './a2a-client.ts';
 import { answerWords } from './asked.ts';
 import type { Asking } from './asking.ts';
@@ -129,7 +131,7 @@ export class Sights {
     if (!card.isSigned) return wrong('the card has no signature with alg and kid', UNSIGNED);
     const { cardKey } = this.trial.service;
     const signed = cardKey && (await textSignedWith(card.served, cardKey));
-    if (signed?.warning !== undefined) this.trial.caseWarning = signed.warning;
+    if (signed?.warning !== undefined) this.trial.caseWarning = remark('card-signature', signed.warning);
     if (cardKey !== undefined && signed === undefined)
       return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN, ...UNSIGNED });
     const { manifest } = card.extension.params;
@@ -358,7 +360,7 @@ export class Sights {
     const effects = await this.lane.effects();
     for (const { reference } of effectsIn(this.stated?.statement))
       if (!effects.some((each) => each.reference === reference))
-        this.trial.warn(`the statement lists ${reference}, which the probe does not know`);
+        this.trial.remark('unknown-effect', `the statement lists ${reference}, which the probe does not know`);
     return this.effectsAre(effects, 'settled');
   }
 

@@ -1,10 +1,10 @@
 /** A delegator under test. */
 
 import * as z from 'zod';
+import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';
 import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
 import { defineRole } from '../../../conformance/harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
-import { unknownCapabilities } from '../../../conformance/kit/contract/contract.ts';
 import { refused } from '../../../model/input.ts';
 import { builtinDelegator } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
@@ -37,7 +37,7 @@ export const DELEGATOR = defineRole({
   summary({ capabilities }, { probe }) {
     if (capabilities === null) return {};
     return {
-      warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      remarks: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       limitations: [
         'replaced: the agent of the other organization, and the person who writes off',
         ...(probe === undefined ? ['its books: it is believed what it answers to budget.held, without --probe'] : []),

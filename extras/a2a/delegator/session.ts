@@ -27,7 +27,7 @@ export class Session {
   constructor(trial: Trial, dataDir: string) {
     this.trial = trial;
     const transcript = trial.options.transcript ?? new Transcript();
-    const oddity = (what: string) => this.trial.warn(what);
+    const oddity = (what: string) => this.trial.remark('outside-contract', what);
     this.incarnations = new Incarnations(
       DELEGATOR_CONTRACT,
       { ...trial.options, dataDir, transcript },

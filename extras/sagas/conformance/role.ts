@@ -1,9 +1,9 @@
 /** An orchestrator of sagas under test. */
 
+import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';
 import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
 import { defineRole, type Starter } from '../../../conformance/harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../conformance/harness/runner/role-options.ts';
-import { unknownCapabilities } from '../../../conformance/kit/contract/contract.ts';
 import { builtinOrchestrator, SAGA_MUTANTS } from './builtin.ts';
 import { notApplicable, onWorkflow } from './cases/case.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
@@ -51,7 +51,7 @@ export const SAGA = defineRole({
   summary({ capabilities, given }, { judged }) {
     if (capabilities === null) return {};
     return {
-      warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      remarks: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       limitations: [
         ...(given === null
           ? workflowLimitations(capabilities.workflows, `${judged.length} of ${CASES.length}`)

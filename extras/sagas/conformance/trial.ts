@@ -83,7 +83,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     super({ ...options, dataDir: () => host.dataDir }, MONITORS);
     this.host = host;
     this.incarnations = host.incarnations;
-    host.warn = (what) => this.warn(what);
+    host.warn = (what) => this.remark('outside-contract', what);
     host.server.serve = (label, call) => {
       const saga = this.sagas.find((each) => each.label === label);
       if (saga === undefined) return undefined;

@@ -2,6 +2,7 @@
 
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
 import type { SagaCase } from './cases/case.ts';
 import { ADDED } from './faults.ts';
 import { Play } from './play.ts';
@@ -92,6 +93,6 @@ function warn(trial: SagaTrial, each: SagaCase, violated: readonly Violated[], o
   const warning = `on ${on}, ${harm ?? otherwise}; version 0.2 of the contract does not allow that`;
   /** A generated schedule that passes is not played again, so only what is certain is told. */
   const isCertain = harm !== undefined && trial.met.size === 1;
-  if (each.injector === undefined) trial.caseWarning = warning;
-  else if (isCertain) trial.warn(warning);
+  if (each.injector === undefined) trial.caseWarning = remark('newer-contract', warning);
+  else if (isCertain) trial.remark('newer-contract', warning);
 }

@@ -38,6 +38,7 @@ export function clausesSection(
   checks: readonly Check[],
   causes: readonly Cause[],
   { meaningOf, clausesOf }: DraftTexts,
+  inDoubt: ReadonlySet<string>,
 ): Markup {
   const clauses = new Map<string, Map<string, Check['verdict']>>();
   const add = (clause: string, judge: string, { verdict }: Check) => {
@@ -70,7 +71,7 @@ export function clausesSection(
   const table = (some: readonly Row[]) =>
     html`<table><thead><tr><th>clause</th><th>what it says</th><th>judged by</th></tr></thead><tbody>${some.map(
       ({ clause, judges }) =>
-        html`<tr><th>${clause}</th><td>${prose(meaningOf(clause))}</td><td>${judges.map(verdictOf)}</td></tr>`,
+        html`<tr><th>${clause}</th><td>${prose(meaningOf(clause))}</td><td>${judges.map((judge) => verdictOf(judge, inDoubt.has(judge.name || clause)))}</td></tr>`,
     )}</tbody></table>`;
   return html`<section id="clauses"><h2>${broken.length > 0 ? `${kind} that are broken` : kind} <small>${grouped(broken.length || rows.length)}</small></h2>
 ${broken.length > 0 && table(broken)}${
@@ -81,5 +82,7 @@ ${broken.length > 0 && table(broken)}${
 }</section>`;
 }
 
-const verdictOf = ({ name, verdict }: Judge): Markup =>
-  html`<span class="${verdict.replace(' ', '-')}"><span role="img" aria-label="${verdict}">${VERDICT_MARKS[verdict]}</span>${`\u00a0${name === '' ? verdict : name}`}</span> `;
+function verdictOf({ name, verdict }: Judge, hasWarning: boolean): Markup {
+  if (verdict === 'held' && hasWarning) return html`<span class="not-judged">!${`\u00a0${name} has a warning`}</span> `;
+  return html`<span class="${verdict.replace(' ', '-')}"><span role="img" aria-label="${verdict}">${VERDICT_MARKS[verdict]}</span>${`\u00a0${name === '' ? verdict : name}`}</span> `;
+}

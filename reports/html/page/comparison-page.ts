@@ -1,7 +1,9 @@
 /** The report on a changed draft as a page. Each run also has its diagram. */
+
 import type { Evidence } from '../../check.ts';
 import type { Conclusion } from '../../checks.ts';
 import { type Block, type ComparisonReport, runLead, runTable, type TableBlock } from '../../comparison-report.ts';
+import { remarksOfRun } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { TRANSITION_HEADINGS, transitionRow } from '../../text/change-notes.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
@@ -9,6 +11,7 @@ import type { MeaningOf } from '../figure/index.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { drawnTimeline, timelineBody } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
+import { remarksPart } from './remarks.ts';
 
 const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '!' };
 const LOOK_OF_ANSWER: ReadonlyMap<string, string> = new Map([
@@ -67,7 +70,7 @@ export function comparisonPage(
   const body = html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> comparison${artifact !== null && html` of ${name(artifact)}`}</p>
 <h1><span class="mark" aria-hidden="true">${MARKS[tone]}</span> ${headline}</h1>
-<p>${outcome}</p>
+<p>${outcome}</p>${remarksPart(remarksOfRun(record))}
 </header>
 <main>
 ${sections.map(({ title, blocks }) => html`<section><h2>${title}</h2>${blocks.map((block) => blockOf(block, runs))}</section>`)}

@@ -1,12 +1,14 @@
 /** What a reader sees first: the verdict, how the checks are divided, and what was not tried. */
+import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { type Conclusion, conclusionOf } from '../../checks.ts';
 import { type Cause, countedChecks, OUTCOMES, outcomeOf, tallyOf } from '../../explanation/index.ts';
-import { isWarningFact } from '../../run/about.ts';
+import { remarksOfRun } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { durationText, LOOKS } from './outcomes.ts';
+import { remarksPart } from './remarks.ts';
 import { sentenceOf } from './sentence.ts';
 import { tried } from './tried.ts';
 
@@ -16,12 +18,14 @@ const MAX_SHOWN = 6;
 const FACTS = ['draft', 'sink', 'composite'];
 
 export function masthead(
-  { header, about }: RunRecord,
+  run: RunRecord,
   checks: readonly Check[],
   causes: readonly Cause[],
   textOf: (id: string) => string | undefined,
   ms: number | undefined,
 ): Markup {
+  const { header, about } = run;
+  const remarks = remarksOfRun(run);
   const conclusion = conclusionOf(checks);
   const facts = about.filter((fact) => FACTS.includes(fact.name) && fact.value !== header.artifact);
   /** Only an implementation that is no sink has this fact. */
@@ -31,11 +35,11 @@ export function masthead(
     (fact) =>
       html`, ${fact.name === 'sink' ? String(role) : fact.name} ${name(String(fact.value))}${fact.name === 'draft' && changesIn(String(fact.value), textOf)}`,
   )}</p>
-<h1><span class="mark" aria-hidden="true">${MARKS[conclusion]}</span> ${sentenceOf(checks, causes.length)}</h1>
+<h1><span class="mark" aria-hidden="true">${MARKS[conclusion]}</span> ${sentenceOf(checks, causes.length, remarks)}</h1>
 ${tally(checks, ms)}
 ${tried(about)}
 ${causes.length > 1 && contents(causes)}
-${notExercised(checks, about)}
+${notExercised(checks, about, remarks)}
 </header>`;
 }
 
@@ -73,15 +77,11 @@ function contents(causes: readonly Cause[]): Markup {
 }
 
 /** A run is green for what it tried. This says what it had to judge and did not, what it warns of, and what it cannot see. */
-function notExercised(checks: readonly Check[], about: RunRecord['about']): Markup {
+function notExercised(checks: readonly Check[], about: RunRecord['about'], remarks: readonly Remark[]): Markup {
   const unseen = about.filter((fact) => fact.name === 'not seen');
   const blind =
     unseen.length > 0 &&
     html`<details><summary>${counted(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${value}</li>`)}</ul></details>`;
-  const warnings = about.filter(isWarningFact);
-  const warned =
-    warnings.length > 0 &&
-    html`<p><b>${warnings.length === 1 ? 'Warning' : 'Warnings'}:</b></p><ul>${warnings.map(({ value }) => html`<li>${value}</li>`)}</ul>`;
   const open = countedChecks(checks).filter((check) => ['not judged', 'error'].includes(outcomeOf(check)));
   const reasons = [...new Set(open.map(({ why }) => why))];
   const items = reasons.slice(0, MAX_SHOWN).map((why) => {
@@ -94,5 +94,5 @@ function notExercised(checks: readonly Check[], about: RunRecord['about']): Mark
       reasons.length > MAX_SHOWN &&
       html`<li><a href="#checks">${counted(reasons.length - MAX_SHOWN, 'more reason')}</a></li>`
     }</ul>`
-  }${warned}${blind}</div>`;
+  }${remarksPart(remarks)}${blind}</div>`;
 }

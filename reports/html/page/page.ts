@@ -5,6 +5,8 @@ import { conclusionOf } from '../../checks.ts';
 import { comparisonReport } from '../../comparison-report.ts';
 import { causesOf } from '../../explanation/index.ts';
 import { judgedChecks, openChecks } from '../../formats/judged-checks.ts';
+import { rulesInDoubt } from '../../remarks.ts';
+import { remarksOfRun } from '../../run/about.ts';
 import type { RunEnvelope, RunRecord } from '../../run/record.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import { html, type Part } from '../markup.ts';
@@ -52,7 +54,7 @@ ${checksSection(checks, { causes, meaningOf, runs: runsOf(run), durations })}
 <main>
 ${main}
 ${codesSection(main, meaningOf)}
-${clausesSection(checks, causes, { meaningOf, clausesOf })}
+${clausesSection(checks, causes, { meaningOf, clausesOf }, rulesInDoubt(remarksOfRun(run)))}
 ${factsSection(run)}
 </main>`;
   const title = `${conclusionOf(checks)}: ${run.header.kind}${run.header.artifact === null ? '' : ` of ${run.header.artifact}`}`;

@@ -1,11 +1,14 @@
 /** The verdict as a sentence: what a reviewer reads first, and perhaps only. */
+
+import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { counted } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { conclusionOf } from '../../checks.ts';
 import { tallyOf } from '../../explanation/index.ts';
+import { warningCount } from '../../remarks.ts';
 
 /** Begins with the conclusion and counts as every other format does. */
-export function sentenceOf(checks: readonly Check[], causes: number): string {
+export function sentenceOf(checks: readonly Check[], causes: number, remarks: readonly Remark[]): string {
   const tally = tallyOf(checks);
   switch (conclusionOf(checks)) {
     case 'violated': {
@@ -15,11 +18,8 @@ export function sentenceOf(checks: readonly Check[], causes: number): string {
     case 'inconclusive':
       return `Inconclusive: nothing failed, but ${counted(tally['not judged'] + tally.error, 'check')} could not be judged.`;
     case 'held': {
-      const warned = checks.filter(
-        ({ suite, verdict, shows }) =>
-          suite === 'cases' && verdict === 'held' && shows.some(({ seen }) => seen.length > 0),
-      );
-      const but = warned.length === 0 ? '' : `, but ${counted(warned.length, 'has', 'have')} a warning`;
+      const warnings = warningCount(remarks);
+      const but = warnings === undefined ? '' : `, with ${warnings}`;
       return `Held: ${counted(tally.passed, 'check')} passed${but}.`;
     }
   }

@@ -22,6 +22,7 @@ import type { Outcome, RunOptions } from '../../library/outcome.ts';
 import { type Naming, namingOf, type TargetInput, withTarget } from '../../library/target.ts';
 import { meansIn } from '../../library/target-options.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from '../../library/test-run.ts';
+import type { WarningOptions } from '../../library/warning-rules.ts';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../roles.ts';
 import { headerOfTest, type OpenRun } from '../../store/open-run.ts';
 import { refuseOverwriting, written } from '../../store/results.ts';
@@ -30,7 +31,11 @@ import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from 
 
 type Shared = 'jobs' | 'timeout' | 'callTimeout' | 'sources' | 'powerLoss';
 
-export interface PartyOptions extends Omit<RunOptions, 'resume'>, SystemOptions, Pick<ConformanceOptions, Shared> {
+export interface PartyOptions
+  extends Omit<RunOptions, 'resume'>,
+    SystemOptions,
+    WarningOptions,
+    Pick<ConformanceOptions, Shared> {
   /** A file with the only failure to replay. */
   readonly schedule?: string;
   /** How many seeded longer paths follow the tests that cover the model. */

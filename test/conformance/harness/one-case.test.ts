@@ -70,7 +70,13 @@ test('a failure that is seen again counts', async () => {
 test('a failure that is not seen with more time is excused, and the result says so', async () => {
   const { verdict, notes } = await verdictOf(false, true);
   expect(verdict).toEqual({ verdict: 'passed' });
-  expect([...notes.oddities]).toEqual(['a-case failed in real time, and did not with more time: RULE: two effects']);
+  expect([...notes.remarks.values()]).toEqual([
+    {
+      id: 'passed-with-more-time',
+      kind: 'not tested',
+      text: 'a-case failed in real time, and did not with more time: RULE: two effects',
+    },
+  ]);
 });
 
 test('a failure is not excused by a repetition that does not come to its checks', async () => {

@@ -4,6 +4,7 @@ import { classified, type Members, PLAN_MEMBERS, type PlanKind } from '../../../
 
 const EFFECTS = { isPruned: true, only: null };
 const COMPOSITES = { children: 2 };
+const rules = (fails: boolean, ...accepted: string[]) => ({ fails, accepted });
 const closure = (A7: boolean) => ({ kind: 'within the bounds', fairness: { A7 } });
 
 /** The member, a value, a weaker value, and the rest of the plan. */
@@ -44,6 +45,11 @@ const WEAKENED: readonly (readonly [path: `${PlanKind}.${string}`, strong: unkno
   ['proof.effort', { with: ['losses'] }, {}],
   ['lint.draft', 'reference', 'published'],
   ['matrix.participants', 3, 2],
+  ...(['conformance', 'verification', 'proof', 'comparison'] as const).flatMap((kind) =>
+    [undefined, rules(false, 'a', 'b:1'), rules(true, 'a', 'c'), rules(true, 'b'), rules(true, 'b:2')].map(
+      (weak) => [`${kind}.warningRules`, rules(true, 'a', 'b:1'), weak] as const,
+    ),
+  ),
 ];
 
 function effortWith(path: string, value: unknown, rest: object = {}) {

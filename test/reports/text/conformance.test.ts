@@ -23,11 +23,18 @@ test.prop([anyConformance])(
 const anyRole = fc.constantFrom(...[...ROLES, EFFECTS].map(({ name }) => name as ConformanceResult['role']));
 
 test.prop([anyConformance, anyRole, fc.array(anyText, { maxLength: 30 })])(
-  'a run of any role that passes takes at most 12 lines, whatever it has to say',
+  'a run of any role that passes without a remark takes at most 12 lines, whatever else it has to say',
   (result, role, unseen) => {
-    const cases = result.cases.map((each) => ({ ...each, verdict: { verdict: 'passed' } as const }));
+    const cases = result.cases.map((each) => ({
+      ...each,
+      warning: undefined,
+      verdict: { verdict: 'passed' } as const,
+    }));
     fc.pre(cases.length > 0);
-    const lines = conformanceText({ ...result, role, cases, clauses: [], random: null, unseen }, PLAIN).split('\n');
+    const lines = conformanceText(
+      { ...result, role, cases, clauses: [], random: null, oddities: [], unseen },
+      PLAIN,
+    ).split('\n');
     expect(lines.at(-1)).toMatch(/^held: /);
     expect(lines.length).toBeLessThanOrEqual(12);
   },

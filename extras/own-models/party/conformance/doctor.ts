@@ -4,7 +4,7 @@ import { type NoteStep, noteIntroduction } from '../../../../conformance/harness
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import type { Stimulus } from '../stimulus.ts';
 import type { TestedRole } from '../tested-role.ts';
-import { unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import { unknownFieldNotes, verdictOnFields } from './fields.ts';
 import type { PartyTrial } from './trial.ts';
 
 /** The shortest test of the party that has the most kinds of event. */
@@ -37,5 +37,5 @@ export async function checkUp(tested: TestedRole, trial: PartyTrial, note: NoteS
   const verdict = verdictOnFields(hidden, tested.readFields());
   const isReported = verdict.verdict === 'passed';
   note('state', isReported, 'why' in verdict ? verdict.why : 'it reports all that the properties read', null, true);
-  for (const warning of unknownFieldWarnings(unknown)) note('state', true, `${warning}; that is not compared`);
+  for (const { text } of unknownFieldNotes(unknown)) note('state', true, `${text}; that is not compared`);
 }

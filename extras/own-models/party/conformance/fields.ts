@@ -1,4 +1,5 @@
 /** What it means for a verdict that a program does not report some fields. */
+import { type Remark, remark } from '../../../../properties/results/remarks/index.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import { STATE } from '../state.ts';
 
@@ -23,5 +24,7 @@ export function hiddenFieldsNote(hidden: ReadonlySet<string>): readonly string[]
   ];
 }
 
-export const unknownFieldWarnings = (unknown: ReadonlySet<string>): readonly string[] =>
-  [...unknown].sort().map((field) => `it reports ${placeOf(field)}, which the model does not have`);
+export const unknownFieldNotes = (unknown: ReadonlySet<string>): readonly Remark[] =>
+  [...unknown]
+    .sort()
+    .map((field) => remark('unknown-field', `it reports ${placeOf(field)}, which the model does not have`));

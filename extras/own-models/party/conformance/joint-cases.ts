@@ -1,8 +1,10 @@
 /** The verdicts on the logs of several parties, as the cases and notes of a result. */
+
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { eventText } from '../../../../model/system/data.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
+import { type Remark, remark } from '../../../../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { changesText } from '../../engine/narration.ts';
@@ -74,7 +76,12 @@ function casesOf({ id, name, rule, harm, cause, fix, isRequired, outcome }: Subj
   const schedule = steps.map((step) => ({ text: `${partyOf(step)} ${wordsOf(step)}`, from: partyOf(step), to: null }));
   const shown = { ...passed, schedule, ...(steps.length > 0 && { timeline: timelineOf(steps) }) };
   const place = steps.slice(-1).map(({ entry }) => `, after ${placeText(entry)}`);
-  if (doubt !== undefined) return [{ ...shown, warning: `${saw}${place.join('')}; ${doubt}` }];
+  if (doubt !== undefined) {
+    const warning = `${saw}${place.join('')}; ${doubt}`;
+    return [
+      { ...shown, warning, remarks: [remark('violated-in-some-order', warning, { subject: name, rules: [name] })] },
+    ];
+  }
   const faults = steps.some(({ entry }) => entry.kind === 'crash') ? 'a crash' : 'no crash';
   return [
     {
@@ -111,7 +118,7 @@ function unjudgedNotes(subjects: readonly Subject[]): readonly string[] {
 export function jointCases(
   { messages, claims, warnings, orders }: JointVerdicts,
   isComplete: boolean,
-): Pick<ConformanceResult, 'cases' | 'unseen' | 'oddities'> {
+): Pick<ConformanceResult, 'cases' | 'unseen'> & { readonly remarks: readonly Remark[] } {
   const causeIn = (outcome: Outcome): string => ('saw' in outcome ? outcome.saw : '');
   const ofMessages = { ...OF_MESSAGES, cause: causeIn(messages), isRequired: isComplete, outcome: messages };
   const ofClaims = [...claims].map(
@@ -130,5 +137,9 @@ export function jointCases(
   const subjects = messages.verdict === 'left out' ? ofClaims : [ofMessages, ...ofClaims];
   const isSample = orders > 1 && ofClaims.some(({ outcome }) => outcome.verdict === 'held');
   const ofOrders = isSample ? [`other orders of the steps than the ${orders} that were judged`] : [];
-  return { cases: subjects.flatMap(casesOf), unseen: [...unjudgedNotes(subjects), ...ofOrders], oddities: warnings };
+  return {
+    cases: subjects.flatMap(casesOf),
+    unseen: [...unjudgedNotes(subjects), ...ofOrders],
+    remarks: warnings.map((text) => remark('misdelivered', text)),
+  };
 }

@@ -6,7 +6,7 @@ import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import { placeText } from '../joint/histories.ts';
 import { jointVerdicts } from '../joint/verdicts.ts';
 import type { LogCheck, LogFailure, LoggedStep } from '../log-check.ts';
-import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import { hiddenFieldsNote, unknownFieldNotes, verdictOnFields } from './fields.ts';
 import { jointCases } from './joint-cases.ts';
 import { caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
 import { differenceText } from './trial.ts';
@@ -39,7 +39,7 @@ export function resultOfLog(
     target: name,
     sink: { name, version: '' },
     cases,
-    oddities: [...unknownFieldWarnings(check.unknown), ...joint.oddities],
+    remarks: [...unknownFieldNotes(check.unknown), ...joint.remarks],
     unseen: [...joint.unseen, ...[...hidden.values()].flatMap(hiddenFieldsNote), ...freshStartsNote(check)],
     party: { system, parties: [...parties], tests: 0, events: judged, lines, ...(logs && { logs }) },
   });
@@ -53,7 +53,7 @@ function jointOf({ system, histories, failure, gap }: LogCheck, isComplete: bool
   const names = Object.keys({ ...system.properties, ...system.observers }).join(', ');
   return {
     cases: [],
-    oddities: [],
+    remarks: [],
     unseen: [`${names}: not judged, since ${failure.party} does not follow its machine`],
   };
 }

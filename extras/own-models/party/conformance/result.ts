@@ -5,6 +5,7 @@ import { POWER_CASE } from '../../../../conformance/harness/power/coverage.ts';
 import { clausesOf } from '../../../../conformance/harness/runner/clause-results.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
+import { type Remark, remarksField, textsOf } from '../../../../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import type { ComparedStep } from '../comparison.ts';
@@ -86,11 +87,12 @@ export function failedCase(id: CaseId, failure: Failure): CaseResult {
 /** Two for each step. */
 const MAX_SHOWN_EVENTS = 40;
 
-type Particular = Pick<ConformanceResult, 'target' | 'sink' | 'cases' | 'oddities' | 'unseen'> & {
+type Particular = Pick<ConformanceResult, 'target' | 'sink' | 'cases' | 'unseen'> & {
+  readonly remarks: readonly Remark[];
   readonly party: NonNullable<ConformanceResult['party']>;
 };
 
-export function resultWith({ party, cases, ...particular }: Particular): ConformanceResult {
+export function resultWith({ party, cases, remarks, ...particular }: Particular): ConformanceResult {
   const rows = cases.map(({ id, title, hint }) => ({ id, title, hint, clauses: rulesOf(id) }));
   return {
     ...particular,
@@ -104,6 +106,8 @@ export function resultWith({ party, cases, ...particular }: Particular): Conform
     cases,
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
+    oddities: textsOf(remarks),
+    ...remarksField(remarks),
     party,
   };
 }

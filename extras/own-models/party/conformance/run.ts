@@ -2,6 +2,7 @@
 
 import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
 import { powerLossFor } from '../../../../conformance/harness/power/run.ts';
+import { remarksIn } from '../../../../conformance/harness/runner/one-case.ts';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
 import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
 import { breathe } from '../../../../conformance/io/clock.ts';
@@ -11,7 +12,7 @@ import { beginsWith, type Path } from '../paths.ts';
 import { hasCrash, type PartyTest } from '../stimulus.ts';
 import type { TestedRole } from '../tested-role.ts';
 import { boundsOf } from './bounds.ts';
-import { hiddenFieldsNote, unknownFieldWarnings, verdictOnFields } from './fields.ts';
+import { hiddenFieldsNote, unknownFieldNotes, verdictOnFields } from './fields.ts';
 import { hasFailed, type Played, Player } from './play.ts';
 import { type CaseId, caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
 import { type Origin, savedFailure } from './saved.ts';
@@ -209,7 +210,7 @@ export class PartyRun {
       target,
       sink: player.notes.identity,
       cases,
-      oddities: [...[...player.notes.oddities].sort(), ...unknownFieldWarnings(player.unknownFields)],
+      remarks: [...remarksIn(player.notes), ...unknownFieldNotes(player.unknownFields)],
       unseen,
       party: { system, role: tested.name, parties, tests, events, ...more },
     });

@@ -79,7 +79,7 @@ export class Play {
     trial.interruption = () => (incarnations.isAnswering(INTERRUPTIBLE) ? () => incarnations.pullPlug() : undefined);
     session.listener = {
       fail: (...args) => trial.fail(...args),
-      warn: (what) => trial.warn(what),
+      warn: (what) => trial.remark('outside-contract', what),
       called: (call) => {
         if (!all.includes(call.composite) || this.isWaitedFor) return undefined;
         if (call.composite.spec.defect !== undefined) this.failRefusal(call.composite, `it calls ${call.method} for`);

@@ -1,12 +1,12 @@
 /** A coordinator under test. */
 
+import { unknownCapabilities } from '../../../../conformance/harness/contract/unknown-capabilities.ts';
 import { mutantRows, mutator, withMutants } from '../../../../conformance/harness/mutant.ts';
 import { WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
 import { defineRole } from '../../../../conformance/harness/role.ts';
 import { noteIntroduction } from '../../../../conformance/harness/runner/doctor.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../../../../conformance/harness/runner/role-options.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
-import { unknownCapabilities } from '../../../../conformance/kit/contract/contract.ts';
 import { refused } from '../../../../model/input.ts';
 import { one } from './case.ts';
 import { CASES, playCase, SUITE_VERSION } from './cases.ts';
@@ -65,7 +65,7 @@ export const COORDINATOR = defineRole({
   learn: ({ capabilities, walked }) => ({ capabilities, walked }),
   summary: ({ capabilities, walked }) => ({
     coverage: pathCoverage(walked),
-    warnings: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+    remarks: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
     limitations: [
       'replaced: the sinks, the log, the PED, and a second incarnation',
       'a kill between a write to its disk and the call that follows at once, unless --power-loss cuts at its sync',

@@ -78,7 +78,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     this.session.listener = {
       called: () => undefined,
       fail: (...args) => this.fail(...args),
-      warn: (what) => this.warn(what),
+      warn: (what) => this.remark('outside-contract', what),
     };
   }
 

@@ -72,7 +72,7 @@ export class Network implements Listener {
   }
 
   warn(what: string): void {
-    this.trial.warn(what);
+    this.trial.remark('outside-contract', what);
   }
 
   called(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined {
@@ -189,7 +189,7 @@ export class Network implements Listener {
     if (child !== undefined && to.state === 'up') composite.arrived(child, method, params);
     const answer = await this.trial.deployment.send(to, method, params);
     if (answer.kind === 'error' && answer.error.message.endsWith(NO_ANSWER))
-      this.warn(`${to.name} answers ${method} with ${answer.error.message}`);
+      this.trial.remark('call-timed-out', `${to.name} answers ${method} with ${answer.error.message}`);
     if (child === undefined) composite.logSaid(answer, before);
     else if (method === 'sink.prepare') composite.voted(child, answer);
     return answer;

@@ -102,7 +102,7 @@ export class SystemTrial extends Trial {
   }
 
   async start(): Promise<void> {
-    for (const each of systemOf(this.options.target).warnings) this.warn(each);
+    for (const each of systemOf(this.options.target).warnings) this.remark('system-file', each);
     if (this.deployment.schedules === 0) await this.after(this.deployment.start());
   }
 

@@ -73,7 +73,7 @@ describe('the first screen of a page', () => {
   test('says that everything holds only if it does', () => {
     expect(heading(pageOf(check('T1'), check('I1')))).toBe('✓ Held: 2 checks passed.');
     const warned = check('cancel', { suite: 'cases', shows: [{ ...EVIDENCE, seen: ['the booking stands'] }] });
-    expect(heading(pageOf(check('T1'), warned))).toBe('✓ Held: 2 checks passed, but 1 has a warning.');
+    expect(heading(pageOf(check('T1'), warned))).toBe('✓ Held: 2 checks passed, with 1 warning.');
     expect(heading(pageOf(check('T1'), check('I1', { verdict: 'not exercised' })))).toBe(
       '? Inconclusive: nothing failed, but 1 check could not be judged.',
     );

@@ -1,0 +1,22 @@
+/**
+ * A remark is anything that a run says beside its verdicts. It has one of three meanings:
+ *
+ * - `warning`: the run has seen something that is a bug, unless the user means it. Only a warning can fail a run.
+ * - `not tested`: the run could not look. Whatever a busy machine can cause is of this kind.
+ * - `note`: a hint on the set-up.
+ */
+export const REMARK_KINDS = ['warning', 'not tested', 'note'] as const;
+export type RemarkKind = (typeof REMARK_KINDS)[number];
+
+export interface RemarkDefinition {
+  readonly kind: RemarkKind;
+  /** One sentence for the manual's table. If the id takes a subject, the sentence says what the subject is. */
+  readonly meaning: string;
+}
+
+/** The key of each row is an id. Users' files name those ids, so a released id stays. */
+export type RemarkTable = Readonly<Record<string, RemarkDefinition>>;
+
+export const warning = (meaning: string): RemarkDefinition => ({ kind: 'warning', meaning });
+export const notTested = (meaning: string): RemarkDefinition => ({ kind: 'not tested', meaning });
+export const note = (meaning: string): RemarkDefinition => ({ kind: 'note', meaning });

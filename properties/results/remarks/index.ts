@@ -1,0 +1,83 @@
+/** The remarks of all commands, each with a stable id, and the user's choice of which warnings fail a run. */
+import * as z from 'zod';
+import type { Plain } from '../plain.ts';
+import { REMARK_KINDS, warning } from './definition.ts';
+import { EFFECTS_REMARKS } from './effects.ts';
+import { MODEL_REMARKS } from './models.ts';
+import { SUITE_REMARKS } from './suites.ts';
+
+export const REMARKS = {
+  ...SUITE_REMARKS,
+  ...EFFECTS_REMARKS,
+  ...MODEL_REMARKS,
+  unnamed: warning('A release before 0.11.0 has stored this warning, and gave it no id.'),
+} as const;
+
+export type RemarkName = keyof typeof REMARKS;
+
+const text = z.string().max(65_536);
+
+export const remarkSchema = z
+  .object({
+    id: text.describe('A permanent name such as `late-hold`, or a name and a subject such as `lost-proof:T1`.'),
+    kind: z
+      .enum(REMARK_KINDS)
+      .describe('A warning is a bug unless it is meant. `not tested` is a gap of the run. A note concerns the set-up.'),
+    text,
+    rules: z.array(text).max(1_000).optional().describe('The clauses or properties that a warning puts in doubt.'),
+    isAccepted: z.literal(true).optional().describe('Only in a record: the user has accepted this warning.'),
+  })
+  .meta({ id: 'Remark' });
+export type Remark = Plain<typeof remarkSchema>;
+
+export interface RemarkDetails {
+  /** What the remark concerns, such as a property or an action, so that a user can accept it for that one alone. */
+  readonly subject?: string | undefined;
+  readonly rules?: readonly string[] | undefined;
+}
+
+export const remark = (name: RemarkName, text: string, { subject, rules }: RemarkDetails = {}): Remark => ({
+  id: subject === undefined ? name : `${name}:${subject}`,
+  kind: REMARKS[name].kind,
+  text,
+  ...(rules !== undefined && { rules }),
+});
+
+/** A remark in the journal of a shard or of a killed run. Earlier releases have stored only its text. */
+export const storedRemarkSchema: z.ZodType<Remark> = z.union([
+  remarkSchema,
+  text.transform((stored) => remark('unnamed', stored)),
+]);
+
+export const textsOf = (remarks: readonly Remark[]): readonly string[] => remarks.map((each) => each.text);
+
+export const isWarning = ({ kind }: Remark): boolean => kind === 'warning';
+
+/** Returns `lost-proof` for `lost-proof:T1`. */
+export const nameInId = (id: string): string => id.split(':', 1)[0] ?? id;
+
+/** An accepted name, such as `lost-proof`, covers every subject of that name. */
+export const isAcceptedBy = (acceptedIds: readonly string[], id: string): boolean =>
+  acceptedIds.includes(id) || acceptedIds.includes(nameInId(id));
+
+/** The options `failOnWarnings` and `acceptWarnings` of one run. */
+export const warningRulesSchema = z
+  .object({
+    fails: z.boolean().describe('A warning that is not accepted makes the run inconclusive.'),
+    accepted: z.array(text).max(10_000).describe('The ids of the accepted warnings.'),
+  })
+  .meta({ id: 'WarningRules' });
+export type WarningRules = Plain<typeof warningRulesSchema>;
+
+/** The fields of every result that can have remarks. */
+export const REMARK_FIELDS = {
+  remarks: z
+    .array(remarkSchema)
+    .optional()
+    .describe('The remarks of the run, each with its id and its meaning. Absent if there are none.'),
+  warningRules: warningRulesSchema.optional().describe('Only if `failOnWarnings` or `acceptWarnings` is set.'),
+};
+
+/** The field `remarks` of a result. */
+export const remarksField = (remarks: readonly Remark[]): { readonly remarks?: readonly Remark[] } =>
+  remarks.length === 0 ? {} : { remarks };

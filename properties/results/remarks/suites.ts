@@ -1,0 +1,33 @@
+/** The remarks of the suites with named cases: those for hooks, for sinks, and for the roles of the extras. */
+import { note, notTested, type RemarkTable, warning } from './definition.ts';
+
+export const SUITE_REMARKS = {
+  'balance-after-many-orders': warning('After many orders of one account, the balance differs from what is due.'),
+  'refusal-after-many-orders': warning('After many orders of one account, a hook refuses. The subject is the hook.'),
+  'no-outcome-after-many-orders': warning(
+    'After many orders of one account, a hook gives no definite response at any try. The subject is the hook.',
+  ),
+  'late-hold': warning('A reserve that arrives after its release makes a hold that nothing ends.'),
+  'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
+  'outside-contract': warning('The program sends a message that its contract does not define.'),
+  'newer-contract': warning('The program fails a demand that a later version of its contract has added.'),
+  'lower-level': warning(
+    'The program breaks a clause that does not count at this `--level`. The subject is the clause.',
+  ),
+  'left-standing': warning('An agent leaves an effect of a canceled task standing.'),
+  'cancel-error': warning('An agent answers a cancel with an error that A2A does not define for a cancel.'),
+  'card-signature': warning("The signature of an agent's card verifies only in a form that some verifiers refuse."),
+  'unknown-effect': warning("An agent's statement lists an effect that the probe does not know."),
+  'violated-in-some-order': warning(
+    'The logs of several parties allow an order of their steps that violates a property. The subject is the property.',
+  ),
+  misdelivered: warning("A party's log has a message that the network of its model cannot deliver."),
+  'balance-not-read': notTested('After many orders of one account, the balance could not be read.'),
+  'reverse-not-tested': notTested('The suite could not see what `reverse` does.'),
+  'passed-with-more-time': notTested('A case failed in real time, and passed when it got more time.'),
+  'schedules-without-verdict': notTested('Some generated schedules came to no verdict.'),
+  'call-timed-out': notTested('A call or a task took longer than `--call-timeout`.'),
+  'unknown-capability': note('The program declares a capability that its contract does not have.'),
+  'unknown-field': note('A party sends or logs a field that its model does not know.'),
+  'system-file': note('A field of the file of `test system` has no effect, or may not be meant.'),
+} as const satisfies RemarkTable;

@@ -1,0 +1,16 @@
+/** The remarks of a run at the top of its page: the warnings in the open, and the others folded. */
+import { isWarning, type Remark } from '../../../properties/results/remarks/index.ts';
+import { counted } from '../../characters.ts';
+import { warningText } from '../../remarks.ts';
+import { html, type Part } from '../markup.ts';
+
+export function remarksPart(remarks: readonly Remark[]): Part {
+  const warnings = remarks.filter(isWarning);
+  const others = remarks.filter((each) => !isWarning(each));
+  return [
+    warnings.length > 0 &&
+      html`<p><b>${warnings.length === 1 ? 'Warning' : 'Warnings'}:</b></p><ul>${warnings.map((each) => html`<li>${warningText(each)}</li>`)}</ul>`,
+    others.length > 0 &&
+      html`<details><summary>${counted(others.length, 'remark')} on this run</summary><ul>${others.map(({ kind, text }) => html`<li>${kind}: ${text}</li>`)}</ul></details>`,
+  ];
+}

@@ -1,0 +1,118 @@
+/**
+ * Gathers the remarks of a result into one list, which the terminal, the record and every format show. Under
+ * `failOnWarnings`, each warning that the user has not accepted also becomes a check without a verdict.
+ */
+import {
+  isAcceptedBy,
+  isWarning,
+  type Remark,
+  remark,
+  type WarningRules,
+} from '../properties/results/remarks/index.ts';
+import type { CaseResult, ConformanceResult } from '../properties/results/result.ts';
+import { counted, grouped } from './characters.ts';
+import type { Check } from './check.ts';
+import { countsAt } from './conformance-checks.ts';
+import { quoted } from './evidence.ts';
+import type { Report } from './report.ts';
+
+/** The warnings come first. */
+export function remarksOf(report: Report): readonly Remark[] {
+  const { accepted = [] } = warningRulesOf(report) ?? {};
+  const all = storedRemarksOf(report);
+  const warnings = all.filter(isWarning).map((each): Remark => {
+    return isAcceptedBy(accepted, each.id) ? { ...each, isAccepted: true } : each;
+  });
+  return [...warnings, ...all.filter((each) => !isWarning(each))];
+}
+
+const warningRulesOf = ({ result }: Report): WarningRules | undefined =>
+  'warningRules' in result ? result.warningRules : undefined;
+
+function storedRemarksOf(report: Report): readonly Remark[] {
+  switch (report.kind) {
+    case 'conformance':
+      return remarksOfTest(report.result);
+    case 'verification':
+    case 'proof':
+      return report.result.remarks ?? unnamed(report.result.warnings ?? []);
+    case 'comparison':
+      return report.result.remarks ?? [];
+    default:
+      return [];
+  }
+}
+
+/** A result of an earlier release has only the texts of its warnings. */
+const unnamed = (texts: readonly string[]): readonly Remark[] => texts.map((text) => remark('unnamed', text));
+
+function remarksOfTest(result: ConformanceResult): readonly Remark[] {
+  return [
+    ...result.cases.flatMap((each) => remarksOfCase(each, result)),
+    ...(result.remarks ?? unnamed(result.oddities)),
+  ];
+}
+
+function remarksOfCase(each: CaseResult, result: ConformanceResult): readonly Remark[] {
+  const { id, warning, failed, remarks = unnamed(warning === undefined ? [] : [warning]) } = each;
+  const own = remarks.map((one) => ({ ...one, text: `${one.text} (${id})` }));
+  if (countsAt(each, result)) return own;
+  const uncounted = failed.map(({ clause, saw }) => {
+    const text = `${id} fails, but does not count at level ${result.level}: ${clause}: ${saw}`;
+    return remark('lower-level', text, { subject: clause, rules: [clause] });
+  });
+  return [...own, ...uncounted];
+}
+
+const WARNING_CHECK = 'the warning ';
+
+/** Whether the check stands for a warning. The run has such a check only while it has the warning. */
+export const isWarningCheck = ({ suite, name }: Check): boolean => suite === 'run' && name.startsWith(WARNING_CHECK);
+
+/** Returns the warnings that keep the run from passing. */
+export function failingWarnings(report: Report): readonly Remark[] {
+  if (warningRulesOf(report)?.fails !== true) return [];
+  return remarksOf(report).filter((each) => isWarning(each) && each.isAccepted !== true);
+}
+
+/** Returns one check for each id among these warnings. */
+export function checksOfWarnings(warnings: readonly Remark[]): readonly Check[] {
+  const firstOfEachId = warnings.filter(({ id }, index) => warnings.findIndex((each) => each.id === id) === index);
+  return firstOfEachId.map(({ id, text }) => ({
+    suite: 'run',
+    subject: 'run',
+    name: `${WARNING_CHECK}${id}`,
+    required: true,
+    verdict: 'not judged',
+    why: `${text.replace(/\.$/, '')}. ${howToAccept([id])}`,
+    shows: [],
+  }));
+}
+
+/** Says how to accept the warnings of these ids, in a file, in the library and in the command. */
+export function howToAccept(ids: readonly string[]): string {
+  const field = `acceptWarnings: [${ids.map((id) => JSON.stringify(id)).join(', ')}]`;
+  const flags = `--accept-warnings ${ids.map(quoted).join(' ')}`;
+  const meant = ids.length === 1 ? 'this warning' : 'these warnings';
+  return `Warnings fail this run. If you mean ${meant}, write ${field} beside failOnWarnings, or give ${flags}`;
+}
+
+/** Returns the ids of the warnings that have a check among these. */
+export const failingIdsIn = (checks: readonly Check[]): readonly string[] =>
+  checks.filter(isWarningCheck).map(({ name }) => name.slice(WARNING_CHECK.length));
+
+/** `Theorem 1 has lost its proof [lost-proof:T1]`. The id lets the reader accept the warning, or look it up. */
+export const warningText = ({ id, text, isAccepted }: Remark): string =>
+  `${text} [${id}${isAccepted === true ? ', accepted' : ''}]`;
+
+/** `2 warnings (1 accepted)`, or undefined if there is no warning. */
+export function warningCount(remarks: readonly Remark[]): string | undefined {
+  const warnings = remarks.filter(isWarning);
+  if (warnings.length === 0) return undefined;
+  const accepted = warnings.filter(({ isAccepted }) => isAccepted === true).length;
+  return `${counted(warnings.length, 'warning')}${accepted === 0 ? '' : ` (${grouped(accepted)} accepted)`}`;
+}
+
+/** The clauses and properties that no text may list as kept, since a warning puts them in doubt. */
+export const rulesInDoubt = (remarks: readonly Remark[]): ReadonlySet<string> =>
+  new Set(remarks.filter(isWarning).flatMap(({ rules = [] }) => rules));
