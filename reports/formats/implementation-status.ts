@@ -2,8 +2,11 @@
  * The section "Implementation Status" of an Internet-Draft, as in RFC 7942: ASCII text with 72 columns. A run does not
  * know everything that belongs there (the organization, the maturity), so these places contain visible placeholders.
  */
+import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine } from '../characters.ts';
 import type { Check } from '../check.ts';
+import { rulesInDoubt, warningText } from '../remarks.ts';
+import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
 import { conclusionText } from '../text/conclusion.ts';
 import { judgedChecks, worstFirst } from './judged-checks.ts';
@@ -55,9 +58,12 @@ export function implementationStatus(run: RunRecord): string {
     ...item('Organization', UNKNOWN),
     ...item('Description', description),
     ...item('Level of maturity', isSink ? UNKNOWN : 'research'),
-    ...item('Coverage', `${coverage(checks)}${cases}`),
+    ...item('Coverage', `${coverage(checks, rulesInDoubt(remarksOfRun(run)))}${cases}`),
     ...item('Version compatibility', revision),
-    ...item('Result', `${conclusionText(checks)}.`),
+    ...item('Result', `${conclusionText(checks, remarksOfRun(run))}.`),
+    ...remarksOfRun(run)
+      .filter(isWarning)
+      .flatMap((each) => item('Warning', warningText(each))),
     ...list('Violated', sentences(open.filter(({ verdict }) => verdict === 'violated'))),
     ...list('Could not be judged', sentences(open.filter(({ verdict }) => verdict !== 'violated'))),
     ...list(
@@ -81,13 +87,15 @@ function sentences(checks: readonly Check[]): readonly string[] {
   ];
 }
 
-function coverage(checks: readonly Check[]): string {
+function coverage(checks: readonly Check[], inDoubt: ReadonlySet<string>): string {
   const clauses = checks.filter(isClause);
   const number = (verdict: Check['verdict'], of: readonly Check[]): number =>
     of.filter((check) => check.verdict === verdict).length;
   if (clauses.length === 0) return `${number('held', checks)} of ${counted(checks.length, 'check')} held.`;
+  const warned = clauses.filter(({ name, verdict }) => verdict === 'held' && inDoubt.has(name)).length;
   return [
-    `${number('held', clauses)} of ${counted(clauses.length, 'clause')} kept`,
+    `${number('held', clauses) - warned} of ${counted(clauses.length, 'clause')} kept`,
+    ...(warned === 0 ? [] : [`${warned} with a warning`]),
     `${number('violated', clauses)} broken`,
     `${number('not judged', clauses)} that could not be judged`,
     `${number('not exercised', clauses)} that did not apply.`,

@@ -48,12 +48,14 @@ test.each([
 });
 
 test.each([
-  ['50 orders a day', 'reserve answers refused'],
-  ['ledger reads one page', 'reads only one page'],
-  ['ledger has a rate limit', 'the balance was not checked'],
-])('the trait "%s" only warns', async (trait, warning) => {
+  ['50 orders a day', 'reserve answers refused', 'refusal-after-many-orders:reserve', 2],
+  ['ledger reads one page', 'reads only one page', 'balance-after-many-orders', 2],
+  ['ledger has a rate limit', 'the balance was not checked', 'balance-not-read', 0],
+])('the trait "%s" is only a remark', KNOWN, async (trait, remark, id, exitCodeIfWarningsFail) => {
   const { exitCode, result, text } = await tested([trait]);
-  expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining(warning)]]);
+  expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining(remark)]]);
+  expect(result.remarks?.map((each) => each.id)).toEqual([id]);
+  expect((await tested([trait], {}, { failOnWarnings: true })).exitCode).toBe(exitCodeIfWarningsFail);
 });
 
 test('hooks that call another machine get no past orders, also if the case runs alone', async () => {
