@@ -15,7 +15,7 @@ import {
   standingOf,
   updated,
 } from '../../reports/index.ts';
-import { placedChecksOf, splitByFolder } from '../../reports/policy/baseline.ts';
+import { placedChecksOf, splitByPlace } from '../../reports/policy/baseline.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
 import { matchesEntry, type Policy, withWarningLimitsOf } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
@@ -187,7 +187,7 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   const { reason, owner, expires } = options;
   const records = runs.map(({ record }) => record);
   const checks = placedChecksOf(records);
-  const before = splitByFolder(jsonFrom(path, baselineSchema, EMPTY_BASELINE), checks);
+  const before = splitByPlace(jsonFrom(path, baselineSchema, EMPTY_BASELINE), checks);
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
   const after = withBugs(updated(before, checks, words), before, records);
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));

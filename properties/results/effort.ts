@@ -29,6 +29,15 @@ export const effortSchema = z.strictObject({
 });
 export type Effort = z.infer<typeof effortSchema>;
 
+/** Adds up what two options contribute to an effort. The result has no field that both of them lack. */
+export const combinedEffort = (a: Effort, b: Effort): Effort => ({
+  ...((a.atLeast ?? b.atLeast) && { atLeast: { ...a.atLeast, ...b.atLeast } }),
+  ...((a.atMost ?? b.atMost) && { atMost: { ...a.atMost, ...b.atMost } }),
+  ...((a.with ?? b.with) && { with: [...(a.with ?? []), ...(b.with ?? [])] }),
+  ...((a.without ?? b.without) && { without: [...(a.without ?? []), ...(b.without ?? [])] }),
+  ...((a.acceptedWarnings ?? b.acceptedWarnings) && { acceptedWarnings: a.acceptedWarnings ?? b.acceptedWarnings }),
+});
+
 /**
  * Turns the section `limits` of a test file into an effort. Raising a limit in `harder` makes the test stronger, so a
  * policy lets it rise. Raising one in `laxer` lets more pass, so it may only fall. Any other limit may not change.

@@ -6,7 +6,7 @@ import * as z from 'zod';
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunRecord } from '../run/index.ts';
 import { noneTwice } from './none-twice.ts';
-import { folderOf } from './policy.ts';
+import { isForPlace, type Place, placeOf, suiteInFileOf } from './place.ts';
 
 const text = z.string().min(1).max(4_096);
 
@@ -19,6 +19,11 @@ const acceptedSchema = z.strictObject({
   folder: text
     .optional()
     .describe('The folder of the run, from the root of the repository. Without it, the entry excuses every folder.'),
+  testSuite: text
+    .optional()
+    .describe(
+      'The suite in that folder: its test file and title, or the target of a command. Without it, the entry excuses every suite.',
+    ),
   bugs: z
     .record(text, z.array(text).max(1_000))
     .optional()
@@ -37,7 +42,7 @@ export const baselineSchema = z.strictObject({
     .max(10_000)
     .superRefine(
       noneTwice(
-        ({ suite, subject, check, folder = '' }) => [suite, subject, check, folder],
+        ({ suite, subject, check, folder = '', testSuite = '' }) => [suite, subject, check, folder, testSuite],
         'Keep one of them: a check has one excuse.',
       ),
     ),
@@ -50,44 +55,68 @@ export function isOf(accepted: Accepted, { suite, subject, name }: Pick<Check, '
   return accepted.suite === suite && accepted.subject === subject && accepted.check === name;
 }
 
-/** An entry of an earlier release names no folder, and excuses its check in all of them. */
-export const isForFolder = (accepted: Accepted, folder: string): boolean => (accepted.folder ?? folder) === folder;
-
-/** The entries that may excuse a run in this folder. Those that name the folder come first. */
-export function baselineIn(folder: string, baseline: Baseline): Baseline {
-  const entriesOf = (named: string | undefined) => baseline.accepted.filter((entry) => entry.folder === named);
-  return { ...baseline, accepted: [...entriesOf(folder), ...entriesOf(undefined)] };
+/** The entries that may excuse a run in this place. Those that name its suite come first, then those that name its folder. */
+export function entriesFor(place: Place, { accepted }: Baseline): readonly Accepted[] {
+  const precision = ({ folder, testSuite }: Accepted): number =>
+    2 * Number(testSuite !== undefined) + Number(folder !== undefined);
+  return accepted.filter((entry) => isForPlace(entry, place)).toSorted((a, b) => precision(b) - precision(a));
 }
 
-/** A check with the folder of its run. */
-export type PlacedCheck = Check & { readonly folder: string };
+/** A check with the place of its run. */
+export type PlacedCheck = Check & {
+  readonly place: Place;
+  /** What a new entry says of the place. */
+  readonly placeInEntry: Place;
+};
 
-export const placedChecksOf = (records: readonly RunRecord[]): readonly PlacedCheck[] =>
-  records.flatMap((record) => checksOfRun(record).map((check) => ({ ...check, folder: folderOf(record.header) })));
+/**
+ * A new entry always names a suite of a test file. It names the target of a command only if another suite of the folder
+ * has the same subject, so that an entry usually outlives a change of the command.
+ */
+export function placedChecksOf(records: readonly RunRecord[]): readonly PlacedCheck[] {
+  const runs = records.map((record) => {
+    const checks = checksOfRun(record);
+    const subjects = new Set(checks.map(({ subject }) => subject));
+    return { checks, subjects, place: placeOf(record.header), isInFile: suiteInFileOf(record.header) !== undefined };
+  });
+  return runs.flatMap(({ checks, place, isInFile }) => {
+    const { folder, testSuite } = place;
+    const neighbours = runs.filter((other) => other.place.folder === folder && other.place.testSuite !== testSuite);
+    return checks.map((check) => {
+      const namesSuite = isInFile || neighbours.some(({ subjects }) => subjects.has(check.subject));
+      return { ...check, place, placeInEntry: namesSuite && testSuite !== undefined ? place : { folder } };
+    });
+  });
+}
 
 const isEntryOf = (accepted: Accepted, check: PlacedCheck): boolean =>
-  isOf(accepted, check) && isForFolder(accepted, check.folder);
+  isOf(accepted, check) && isForPlace(accepted, check.place);
 
 const isFailing = ({ required, verdict }: Check): boolean => required && verdict === 'violated';
 
-/** The folders in which only this entry excuses a failure. */
-export function foldersExcusedBy(
-  entry: Accepted,
-  { accepted }: Baseline,
-  checks: readonly PlacedCheck[],
-): readonly string[] {
-  const hasOwnEntry = (check: PlacedCheck) =>
-    accepted.some((each) => each !== entry && each.folder === check.folder && isOf(each, check));
-  const excused = checks.filter((check) => isEntryOf(entry, check) && isFailing(check) && !hasOwnEntry(check));
-  return [...new Set(excused.map(({ folder }) => folder))].sort();
+/** The places in which this entry excuses a failure, and no more precise entry does. */
+export function placesExcusedBy(entry: Accepted, baseline: Baseline, checks: readonly PlacedCheck[]): readonly Place[] {
+  const isExcused = (check: PlacedCheck): boolean =>
+    isEntryOf(entry, check) && entriesFor(check.place, baseline).find((each) => isOf(each, check)) === entry;
+  const places = checks.filter((check) => isFailing(check) && isExcused(check)).map((check) => check.placeInEntry);
+  const byKey = new Map(places.map((place) => [`${place.folder}\n${place.testSuite ?? ''}`, place]));
+  return [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, place]) => place);
 }
 
-/** Replaces each entry without a folder by one for each folder in which it excuses a failure. */
-export function splitByFolder(baseline: Baseline, checks: readonly PlacedCheck[]): Baseline {
+/** Replaces each entry that names no folder or no suite by one for each place in which it excuses a failure. */
+export function splitByPlace(baseline: Baseline, checks: readonly PlacedCheck[]): Baseline {
   const accepted = baseline.accepted.flatMap((entry) => {
-    const folders = entry.folder === undefined ? foldersExcusedBy(entry, baseline, checks) : [];
-    const { suite, subject, check, ...terms } = entry;
-    return folders.length === 0 ? entry : folders.map((folder) => ({ suite, subject, check, folder, ...terms }));
+    const { suite, subject, check, folder: _, testSuite, ...terms } = entry;
+    const entryFor = (place: Place): Accepted => ({
+      suite,
+      subject,
+      check,
+      ...place,
+      ...(testSuite && { testSuite }),
+      ...terms,
+    });
+    const places = placesExcusedBy(entry, baseline, checks);
+    return places.length === 0 ? entry : places.map(entryFor);
   });
   return { ...baseline, accepted };
 }
@@ -107,12 +136,12 @@ export function updated(
   const kept = accepted.filter(
     (each) => !checks.some((check) => isEntryOf(each, check)) || failing.some((check) => isEntryOf(each, check)),
   );
-  /** Two runs in one folder may have the same check, and one entry accepts both. */
+  /** Two runs in one place may have the same check, and one entry accepts both. */
   const entries = [...kept];
   for (const check of failing) {
-    const { suite, subject, name, folder } = check;
+    const { suite, subject, name, placeInEntry } = check;
     if (!entries.some((each) => isEntryOf(each, check)))
-      entries.push({ suite, subject, check: name, folder, ...words });
+      entries.push({ suite, subject, check: name, ...placeInEntry, ...words });
   }
   return { ...EMPTY_BASELINE, accepted: entries };
 }

@@ -12,7 +12,7 @@ import { type Gate, sortedByStanding } from './gate.ts';
 import type { Policy } from './policy.ts';
 import type { Decision, Reason } from './reason.ts';
 import { refusedCommands } from './refused-commands.ts';
-import { reasonsForStaleExcuses, warningsOfExcusesWithoutFolder } from './stale-excuses.ts';
+import { reasonsForStaleExcuses, warningsOfSharedExcuses } from './stale-excuses.ts';
 import type { GivenRun } from './standing.ts';
 
 /** `today` is written as 2027-01-31. `job` is the CI job in which the gate runs, or null outside of CI. */
@@ -31,7 +31,7 @@ export function decided(
     ...reasonsForFlakyRuns(gate),
     ...refusedCommands(given, gate.entries, job),
     ...reasonsForStaleExcuses(gate),
-    ...warningsOfExcusesWithoutFolder(gate),
+    ...warningsOfSharedExcuses(gate),
   ];
   return { answer: worstAnswer(reasons), reasons };
 }

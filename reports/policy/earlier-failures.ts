@@ -3,6 +3,7 @@
 import { isOfSameCode } from '../run/index.ts';
 import type { Baseline } from './baseline.ts';
 import { type Excuses, type Gate, isSameBuild, type SetAsideRun } from './gate.ts';
+import { areOtherSuites } from './place.ts';
 import { matchesEntry, testsSameSubject } from './policy.ts';
 import { isObjection, type Reason } from './reason.ts';
 import { entryWithoutDemands, nameOutsidePolicy, reasonsForRun } from './run-verdict.ts';
@@ -67,7 +68,12 @@ function isRetryOnSameCode(first: GivenRun, second: GivenRun): boolean {
 export function reasonsForFlakyRuns(gate: Gate): readonly Reason[] {
   const passed = gate.counting.filter(({ record }) => record.end?.conclusion === 'held');
   return gate.counting.flatMap((run): readonly Reason[] => {
-    const retry = passed.find(({ record }) => testsSameSubject(run.record, record) && isSameBuild(run.record, record));
+    const retry = passed.find(
+      ({ record }) =>
+        testsSameSubject(run.record, record) &&
+        isSameBuild(run.record, record) &&
+        !areOtherSuites(run.record.header, record.header),
+    );
     if (retry === undefined) return [];
     const hasFailed = reasonsForRun(entryWithoutDemands(run), run, gate).some(isObjection);
     if (!hasFailed) return [];

@@ -7,7 +7,7 @@
  * A run is weaker if it has a lower depth or a higher limit, has no probe, or leaves out any other fault than that one.
  */
 
-import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
+import { combinedEffort, type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
 import { isAcceptedBy } from '../../properties/results/remarks/index.ts';
 import { ITS_SCRIPT } from '../../properties/results/test-form.ts';
@@ -19,7 +19,7 @@ import { type Members, PLAN_MEMBERS } from './plan-members.ts';
 /** Each member of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
 export function effortOf(record: RunRecord): Effort {
   const { kind, plan, test } = record.header;
-  const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combined, {});
+  const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combinedEffort, {});
   return withoutEmptyFields({ ...ofPlan, ...(test && { tests: [test] }) });
 }
 
@@ -30,14 +30,6 @@ function effortsOfMembers(members: Members, plan: unknown, record: RunRecord): r
     return 'effortOf' in treatment ? [treatment.effortOf(value, record)] : [];
   });
 }
-
-const combined = (a: Effort, b: Effort): Effort => ({
-  atLeast: { ...a.atLeast, ...b.atLeast },
-  atMost: { ...a.atMost, ...b.atMost },
-  with: [...(a.with ?? []), ...(b.with ?? [])],
-  without: a.without === undefined ? b.without : [...a.without, ...(b.without ?? [])],
-  acceptedWarnings: a.acceptedWarnings ?? b.acceptedWarnings,
-});
 
 /** An empty `without` stays, because it says that no fault may be left out. So does an empty `acceptedWarnings`. */
 const withoutEmptyFields = ({

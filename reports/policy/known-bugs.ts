@@ -11,8 +11,8 @@
 
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunHeader, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, baselineIn, isForFolder, isOf } from './baseline.ts';
-import { folderOf } from './policy.ts';
+import { type Accepted, type Baseline, entriesFor, isOf } from './baseline.ts';
+import { isForPlace, placeOf } from './place.ts';
 
 const isTestOfHooks = ({ plan }: RunHeader): boolean => Object(plan).role === 'hooks';
 const targetOf = ({ plan }: RunHeader): string => String(Object(plan).target);
@@ -21,7 +21,7 @@ const violationsIn = (record: RunRecord): readonly Check[] =>
 
 const excusesHooksIn = (excuse: Accepted, record: RunRecord): boolean =>
   isTestOfHooks(record.header) &&
-  isForFolder(excuse, folderOf(record.header)) &&
+  isForPlace(excuse, placeOf(record.header)) &&
   violationsIn(record).some((check) => isOf(excuse, check));
 
 /**
@@ -48,7 +48,7 @@ function bugsKnownTo(excuse: Accepted, record: RunRecord): readonly string[] {
  * fails too, so an excuse of another check also serves if it knows all bugs that this check shows.
  */
 export function excuseFor(baseline: Baseline, check: Check, record: RunRecord): Accepted | undefined {
-  const { accepted } = baselineIn(folderOf(record.header), baseline);
+  const accepted = entriesFor(placeOf(record.header), baseline);
   const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
   const knowsAllBugs = (excuse: Accepted): boolean =>
     bugs.length > 0 && excusesHooksIn(excuse, record) && bugs.every((bug) => bugsKnownTo(excuse, record).includes(bug));

@@ -4,7 +4,13 @@
  */
 import * as z from 'zod';
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
-import { FREE_NOT_TESTED, LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
+import {
+  FREE_NOT_TESTED,
+  LEDGER,
+  LEDGER_WITHOUT_FREE,
+  PAST_ORDERS_AMOUNT,
+} from '../../properties/results/ledger-effort.ts';
+import { isAsked } from '../check.ts';
 import { DEPTH_FACT, PLANNED, RANDOM_FACT } from '../run/about.ts';
 import type { RunRecord } from '../run/index.ts';
 
@@ -32,6 +38,13 @@ export function withLedgerAsSeen(effort: Effort, { about }: RunRecord): Effort {
   const lacksFree = about.some(({ name, value }) => name === 'not seen' && String(value).startsWith(FREE_NOT_TESTED));
   if (!lacksFree) return effort;
   return { ...effort, with: effort.with?.map((feature) => (feature === LEDGER ? LEDGER_WITHOUT_FREE : feature)) };
+}
+
+/** A run without the case `hooks-many-orders` has made no past orders, whatever its ledger allows. */
+export function withPastOrdersAsSeen(effort: Effort, { checks }: RunRecord): Effort {
+  const hasCase = checks.some((check) => check.name === 'hooks-many-orders' && isAsked(check));
+  if (hasCase || effort.atLeast?.[PAST_ORDERS_AMOUNT] === undefined) return effort;
+  return { ...effort, atLeast: { ...effort.atLeast, [PAST_ORDERS_AMOUNT]: 0 } };
 }
 
 /** Whether the run is one of `finality test effects`. No other plan has the member `isPruned`. */

@@ -5,6 +5,8 @@
  * A record can be begun only with a plan whose members all stand here. So the compiler refuses a new option until
  * someone has decided whether the option can make a run easier.
  *
+ * `runs/library/suite-options.ts` says how the options of a suite reach its plan.
+ *
  * An older policy must keep its answers. So let a new member add to `atLeast`, `atMost` or `with` of the effort, since
  * a policy does not constrain what it does not name there.
  */
@@ -29,6 +31,7 @@ import {
   scenariosSchema,
   withIf,
   withLedgerAsSeen,
+  withPastOrdersAsSeen,
 } from './member-efforts.ts';
 
 export type Members = Readonly<Record<string, Treatment>>;
@@ -68,7 +71,9 @@ const DERIVED = harmless('it only describes what follows from other members');
 const list = z.array(z.unknown());
 const flag = z.boolean().default(false);
 /** The command has computed this part of the effort itself, for example from the limits in a user's file. */
-const EFFORT = compared(effortSchema, withLedgerAsSeen);
+const EFFORT = compared(effortSchema, (effort, record) =>
+  withPastOrdersAsSeen(withLedgerAsSeen(effort, record), record),
+);
 /** The corpus is the list of schedules that once failed, and that each run replays first. */
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
 
@@ -100,6 +105,7 @@ const CONFORMANCE = {
   level: AS_FACT,
   digest: UNDER_TEST,
   suiteId: harmless('it only tells two suites of a test runner apart'),
+  testSuite: AS_FACT,
   seed: SEED,
   runs: AS_FACT,
   /** No option has asked for the random search, so the search is left out where it does not apply. */

@@ -10,6 +10,7 @@ import { isWarningCheck } from '../remarks.ts';
 import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { noneTwice } from './none-twice.ts';
+import { folderOf, suiteInFileOf } from './place.ts';
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   a < b ? -1 : a > b ? 1 : 0;
@@ -134,7 +135,7 @@ function hasValue({ name, value }: Named, asked: string): boolean {
 }
 
 /**
- * The facts by which an entry can select a run: those of the record, its folder, and the defaults that a record leaves
+ * The facts by which an entry can select a run: those of the record, its place, and the defaults that a record leaves
  * out. A test that never ended has no facts yet, so its plan stands in for them.
  */
 export function factsOf({ header, about }: RunRecord): readonly Named[] {
@@ -146,7 +147,13 @@ export function factsOf({ header, about }: RunRecord): readonly Named[] {
   const defaultLevel = planned.some(({ name }) => name === 'level') ? [] : [{ name: 'level', value: 'MUST' }];
   const facts = about.length > 0 ? about : [...planned, ...defaultLevel];
   const defaultRole = facts.some(isRole) ? [] : [{ name: 'role', value: 'sink' }];
-  return [...facts, ...defaultRole, folder];
+  const testSuite = suiteInFileOf(header);
+  return [
+    ...facts,
+    ...defaultRole,
+    folder,
+    ...(testSuite === undefined ? [] : [{ name: 'testSuite', value: testSuite }]),
+  ];
 }
 
 /**
@@ -160,14 +167,11 @@ function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
 
 const isRole = ({ name }: Named): boolean => name === 'role';
 
-/** The working directory of a run, from the root of the repository. */
-export const folderOf = ({ folder }: RunRecord['header']): string => folder ?? '.';
-
 /** The strictest policy that these runs satisfy. The entries of the runs in `elsewhere` always name their folder. */
 export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunRecord[] = []): Policy {
   const distinctRuns = new Map(runs.map((run) => [`${folderOf(run.header)} ${planKeyOf(run.header)}`, run]));
   const bySubject = new Map<string, PolicyEntry>();
-  for (const entry of entriesWithFolders([...distinctRuns.values()], elsewhere)) {
+  for (const entry of withSuites(entriesWithFolders([...distinctRuns.values()], elsewhere))) {
     const subject = subjectKeyOf(entry);
     const before = bySubject.get(subject);
     bySubject.set(subject, before === undefined ? entry : mergedEntry(before, entry));
@@ -192,16 +196,34 @@ export function withWarningLimitsOf(old: Policy, policy: Policy, runs: readonly 
 /** Two entries have the same key if they are about the same runs. */
 const subjectKeyOf = ({ kind, facts }: PolicyEntry): string => JSON.stringify([kind, facts]);
 
+interface DerivedEntry {
+  readonly run: RunRecord;
+  readonly entry: PolicyEntry;
+}
+
 /** Services of a monorepo often run the same command, each in its own folder. The folder then identifies the run. */
-function entriesWithFolders(runs: readonly RunRecord[], elsewhere: readonly RunRecord[]): readonly PolicyEntry[] {
+function entriesWithFolders(runs: readonly RunRecord[], elsewhere: readonly RunRecord[]): readonly DerivedEntry[] {
   const all = runs.map((run) => ({ run, entry: strictestEntryFor(run), folder: folderOf(run.header) }));
   return all.map(({ run, entry, folder }) => {
     const isAmbiguous = all.some(
       (other) => other.folder !== folder && subjectKeyOf(other.entry) === subjectKeyOf(entry),
     );
-    return isAmbiguous || elsewhere.includes(run)
-      ? { ...entry, name: `${entry.name} in ${folder}`, facts: { ...entry.facts, folder } }
-      : entry;
+    if (!isAmbiguous && !elsewhere.includes(run)) return { run, entry };
+    return { run, entry: { ...entry, name: `${entry.name} in ${folder}`, facts: { ...entry.facts, folder } } };
+  });
+}
+
+/**
+ * Suites of test files may have the same name. One entry for all of them could ask only for what the weakest one does, so each
+ * gets its own. An entry without a suite would also match the runs of the others, so that needs a name for every run.
+ */
+function withSuites(all: readonly DerivedEntry[]): readonly PolicyEntry[] {
+  return all.map(({ run, entry }) => {
+    const ofSubject = all.filter((other) => subjectKeyOf(other.entry) === subjectKeyOf(entry));
+    const suites = new Set(ofSubject.map((other) => suiteInFileOf(other.run.header)));
+    const testSuite = suiteInFileOf(run.header);
+    if (testSuite === undefined || suites.size === 1 || suites.has(undefined)) return entry;
+    return { ...entry, name: testSuite, facts: { ...entry.facts, testSuite } };
   });
 }
 
@@ -229,9 +251,8 @@ function strictestEntryFor(run: RunRecord): PolicyEntry {
   const facts = [...run.about, ...draftFileOf(run.header)].filter(({ value }) => value !== '');
   const identifying = facts.filter(({ name }) => names.facts.test(name));
   const sizes = facts.filter(({ name }) => names.atLeast.test(name) && !(test && BOUNDS_IN_WORDS.test(name)));
-  const firstIdentifying = run.about.filter(({ name }) => names.facts.test(name)).slice(0, 1);
   return {
-    name: [kind, ...run.about.filter(isRole).map(asText), ...firstIdentifying.map(asText)].join(' '),
+    name: entryNameOf(run),
     kind,
     runs: 1,
     facts: asObject(identifying),
@@ -241,7 +262,18 @@ function strictestEntryFor(run: RunRecord): PolicyEntry {
   };
 }
 
-const asText = ({ value }: Named): string => String(value);
+/**
+ * As in `conformance log sqlite:decisions.db`. A function is called `the cards` after the option `name`, or else `the hooks`
+ * after its role, which gives `conformance of the cards (hooks)` and `conformance of the hooks`.
+ */
+function entryNameOf({ header: { kind }, about }: RunRecord): string {
+  const role = about.find(isRole)?.value;
+  const subject = about.find(({ name }) => POLICY_FACTS[kind].facts.test(name))?.value;
+  if (kind !== 'conformance' || !String(subject).startsWith('the '))
+    return [kind, role, subject].filter((word) => word !== undefined).join(' ');
+  return `${kind} of ${subject}${role === undefined || subject === `the ${role}` ? '' : ` (${role})`}`;
+}
+
 const asObject = (facts: readonly Named[]): Record<string, string | number> =>
   Object.fromEntries(facts.map(({ name, value }) => [name, value]));
 

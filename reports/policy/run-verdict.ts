@@ -10,6 +10,7 @@ import { checksOfRun, type NamedRecord, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
 import { type Excuses, isViolated } from './gate.ts';
 import { excuseFor, unknownBugs } from './known-bugs.ts';
+import { placeText } from './place.ts';
 import type { PolicyEntry } from './policy.ts';
 import type { Reason } from './reason.ts';
 import { shortfalls } from './shortfalls.ts';
@@ -64,10 +65,10 @@ function objectionToCheck(
   return { answer: 'no', why: `${name} is violated, and was accepted only until ${excuse.expires} (${excuse.owner})` };
 }
 
-/** The baseline may excuse the check in another folder, or under the name that the tested program had before. */
+/** The baseline may excuse the check in another folder or suite, or under the name that the tested program had before. */
 function nearExcuseText(check: Check, { accepted }: Baseline): string {
-  const folders = accepted.filter((excuse) => isOf(excuse, check)).map(({ folder }) => folder);
-  if (folders.length > 0) return ` (the baseline accepts it only in the folder ${folders.join(', ')})`;
+  const places = accepted.filter((excuse) => isOf(excuse, check)).map(placeText);
+  if (places.length > 0) return ` (the baseline accepts it only in ${places.join(', ')})`;
   const renamed = accepted.find((excuse) => excuse.suite === check.suite && excuse.check === check.name);
   return renamed === undefined ? '' : ` by ${check.subject} (the baseline accepts it only of ${renamed.subject})`;
 }

@@ -1,13 +1,14 @@
 /** A failure stands until the same test has run again. This file decides whether a later run is such a repeat. */
 import type { RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
+import { areOtherSuites } from './place.ts';
 import { testsSameSubject } from './policy.ts';
 
 /** A smaller run, or a run of another service, may pass although the bug is still there. */
 export function repeatsTest(failed: RunRecord, later: RunRecord): boolean {
-  const isInSameFolder = failed.header.folder === later.header.folder;
+  const isInSamePlace = failed.header.folder === later.header.folder && !areOtherSuites(failed.header, later.header);
   return (
-    testsSameSubject(failed, later) && isInSameFolder && injectsAsMuch(failed, later) && hasFailedCases(failed, later)
+    testsSameSubject(failed, later) && isInSamePlace && injectsAsMuch(failed, later) && hasFailedCases(failed, later)
   );
 }
 

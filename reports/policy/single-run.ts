@@ -4,9 +4,10 @@
  */
 import type { Check } from '../check.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
-import { type Baseline, baselineIn, isExpired, isOf } from './baseline.ts';
+import { type Baseline, entriesFor, isExpired, isOf } from './baseline.ts';
 import { hasOnlyKnownBugs } from './known-bugs.ts';
-import { folderOf, matchesEntry, type PolicyEntry } from './policy.ts';
+import { placeOf } from './place.ts';
+import { matchesEntry, type PolicyEntry } from './policy.ts';
 import { entryWithoutDemands, reasonsForRun } from './run-verdict.ts';
 import { shortfalls } from './shortfalls.ts';
 
@@ -29,7 +30,7 @@ export function objectionsToRun(record: RunRecord, terms: Terms): readonly strin
 
 /** The same for a shard, or for one test of a suite. A failure that the whole run may still excuse is no objection yet. */
 export function objectionsToPart(header: RunHeader, checks: readonly Check[], terms: Terms): readonly string[] {
-  const valid = baselineIn(folderOf(header), terms.baseline).accepted.filter((entry) => !isExpired(entry, terms.today));
+  const valid = entriesFor(placeOf(header), terms.baseline).filter((entry) => !isExpired(entry, terms.today));
   function mayBeAccepted(check: Check): boolean {
     const entries = valid.filter(({ subject }) => subject === check.subject);
     if (check.verdict !== 'violated' || entries.length === 0) return false;

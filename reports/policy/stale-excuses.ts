@@ -2,16 +2,16 @@
 
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import type { Check } from '../check.ts';
-import { type Accepted, foldersExcusedBy, isExpired, isForFolder, isOf, placedChecksOf } from './baseline.ts';
+import { type Accepted, isExpired, isOf, placedChecksOf, placesExcusedBy } from './baseline.ts';
 import { type Gate, isShard } from './gate.ts';
-import { folderOf } from './policy.ts';
+import { isForPlace, type Place, placeOf, placeText } from './place.ts';
 import type { Reason } from './reason.ts';
 
-/** A check, with the path of its record and the folder in which it ran. */
+/** A check, with the path of its record and the place of its run. */
 interface CheckOfRun {
   readonly check: Check;
   readonly path: string;
-  readonly folder: string;
+  readonly place: Place;
 }
 
 const staleExcuse = (run: string | null, why: string): Reason => ({ about: 'baseline', run, answer: 'no', why });
@@ -22,14 +22,15 @@ export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): rea
   /** A shard does not show which checks hold. */
   const withoutShards = counting.filter(({ record }) => !isShard(record));
   const allChecks = withoutShards.flatMap(({ path, record }) =>
-    record.checks.map((check): CheckOfRun => ({ check, path, folder: folderOf(record.header) })),
+    record.checks.map((check): CheckOfRun => ({ check, path, place: placeOf(record.header) })),
   );
   return baseline.accepted.flatMap((excuse): readonly Reason[] => {
-    const excused = allChecks.filter(({ check, folder }) => isForFolder(excuse, folder) && isOf(excuse, check));
+    const excused = allChecks.filter(({ check, place }) => isForPlace(excuse, place) && isOf(excuse, check));
     const [first] = excused;
     if (first === undefined) return reasonsForUnusedExcuse(excuse, allChecks, today);
     if (excused.some(({ check }) => check.verdict !== 'held')) return [];
-    const place = (excuse.folder ?? '.') === '.' ? '' : ` in ${excuse.folder}`;
+    const inFolder = (excuse.folder ?? '.') === '.' ? '' : ` in ${excuse.folder}`;
+    const place = excuse.testSuite === undefined ? inFolder : ` in ${placeText(excuse)}`;
     const why = `${excuse.check} holds again${place}: take it out of the baseline (${excuse.owner})`;
     return [staleExcuse(first.path, why)];
   });
@@ -41,8 +42,9 @@ export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): rea
  */
 function reasonsForUnusedExcuse(excuse: Accepted, allChecks: readonly CheckOfRun[], today: string): readonly Reason[] {
   const { check: name, suite, subject, expires, owner } = excuse;
-  const inFolder = allChecks.filter(({ folder }) => isForFolder(excuse, folder));
-  const siblings = inFolder.filter(({ check }) => check.suite === suite && check.subject === subject);
+  const inFolder = allChecks.filter(({ place }) => isForPlace({ folder: excuse.folder }, place));
+  const inPlace = inFolder.filter(({ place }) => isForPlace(excuse, place));
+  const siblings = inPlace.filter(({ check }) => check.suite === suite && check.subject === subject);
   const [sibling] = siblings;
   if (sibling !== undefined) {
     const names = siblings.map(({ check }) => check.name);
@@ -52,22 +54,32 @@ function reasonsForUnusedExcuse(excuse: Accepted, allChecks: readonly CheckOfRun
     return [staleExcuse(null, `${name} of ${subject} was accepted only until ${expires} (${owner})`)];
   if (allChecks.length === 0) return [];
   if (inFolder.length === 0) {
-    const nearest = nearestText(excuse.folder ?? '', new Set(allChecks.map(({ folder }) => folder)));
+    const nearest = nearestText(excuse.folder ?? '', new Set(allChecks.map(({ place }) => place.folder)));
     return [baselineWarning(`${name} excuses nothing: no run is of the folder ${excuse.folder} (${nearest})`)];
   }
+  if (inPlace.length === 0) {
+    const nearest = nearestText(
+      excuse.testSuite ?? '',
+      new Set(inFolder.flatMap(({ place }) => place.testSuite ?? [])),
+    );
+    return [baselineWarning(`${name} excuses nothing: no run is of ${placeText(excuse)} (${nearest})`)];
+  }
   const place = `${suite} of ${subject}`;
-  const places = new Set(inFolder.map(({ check }) => `${check.suite} of ${check.subject}`));
+  const places = new Set(inPlace.map(({ check }) => `${check.suite} of ${check.subject}`));
   return [baselineWarning(`${name} excuses nothing: no run has ${place} (${nearestText(place, places)})`)];
 }
 
-/** An excuse without a folder may have been written for one package, and hide the same new failure of another. */
-export function warningsOfExcusesWithoutFolder({ baseline, counting }: Gate): readonly Reason[] {
-  const withoutFolder = baseline.accepted.filter(({ folder }) => folder === undefined);
-  if (withoutFolder.length === 0) return [];
+/** An excuse that names no folder or no suite may have been written for one service, and hide the same new failure of another. */
+export function warningsOfSharedExcuses({ baseline, counting }: Gate): readonly Reason[] {
+  if (baseline.accepted.length === 0) return [];
   const checks = placedChecksOf(counting.map(({ record }) => record));
-  return withoutFolder.flatMap((excuse): readonly Reason[] => {
-    const folders = foldersExcusedBy(excuse, baseline, checks);
-    const why = `warning: the entry for ${excuse.check} names no folder, and excuses it in ${folders.join(', ')}. --update-baseline splits the entry by folder; then remove each part that you do not accept`;
-    return folders.length > 1 ? [baselineWarning(why)] : [];
+  return baseline.accepted.flatMap((excuse): readonly Reason[] => {
+    const places = placesExcusedBy(excuse, baseline, checks);
+    if (places.length < 2) return [];
+    const folders = new Set(places.map(({ folder }) => folder));
+    const [lacking, names] =
+      folders.size === places.length ? ['folder', [...folders]] : ['suite', places.map(placeText)];
+    const why = `warning: the entry for ${excuse.check} names no ${lacking}, and excuses it in ${names.join(', ')}. --update-baseline splits the entry by ${lacking}; then remove each part that you do not accept`;
+    return [baselineWarning(why)];
   });
 }

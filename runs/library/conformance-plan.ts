@@ -10,7 +10,6 @@ import type { ConformanceLevel } from '../../properties/results/result.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
-import { shortDigest } from '../fingerprints/test-form.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
@@ -20,7 +19,7 @@ import { headerOfTest } from '../store/open-run.ts';
 import { refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Naming } from './target.ts';
-import { meansIn, type TargetOptions } from './target-options.ts';
+import type { TargetOptions } from './target-options.ts';
 import type { WarningOptions } from './warning-rules.ts';
 
 export interface ConformanceOptions extends TargetOptions, RunOptions, WarningOptions {
@@ -81,7 +80,7 @@ export function planned(
   { name, shown, conceal, isInProcess }: Naming,
   shard: RunHeader['shard'],
   options: ConformanceOptions,
-): { readonly plan: TestPlan; readonly header: (effort?: Effort) => RunHeader } {
+): { readonly plan: TestPlan; readonly header: (effort: Effort) => RunHeader } {
   const { cases, sources = [], cardKey, probe } = options;
   if (options.workflow !== undefined && role.name !== 'saga')
     throw usageError(`--workflow: the role ${role.name} has no use for it; leave it out`);
@@ -114,19 +113,12 @@ export function planned(
   const recorded = { ...plan, probe: probe === undefined ? null : conceal.command(probe) };
   return {
     plan,
-    header(ofTarget) {
-      const means = [...meansIn(options), ...orderOf(role, options), ...(ofTarget?.with ?? [])];
-      const effort = ofTarget === undefined && means.length === 0 ? {} : { effort: { ...ofTarget, with: means } };
+    header(total) {
+      const effort = Object.keys(total).length === 0 ? {} : { effort: total };
       const named = { files: [...files, ...filesOfOptions(options)], program: [...own.program, ...sources] };
       return headerOfTest(named, { ...recorded, ...effort }, shard, unnamedBuild);
     },
   };
-}
-
-/** An agent that is told to do less has less to undo. The order may hold a secret, so a policy gets only its digest. */
-function orderOf({ name }: Role, { order }: ConformanceOptions): readonly string[] {
-  if (name !== 'agent') return [];
-  return [order === undefined ? 'the default --order' : `the --order with the digest ${shortDigest(order)}`];
 }
 
 const MAX_DEPTH = 8;

@@ -12,6 +12,7 @@ import { preciseTime } from '../../conformance/io/clock.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
+import { combinedEffort } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
@@ -31,6 +32,8 @@ import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
 import type { Outcome } from './outcome.ts';
+import { fileOfCaller, nameOfSuite } from './suite-name.ts';
+import { effortOfOptions } from './suite-options.ts';
 import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
@@ -82,7 +85,11 @@ export async function runConformance(
   options: ConformanceOptions = {},
 ): Promise<Conformance> {
   checkOptionNames('runConformance', options);
-  return testRole(roleName, input, options);
+  /** A name tells its target from others, and a function does not. The shards of one run may be in several files. */
+  const isAnonymous = typeof input !== 'string' && options.shard === undefined;
+  const file = isAnonymous ? fileOfCaller(runConformance) : undefined;
+  const testSuite = file && nameOfSuite({ file, title: `${options.name ?? roleName} conformance`, namesakes: 0 });
+  return testRole(roleName, input, options, testSuite);
 }
 
 /** For the command, whose options have been checked, and include some for its own output. */
@@ -90,8 +97,9 @@ export async function testRole(
   roleName: RoleName,
   input: AnyTarget,
   options: ConformanceOptions,
+  testSuite?: string,
 ): Promise<Conformance> {
-  const run = new ConformanceRun(roleName, input, options);
+  const run = new ConformanceRun(roleName, input, options, undefined, testSuite);
   try {
     return run.finish(await run.judge((asked) => runSuite(run.role, asked)));
   } finally {
@@ -116,17 +124,25 @@ export class ConformanceRun {
   private readonly workflow: WorkflowDocument | undefined;
   /** Only in a test runner. */
   private readonly place: SuitePlace | undefined;
+  private readonly testSuite: string | undefined;
   private readonly logs = new Map<string, CaseLog>();
   private conceal: Conceal;
   private folders = 0;
 
-  constructor(roleName: RoleName, input: AnyTarget, options: ConformanceOptions, place?: SuitePlace) {
+  constructor(
+    roleName: RoleName,
+    input: AnyTarget,
+    options: ConformanceOptions,
+    place?: SuitePlace,
+    testSuite = place?.testSuite,
+  ) {
     this.role = roleFrom(roleName, input);
     const naming = namingOf(this.role, input, options);
     refuseOverwriting(undefined, options);
     this.input = input;
     this.options = options;
     this.place = place;
+    this.testSuite = testSuite;
     this.name = naming.name;
     this.shown = naming.shown;
     this.conceal = naming.conceal;
@@ -206,7 +222,7 @@ export class ConformanceRun {
 
   private open(target?: Target): OpenRun {
     if (this.record !== undefined) return this.record;
-    const { role, name, shown, options, workflow } = this;
+    const { role, name, shown, options, workflow, testSuite } = this;
     const written = target?.written ?? (workflow && { workflow });
     const ofFile = written && {
       ...formOfFile(role.name, written),
@@ -214,9 +230,10 @@ export class ConformanceRun {
     };
     const { probe, startCmd: run = name } = options;
     const test = probe === undefined ? ofFile : { ...ofFile, ...formOfScripts({ probe, run }) };
-    const header = this.planned.header(target?.effort);
+    const header = this.planned.header(combinedEffort(effortOfOptions(role.name, options), target?.effort ?? {}));
     const { suiteId, testFile } = this.place ?? {};
-    const plan = { ...Object(header.plan), ...classified('conformance', suiteId === undefined ? {} : { suiteId }) };
+    const identity = { ...(suiteId && { suiteId }), ...(testSuite && { testSuite: this.conceal(testSuite) }) };
+    const plan = { ...Object(header.plan), ...classified('conformance', identity) };
     const artifact = header.artifact ?? (testFile === undefined ? null : nameOfFile(testFile));
     this.record = openTest(
       { ...header, artifact, plan, test },

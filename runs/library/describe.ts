@@ -8,6 +8,7 @@ import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
+import { RUNNER_OPTIONS } from './suite-options.ts';
 import { SuiteTests, type Test } from './suite-tests.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
 import { type RunnerTest, registerSuite, type TestRunner } from './test-runner.ts';
@@ -58,7 +59,7 @@ export function describeConformance<Act = AnyAct>(
  */
 export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
 export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
-  checkOptionNames('describeConformance', options, ['describe', 'it', 'only', 'patienceMs']);
+  checkOptionNames('describeConformance', options, Object.keys(RUNNER_OPTIONS));
   const { describe, it, only, patienceMs, ...others } = options;
   const role = roleFrom(roleName, target);
   const isCase = (id: string): boolean => role.cases.some((each) => each.id === id);

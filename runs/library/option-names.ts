@@ -1,61 +1,7 @@
 /** A misspelt option would leave a check out in silence. */
 import { misspeltName } from '../../model/nearest-name.ts';
 import { usageError } from '../input-error.ts';
-import type { ConformanceOptions } from './conformance-plan.ts';
-
-/** The compiler keeps this complete. */
-const OPTIONS: Readonly<Record<keyof ConformanceOptions, true>> = {
-  ledger: true,
-  provider: true,
-  database: true,
-  replicas: true,
-  always: true,
-  probe: true,
-  startCmd: true,
-  killCmd: true,
-  standby: true,
-  cutCmd: true,
-  healCmd: true,
-  failoverCmd: true,
-  order: true,
-  cardKey: true,
-  allowOrigin: true,
-  leftStanding: true,
-  yesSandbox: true,
-  powerLoss: true,
-  headers: true,
-  signal: true,
-  onStart: true,
-  onProgress: true,
-  junit: true,
-  html: true,
-  paint: true,
-  verbose: true,
-  events: true,
-  resume: true,
-  store: true,
-  cases: true,
-  onlyFailed: true,
-  failFast: true,
-  level: true,
-  timeout: true,
-  callTimeout: true,
-  jobs: true,
-  runs: true,
-  depth: true,
-  searchOnly: true,
-  seed: true,
-  schedule: true,
-  name: true,
-  corpus: true,
-  maxFailures: true,
-  timeBudget: true,
-  sources: true,
-  workflow: true,
-  shard: true,
-  failOnWarnings: true,
-  acceptWarnings: true,
-};
+import { SUITE_OPTIONS } from './suite-options.ts';
 
 const REPORT = ['junit', 'html', 'paint', 'verbose', 'events', 'store'] as const;
 const CONTROL = ['signal', 'onStart', 'onProgress'] as const;
@@ -147,7 +93,7 @@ export const OPTIONS_OF = {
   'an arbitrary of schedules': [...MODEL, 'faults'],
 } as const;
 
-const ALL_OPTIONS: readonly string[] = [...Object.keys(OPTIONS), ...Object.values(OPTIONS_OF).flat()];
+const ALL_OPTIONS: readonly string[] = [...Object.keys(SUITE_OPTIONS), ...Object.values(OPTIONS_OF).flat()];
 
 /** A caller may share its options with other code. So only a name that is close to one of `own` is refused, and no option of another function. */
 function refuseMisspellingsOf(own: readonly string[], caller: string, options: object): void {
@@ -163,7 +109,7 @@ export function refuseMisspeltOptions(caller: keyof typeof OPTIONS_OF, options: 
 
 /** For the options of a suite. An unknown name that is no misspelling gets a warning. */
 export function checkOptionNames(caller: string, options: object, further: readonly string[] = []): void {
-  const known = [...Object.keys(OPTIONS), ...further];
+  const known = [...Object.keys(SUITE_OPTIONS), ...further];
   refuseMisspellingsOf(known, caller, options);
   for (const name of Object.keys(options).filter((each) => !known.includes(each)))
     process.emitWarning(`${caller} has no option "${name}", so it has no effect.`);

@@ -10,6 +10,7 @@ import { sinkVerdict, verdictOnError, verdictOnHooks } from '../authors/change-v
 import { formOfScripts } from '../fingerprints/script-form.ts';
 import { VERSION } from '../version.ts';
 import { type ConformanceOptions, planned } from './conformance-plan.ts';
+import { effortOfOptions } from './suite-options.ts';
 import { namingOf, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { limitsOf, untilEnded } from './test-run.ts';
 
@@ -22,7 +23,7 @@ export type SinkOptions = Pick<
 export function headerWithSink(ofComparison: RunHeader, input: string, options: SinkOptions): RunHeader {
   const role = roleFrom('sink', input);
   const naming = namingOf(role, input, options);
-  const ofTest = planned(role, naming, null, options).header();
+  const ofTest = planned(role, naming, null, options).header(effortOfOptions(role.name, options));
   const { probe, effort } = Object(ofTest.plan);
   const isNew = ({ path }: RunHeader['files'][number]): boolean =>
     !ofComparison.files.some((each) => each.path === path);

@@ -1,12 +1,6 @@
 /** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
 
-import {
-  demandForStore,
-  type HooksOptions,
-  hooksOptionsIn,
-  storesIn,
-  UNNAMED,
-} from '../../conformance/harness/hooks-options.ts';
+import { type HooksOptions, storesIn } from '../../conformance/harness/hooks-options.ts';
 import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 
@@ -62,26 +56,6 @@ export const commandsIn = (options: TargetOptions): readonly string[] => {
   const ofHooks = [...ofStores, provider, Object(provider).run].filter((each) => typeof each === 'string');
   return [...VALUED.flatMap((name) => options[name] ?? []), ...ofHooks];
 };
-
-/** The flags that let the harness bring about more faults, or judge more. */
-export const meansIn = (options: TargetOptions): readonly string[] => [
-  ...VALUED.filter((name) => /Cmd$|^(standby|cardKey)$/.test(name) && options[name] !== undefined).map(flagOf),
-  ...(options.powerLoss === true ? [flagOf('powerLoss')] : []),
-  ...(options.leftStanding === 'fail' ? ['--left-standing fail'] : []),
-  ...hooksOptionsIn(options).filter((name) => name !== 'replicas' || options.replicas !== 1),
-  ...(typeof options.provider === 'object' ? ['a service that the test starts'] : []),
-  ...meansOfStores(options),
-];
-
-function meansOfStores(options: HooksOptions): readonly string[] {
-  const stores = storesIn(options);
-  const hasStarted = stores.some(([, store]) => typeof store === 'object');
-  const ofNamed = stores.flatMap(([name, store]) => {
-    if (name === UNNAMED) return [];
-    return [demandForStore(name), ...(typeof store === 'object' ? [`a server for ${name} that the test starts`] : [])];
-  });
-  return [...(hasStarted ? ['a database server that the test starts'] : []), ...ofNamed];
-}
 
 /** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {

@@ -1,5 +1,6 @@
 /** What differs between vitest, Jest, node:test and Mocha: how a test is skipped, keeps its turn, and knows its file. */
 import { relative, resolve } from 'node:path';
+import { nameOfSuite, namesakesInMocha, namesakesInVitest, type SuiteNode, type TaskNode } from './suite-name.ts';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `@jest/globals` or `node:test`. */
 export interface TestRunner {
@@ -13,6 +14,8 @@ export interface TestRunner {
 export interface SuitePlace {
   /** Without it, two suites with the same options would count as one run and its repeat. */
   readonly suiteId?: string | undefined;
+  /** The name by which baselines and policies know the suite. See `suite-name.ts`. */
+  readonly testSuite?: string | undefined;
   readonly testFile?: string | undefined;
   /** The root of vitest's project. Under `projects`, that is not the working directory. */
   readonly projectRoot?: string | undefined;
@@ -27,13 +30,13 @@ export interface RunningTest {
 /** vitest and node:test give it to the body of a test, and Mocha has it as `this`. */
 interface Context {
   readonly task?: {
-    readonly suite?: { readonly id: string; readonly suite?: { readonly id: string } };
+    readonly suite?: TaskNode & { readonly suite?: TaskNode };
     /** `name` is the path from the root of the project. */
-    readonly file?: { readonly name: string; readonly filepath: string };
+    readonly file?: TaskNode & { readonly filepath: string; readonly projectName?: string };
   };
   readonly filePath?: string;
   /** These two are Mocha's. */
-  readonly test?: { readonly file?: string };
+  readonly test?: { readonly file?: string; readonly parent?: SuiteNode };
   timeout?(ms: number): void;
   skip?(why: string): void;
   diagnostic?(text: string): void;
@@ -85,16 +88,34 @@ function testFileOfJest(): string | undefined {
   return state?.testPath;
 }
 
-/** Jest has no ids of suites. It loads this module anew for each test file, so their number in the file serves as one. */
-let suites = 0;
+/** The titles of the suites so far. Jest and node:test load this module anew for each test file. */
+const titles: string[] = [];
 
-function placeOf({ task, filePath, test }: Context, suiteNumber: number, isInGroup: boolean): SuitePlace {
+interface Registration {
+  readonly title: string;
+  /** Jest has no ids of suites, so their number in the file serves as one. */
+  readonly number: number;
+  /** How many suites with the same title were registered before this one. */
+  readonly namesakes: number;
+}
+
+/** vitest and Mocha may load several files into one process, so there only their own tree of suites shows the namesakes in a file. */
+function placeOf(
+  { task, filePath, test, diagnostic }: Context,
+  registration: Registration,
+  isInGroup: boolean,
+): SuitePlace {
   const suite = isInGroup ? task?.suite?.suite : task?.suite;
-  const { name = '', filepath } = task?.file ?? {};
+  const { name = '', filepath, projectName } = task?.file ?? {};
   const fileOfJest = testFileOfJest();
+  const testFile = filepath ?? filePath ?? test?.file ?? fileOfJest;
+  /** Under Node 20, node:test has no `filePath`. It runs each test file as a program. */
+  const entryFile = diagnostic && process.argv[1];
+  const namesakes = namesakesInVitest(suite, task?.file) ?? namesakesInMocha(test?.parent) ?? registration.namesakes;
   return {
-    suiteId: suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${suiteNumber}`),
-    testFile: filepath ?? filePath ?? test?.file ?? fileOfJest,
+    suiteId: suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${registration.number}`),
+    testSuite: nameOfSuite({ project: projectName, file: testFile ?? entryFile, title: registration.title, namesakes }),
+    testFile,
     projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
   };
 }
@@ -111,7 +132,11 @@ export interface RunnerTest {
 }
 
 /** vitest and Jest read the third argument of `it`, Mocha takes the timeout from the running test, and node:test has none. */
-function registerTest(it: TestRunner['it'], suiteNumber: number, { name, group, seconds, run }: RunnerTest): void {
+function registerTest(
+  it: TestRunner['it'],
+  registration: Registration,
+  { name, group, seconds, run }: RunnerTest,
+): void {
   let markSkipped: (() => void) | undefined;
   function body(this: Context | undefined): Promise<void> {
     // biome-ignore lint/complexity/noArguments: Jest takes a declared parameter for a callback, and vitest for fixtures.
@@ -119,7 +144,7 @@ function registerTest(it: TestRunner['it'], suiteNumber: number, { name, group, 
     if (typeof context.timeout === 'function') context.timeout(1000 * seconds);
     const saySkipped = (why: string): void => show(`Skipped, though this runner shows a pass: ${name} (${why})`);
     return run({
-      place: placeOf(context, suiteNumber, group !== undefined),
+      place: placeOf(context, registration, group !== undefined),
       skip: context.skip?.bind(context) ?? markSkipped ?? saySkipped,
       note: context.diagnostic?.bind(context) ?? show,
     });
@@ -133,7 +158,8 @@ const IN_ORDER = { concurrent: false, sequential: true, shuffle: false };
 
 /** The tests run one after the other, even if the runner starts them at once. */
 export function registerSuite({ describe, it }: TestRunner, title: string, tests: readonly RunnerTest[]): void {
-  const suiteNumber = ++suites;
+  const namesakes = titles.filter((earlier) => earlier === title).length;
+  const registration = { title, namesakes, number: titles.push(title) };
   let previous: Promise<unknown> = Promise.resolve();
   function inTurn(work: () => Promise<void>): Promise<void> {
     const done = previous.then(work);
@@ -141,7 +167,7 @@ export function registerSuite({ describe, it }: TestRunner, title: string, tests
     return done;
   }
   const register = (test: RunnerTest): void =>
-    registerTest(it, suiteNumber, { ...test, run: (running) => inTurn(() => test.run(running)) });
+    registerTest(it, registration, { ...test, run: (running) => inTurn(() => test.run(running)) });
   function registerGroup(group: string): void {
     describeInOrder(describe, group, () => {
       for (const test of tests) if (test.group === group) register(test);

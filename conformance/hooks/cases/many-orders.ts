@@ -2,6 +2,7 @@
  * One account gets more orders than a page of a list has. Then the case goes back to its first keys, and on to a new one. Only a wrong
  * response about a key fails: a new order may be refused by a limit that is meant, and the test's own ledger may read only one page.
  */
+import { PAST_ORDERS } from '../../../properties/results/ledger-effort.ts';
 import type { RemarkDetails, RemarkName } from '../../../properties/results/remarks/index.ts';
 import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
@@ -15,8 +16,6 @@ import type { HooksTrial } from '../trial/trial.ts';
 
 /** Either hook may have moved the wrong amount. */
 const RULES_OF_BALANCE = ['HOOK-RESERVE', 'HOOK-POST'];
-/** Few APIs have pages of more than 100 items. */
-const PAST_ORDERS = 110;
 /** The account also has a first payment, an early reservation and a last payment, and a released key may be reserved by mistake. */
 const OTHER_ORDERS = 4;
 const USUAL_AMOUNT = 1_901;

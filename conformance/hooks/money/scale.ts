@@ -1,6 +1,6 @@
 /** How large the accounts and the orders of a ledger are. */
+import { USUAL_FUNDS } from '../../../properties/results/ledger-effort.ts';
 
-const USUAL_FUNDS = 1_000_000;
 export const LEAST_FUNDS = 20;
 /** No case has so many open or paid orders on one account, except those that count their own. */
 const ORDERS_OF_ACCOUNT = 10;

@@ -19,8 +19,8 @@ import type { ConformanceOptions } from '../../library/conformance-plan.ts';
 import { refuseIdle } from '../../library/given.ts';
 import { refuseMisspeltOptions } from '../../library/option-names.ts';
 import type { Outcome, RunOptions } from '../../library/outcome.ts';
+import { effortOfOptions } from '../../library/suite-options.ts';
 import { type Naming, namingOf, type TargetInput, withTarget } from '../../library/target.ts';
-import { meansIn } from '../../library/target-options.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from '../../library/test-run.ts';
 import type { WarningOptions } from '../../library/warning-rules.ts';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../roles.ts';
@@ -124,7 +124,10 @@ function headerFor(
   const program = [...own.program, ...sources];
   const effort: Effort = {
     atLeast: { 'seeded paths': runs },
-    with: [...(tested.searched.isExhaustive ? ['a search of the whole model'] : []), ...meansIn({ powerLoss })],
+    with: [
+      ...(tested.searched.isExhaustive ? ['a search of the whole model'] : []),
+      ...(effortOfOptions('party', { powerLoss }).with ?? []),
+    ],
   };
   const plan = {
     role: PARTY.name,

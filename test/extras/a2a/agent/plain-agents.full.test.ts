@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { runConformance } from '../../../../runs/library/conformance.ts';
-import { meansIn } from '../../../../runs/library/target-options.ts';
+import { effortOfOptions } from '../../../../runs/library/suite-options.ts';
 import { flat, tester } from '../../effects/tested.ts';
 
 /** It finds the orders of a task only with its context. */
@@ -103,10 +103,9 @@ it('without a probe, an agent that ignores a cancel is not judged', async () => 
 it('--left-standing needs a known word and a probe, and a policy keeps it', async () => {
   await expect(tested('leaves', { leftStanding: 'fial' })).rejects.toThrow('warn or fail');
   await expect(tested('leaves', { leftStanding: 'fail', probe: undefined })).rejects.toThrow('--probe');
-  expect([meansIn({ leftStanding: 'fail' }), meansIn({ leftStanding: 'warn' })]).toEqual([
-    ['--left-standing fail'],
-    [],
-  ]);
+  const featuresOf = (leftStanding: string) => effortOfOptions('agent', { leftStanding }).with;
+  expect(featuresOf('fail')).toContain('--left-standing fail');
+  expect(featuresOf('warn')).not.toContain('--left-standing fail');
 });
 
 it('a probe that refuses the context is asked without it', async () => {
