@@ -96,7 +96,11 @@ test('the fields of an effects file count, and adding them keeps an older policy
       version: 3,
       services: { hooks: { run: 'stdio:node seats.cjs' } },
     };
-    project.written('hooks.effects.json', JSON.stringify({ ...file, ...fields }));
+    const ledger = {
+      open: { run: 'node seats.cjs open {dir} {account} {funds}' },
+      balance: { run: 'node seats.cjs balance {dir} {account}' },
+    };
+    project.written('hooks.effects.json', JSON.stringify({ ...file, ledger, ...fields }));
     const { out, err } = project.finality([
       'test',
       'sink',
