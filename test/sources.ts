@@ -1,6 +1,5 @@
 /** The sources of the repository, and what they import: what the tidy test looks at. */
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { OUTSIDE_THE_RULES } from './arrows.ts';
@@ -18,12 +17,22 @@ interface Import {
   readonly typeOnly: boolean;
 }
 
+/** Each line of `.gitignore` is a name, in which `*` stands for any text. */
+const IGNORED = ['.git', ...readFileSync(join(ROOT, '.gitignore'), 'utf8').split('\n').filter(Boolean)].map(
+  (line) => new RegExp(`^${line.replace(/\/$/, '').replaceAll('.', '\\.').replaceAll('*', '.*')}$`),
+);
+
+/** The quick tests may not need git, so this walks the folders. */
+function filesIn(folder: string): string[] {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true })
+    .filter(({ name }) => !IGNORED.some((pattern) => pattern.test(name)))
+    .flatMap((entry) => (entry.isDirectory() ? filesIn(join(folder, entry.name)) : join(folder, entry.name)));
+}
+
 export function sources(): readonly Source[] {
-  const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
-  return listed
-    .split('\n')
-    .filter((path) => !OUTSIDE_THE_RULES.test(path))
-    .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && existsSync(join(ROOT, path)))
+  return filesIn('.')
+    .filter((path) => /\.(ts|mts|mjs|js)$/.test(path) && !OUTSIDE_THE_RULES.test(path))
+    .sort()
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 }
 

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
@@ -55,12 +54,6 @@ test.each([
   ['/usr/bin/env sink', '', ''],
 ])('%s names the files "%s", and as its program "%s"', (command, files, program) => {
   expect(named(command)).toEqual([files, program]);
-});
-
-test('a data file behind a variable is named only if git tracks it', () => {
-  execFileSync('git', ['init', '-q'], { cwd: folder });
-  execFileSync('git', ['add', 'config.json'], { cwd: folder });
-  expect(named('python3 $PWD/main.py $PWD/config.json $PWD/state.json')[0]).toBe('main.py config.json');
 });
 
 test('a service names its files from the folder in which it runs', () => {
