@@ -163,7 +163,7 @@ export class Interrupter {
 }
 
 const tooManySteps = (hook: keyof Hooks): string =>
-  `what happens at some of the changes that ${hook.toLowerCase()} makes in its books: one call has more statements, writes or requests than a case can interrupt, so the case has tried a sample of them`;
+  `what happens at some of the changes that ${hook.toLowerCase()} makes in its books, since a case interrupts only a sample of so many statements, writes or requests`;
 
 function notAlwaysReached({ source, point: { label } }: Place): string {
   return `some races and faults at ${label === undefined ? `a ${source.kind}` : `"${label}"`}, which not every call reaches. Switch off the caches and the jobs that make calls differ`;

@@ -14,19 +14,19 @@ import type { HooksTrial } from '../trial/trial.ts';
 /** A call must still end before its timeout after it has been held, and has waited for a concurrent call. */
 const SLOWEST_CALL_MS = 2_000;
 
-const INSIDE = 'the inside of your service: none of its statements has met a race or a fault';
+const INSIDE = 'the inside of your service, whose statements have met no race or fault';
 
 /** Each completes "since", and ends with a remedy. */
 const WHY_DIRECT = {
   fails:
-    'the service does not work after a restart with the URL of a relay to its store. Let it connect without TLS if its URL has none, start on the tables of an earlier start, and keep all its books and logins in that store',
+    'the service does not work after a restart with the URL of a relay to its store: let it connect without TLS if its URL has none, start on the tables of an earlier start, and keep all its books and logins in that store',
   bypasses:
-    'the service sends nothing through the relay to its store. Let it take the URL from DATABASE_URL, or from the placeholder of that store in a file',
-  isSlow: `a call takes more than ${SLOWEST_CALL_MS / 1000} s through the relay. Start a faster build of the service`,
+    'the service sends nothing through the relay to its store: let it take the URL from DATABASE_URL, or from the placeholder of that store in a file',
+  isSlow: `a call takes more than ${SLOWEST_CALL_MS / 1000} s through the relay: start a faster build of the service`,
 } as const;
 
 export const ONE_PROCESS_OF_SERVICE =
-  "a crash or a second replica of your service: it ran as one process that was never killed, so a mark or a lock in its memory passes. To test that, give the service's own code as the hooks of a second suite";
+  "a crash or a second replica of your service, so a mark or a lock in its memory passes: test the service's own code as the hooks of a second suite";
 
 export const insideGap = (whyDirect: string): string => `${INSIDE}, since ${whyDirect}`;
 
@@ -40,7 +40,7 @@ export const mayEnterService = (hooked: Hooked): boolean =>
 export function gapOfService(hooked: Hooked): string | null {
   const { vendorService, stores, source } = hooked;
   if (vendorService === undefined) return null;
-  if (mayEnterService(hooked)) return `${INSIDE}. The cases hooks-…-statements do that`;
+  if (mayEnterService(hooked)) return `${INSIDE}: run the cases hooks-…-statements`;
   const isFile = source.file !== undefined;
   const steps = [
     ...(vendorService.isStarted
@@ -49,7 +49,7 @@ export function gapOfService(hooked: Hooked): string | null {
     ...(stores?.size ? [] : [isFile ? 'add its store to the file' : 'give its store as `database`']),
     ...(hasLedger(hooked) ? [] : ['give a `ledger`']),
   ];
-  return `${INSIDE}. If the service is yours and has a database server, ${steps.join(', and ')}`;
+  return `${INSIDE}: if the service is yours and has a database server, ${steps.join(', and ')}`;
 }
 
 /** Whether the books from before the restart are still there. No response is judged. */

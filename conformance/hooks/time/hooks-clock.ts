@@ -38,7 +38,7 @@ const OUTSIDE_FUNCTION = "timers outside createHooks and its hooks, and SQLite's
 const UNFINISHED =
   'what a job does in the end, since it was still sending statements when the test went on: begin with empty tables';
 const OF_SERVICE = "expiry by the service's own clock, which stood still";
-const ONLY_IF_STARTED = 'it moves only in a service that the test starts, as with `provider: { run: COMMAND }`';
+const ONLY_IF_STARTED = 'let the test start the service, by `provider: { run: COMMAND }`';
 /** A job of a process may send several requests, and rest between them. */
 const MOST_ROUNDS_OF_JOB = 4;
 

@@ -33,7 +33,7 @@ function throughRelay(url: string, port: number): string {
 export class OpaqueStore implements Store {
   readonly kind = 'store write';
   readonly ifClockStands =
-    "expiry by the store's own clock, such as a TTL: that clock stood still. It moves only in a server that the test starts, as with `database: { kind: 'redis' }`";
+    "expiry by the store's own clock, such as a TTL, since that clock stood still: let the test start the server, as by `database: { kind: 'redis' }`";
   readonly isInService: boolean;
   readonly url: string;
   readonly directUrl: string;

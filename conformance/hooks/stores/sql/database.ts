@@ -38,7 +38,7 @@ export class SqlStore implements Store {
   readonly ifBypassed =
     'no statement of the hooks has passed the relay to their database, so no race or fault was tried there. Open the pool inside createHooks, as in `createHooks = ({ databaseUrl }) => { const pool = new Pool({ connectionString: databaseUrl }); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names. Stores with names are in `databaseUrls`';
   readonly ifClockStands =
-    "expiry by the database's own clock, such as now(), which was not moved: it moves only in a server that the test starts, as with `database: { kind, setup }`";
+    "expiry by the database's own clock, such as now(), which was not moved: let the test start the server, by `database: { kind, setup }`";
   readonly isInService: boolean;
   readonly url: string;
   readonly directUrl: string;
