@@ -13,6 +13,8 @@ const missSchema = z.object({
   text: z.string(),
   /** The verdict could be another with the name that was meant, so nothing passes. */
   isDecisive: z.boolean(),
+  /** It only concerns the set-up, and leaves nothing untested. */
+  isHint: z.literal(true).optional(),
 });
 export type Miss = z.infer<typeof missSchema>;
 
@@ -39,6 +41,13 @@ export class Lookups {
     const known = this.missed.get(id);
     if (known === undefined || (isDecisive && !known.isDecisive))
       this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive });
+  }
+
+  /** Notes a field that has no effect. */
+  hint(path: Path, text: string): void {
+    const id = pointerOf(path);
+    if (!this.missed.has(id))
+      this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive: false, isHint: true });
   }
 
   get all(): LookedUp {

@@ -1,4 +1,5 @@
 /** The payment pages of a run, and the customers who pay on them. */
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';
 import { type CallEvent, type Change, CLIENT, callsIn, type Event, NO_REPLY } from '../events/events.ts';
 import { isLive, type Thing } from './ledger.ts';
@@ -90,14 +91,21 @@ export class Pages {
     return this.pages.map(({ thing }) => thing).filter(isLive);
   }
 
-  get warnings(): readonly string[] {
+  get warnings(): readonly Remark[] {
     return this.pages.flatMap((page) => {
       const { effect } = page.thing;
       if (this.isOfStep(page) && isLive(page.thing))
-        return `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`;
+        return remark(
+          'path-not-reached',
+          `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`,
+        );
       const isShown = isOpen(page) && this.isAnswered(page) && !this.isPassedOver(page);
       return isShown && this.pagesLike(page).some(({ thing }) => isLive(thing))
-        ? `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`
+        ? remark(
+            'second-payment-page',
+            `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`,
+            { subject: effect },
+          )
         : [];
     });
   }

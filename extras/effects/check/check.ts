@@ -2,8 +2,10 @@
  * The checker. It applies every rule to the history of one run. One bug often breaks several rules, so it then sorts the
  * violations, and reports only the worst of those that likely have the same cause.
  */
+
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { hasStoredError } from '../../../conformance/harness/events/events.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { type History, type Order, operationsFor } from '../history/history.ts';
 import { type Account, accountsOf } from './accounts.ts';
 import { doubtByOtherCustomer } from './other-customer.ts';
@@ -20,7 +22,7 @@ export interface Verdict {
   readonly violations: readonly Violation[];
   /** The other violations, which likely follow from those. */
   readonly consequences: readonly Violation[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Remark[];
   /** The ids of the cases that this run has put to the test. Only rules with a `situation` are listed. */
   readonly exercised: readonly string[];
 }
@@ -117,13 +119,20 @@ function withoutExcused(all: readonly Violation[], input: RuleInput) {
   const isAfterUnsafeRepeat = ({ order }: Violation) =>
     order !== undefined && operationsFor(order, history).some(({ isRepeatedUnsafely }) => isRepeatedUnsafely);
   const isUnknowable = ({ rule }: Violation) => rule === 'EFFECT-ENDS' && hasStoredError(history.events);
-  const excuses = all.flatMap(({ text }, index) =>
-    doubts[index] === undefined ? [] : `${text}, but ${doubts[index]}`,
-  );
+  const excuses = all.flatMap(({ rule, name, text }, index): readonly Remark[] => {
+    if (doubts[index] === undefined) return [];
+    return [
+      remark('doubtful-violation', `${text}, but ${doubts[index]}`, { subject: caseId(rule, name), rules: [rule] }),
+    ];
+  });
   const unsafe = violations.find(isAfterUnsafeRepeat);
-  if (unsafe !== undefined)
-    excuses.push(`a repeat is not safe (${unsafe.text}), and nothing says that it is: clients must not retry`);
+  if (unsafe !== undefined) {
+    const text = `a repeat is not safe (${unsafe.text}), and nothing says that it is: clients must not retry`;
+    excuses.push(remark('unsafe-repeat', text, { subject: unsafe.name ?? undefined, rules: [unsafe.rule] }));
+  }
   if (violations.some(isUnknowable))
-    excuses.push('the outcome stays unknown after a stored error: a person or a webhook must settle it');
+    excuses.push(
+      remark('stored-error', 'the outcome stays unknown after a stored error: a person or a webhook must settle it'),
+    );
   return { kept: violations.filter((each) => !isAfterUnsafeRepeat(each) && !isUnknowable(each)), excuses };
 }

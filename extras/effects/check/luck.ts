@@ -5,17 +5,22 @@
  * The rules look only at what is left in the end. Here every call for an effect is translated into the observations of a saga,
  * so that the monitors of `properties/saga` can check the way there.
  */
+
 import { hasWorker, isFirst, isInverse, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../../../conformance/harness/events/events.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { History } from '../history/history.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
 import { type Observed, violatedBySaga } from './monitors.ts';
 
 const WARNINGS = {
-  'SAGA-DOUBLE': 'took effect a second time, although only one is left in the end',
-  'SAGA-KEY': 'was repeated without the key of its first try',
-  'SAGA-UNKNOWN': 'was undone or reported while the outcome of a call was unknown',
+  'SAGA-DOUBLE': { name: 'undone-double', text: 'took effect a second time, although only one is left in the end' },
+  'SAGA-KEY': { name: 'retry-without-key', text: 'was repeated without the key of its first try' },
+  'SAGA-UNKNOWN': {
+    name: 'acted-while-unknown',
+    text: 'was undone or reported while the outcome of a call was unknown',
+  },
 } as const;
 const PROPERTIES = Object.keys(WARNINGS) as (keyof typeof WARNINGS)[];
 
@@ -25,7 +30,7 @@ const COMMIT = 'commit';
 
 const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
 
-export function luckIn(account: Account, spec: Spec, history: History): readonly string[] {
+export function luckIn(account: Account, spec: Spec, history: History): readonly Remark[] {
   const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
   const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
@@ -40,7 +45,10 @@ export function luckIn(account: Account, spec: Spec, history: History): readonly
   const beginningCalls = callsIn(events).filter(({ verb }) => isFirst(verb));
   const hasFallback = new Set(beginningCalls.map(({ label }) => label)).size > 1;
   const warned = PROPERTIES.filter((id) => violated.includes(id) && !(id === 'SAGA-KEY' && hasFallback));
-  return warned.map((id) => `${effect.name} ${WARNINGS[id]} (${id})`);
+  return warned.map((id) => {
+    const { name, text } = WARNINGS[id];
+    return remark(name, `${effect.name} ${text} (${id})`, { subject: effect.name, rules: [id] });
+  });
 }
 
 function isWebhookAbout({ effect, order }: Account, event: Event): boolean {

@@ -1,6 +1,8 @@
 /** What a user should know about a run that breaks no rule. */
+
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { requestsFor } from '../../../conformance/harness/events/events.ts';
+import { hasStoredError, requestsFor } from '../../../conformance/harness/events/events.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { stateOf } from '../history/counts.ts';
 import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
 import type { Account } from './accounts.ts';
@@ -15,16 +17,19 @@ const AMBIGUOUS =
   'two orders were open and a call to a provider named neither, so their effects there were not counted';
 const HOW_TO_NAME = ' (a call names an order by {order} or a kept value)';
 
-export function warningsOf({ spec, history, accounts }: RuleInput): readonly string[] {
+export function warningsOf({ spec, history, accounts }: RuleInput): readonly Remark[] {
   const askedForOnce = accounts.filter((account) => isAskedForOnce(account, history));
   const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
   return [
     ...askedForOnce.flatMap((account) => luckIn(account, spec, history)),
-    ...uncomparedEffectsOf({ spec, history, accounts }).map(
-      (name) => `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
+    ...uncomparedEffectsOf({ spec, history, accounts }).map((name) =>
+      remark(
+        'effects-not-compared',
+        `"allOrNone" does not check ${name}: its "same" has no value in common with that of another effect`,
+      ),
     ),
     ...history.operations.flatMap((operation) => abandonedJob(operation, { spec, history, accounts })),
-    ...(isEscalated ? ['the program handed the order to a person'] : []),
+    ...(isEscalated ? [remark('escalated', 'the program handed the order to a person')] : []),
     ...history.orders.flatMap((order) => [
       ...unknownOutcomes(order, { spec, history, accounts }),
       ...refusedRepeat(order, spec, history),
@@ -33,18 +38,19 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly str
   ];
 }
 
-function ambiguousOrders(spec: Spec, { orders }: History): readonly string[] {
+function ambiguousOrders(spec: Spec, { orders }: History): readonly Remark[] {
   if (!orders.some(({ isAmbiguous }) => isAmbiguous)) return [];
-  return [formOf(spec) === 'actions' ? `${AMBIGUOUS}${HOW_TO_NAME}` : AMBIGUOUS];
+  return [remark('effects-not-compared', formOf(spec) === 'actions' ? `${AMBIGUOUS}${HOW_TO_NAME}` : AMBIGUOUS)];
 }
 
-function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInput): readonly string[] {
+function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInput): readonly Remark[] {
   if (wasRefused(operation)) return [];
   const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
+  const details = { subject: operation.order === null ? undefined : operation.name, rules: ['EFFECT-ACK'] };
   const isGivenUp = excuseFor(operation, spec, history) === 'given up';
   if (!spec.isSystem) {
     const warning = `${job} was not tried again after errors of its provider, so only holds, books and invariants were checked: make sure that somebody learns of it`;
-    return isGivenUp ? [warning] : [];
+    return isGivenUp ? [remark('job-not-done', warning, details)] : [];
   }
   const isUndone = accounts.some(({ order, effect, changes }) => {
     const claim =
@@ -56,9 +62,8 @@ function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInp
   const doubt = hasVanished(operation, spec, history)
     ? 'A retry may come after the horizon'
     : `The harness cannot read the dead letters of ${storesOf(spec).join(', ')}`;
-  return [
-    `${job} was accepted and not done, and no book shows it as failed. ${doubt}, so make sure that somebody learns of it`,
-  ];
+  const warning = `${job} was accepted and not done, and no book shows it as failed. ${doubt}, so make sure that somebody learns of it`;
+  return [remark('job-not-done', warning, details)];
 }
 
 /**
@@ -80,18 +85,23 @@ const requestText = ({ name, verb }: Pick<Operation, 'name' | 'verb'>): string =
 const MANY_TRIES = 3;
 
 /** Warns of operations whose outcome the client could not learn. */
-function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): readonly string[] {
+function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): readonly Remark[] {
   const open = operationsFor(order, history).filter(isOpen);
   const consequence = `so its client cannot learn the outcome${whatIsLeft(order, accounts)}`;
+  const noOutcome = (subject: string, text: string): Remark =>
+    hasStoredError(history.events)
+      ? remark('stored-error', text)
+      : remark('no-outcome', text, { subject, rules: ['EFFECT-ENDS'] });
   if (formOf(spec) === 'actions') {
     const mustBeRefused = ({ name }: Operation) => spec.actions.some((each) => each.name === name && each.atMost === 0);
     const unanswered = open.filter((operation) => operation.isPending !== true && !mustBeRefused(operation));
-    return unanswered.map(({ name }) => `${name} got no clear answer, ${consequence}`);
+    return unanswered.map(({ name }) => noOutcome(name, `${name} got no clear answer, ${consequence}`));
   }
   const requests = requestsFor(order.name, history.events);
   const triesOf = ({ verb }: Operation) => requests.filter((each) => each.verb === verb).length;
   const retried = open.find((operation) => triesOf(operation) >= MANY_TRIES);
-  return retried === undefined ? [] : [`${requestText(retried)} got no clear answer in any retry, ${consequence}`];
+  if (retried === undefined) return [];
+  return [noOutcome(retried.name, `${requestText(retried)} got no clear answer in any retry, ${consequence}`)];
 }
 
 /** For the end of a sentence: what the order has at its providers. */
@@ -108,11 +118,12 @@ function whatIsLeft(order: Order, accounts: readonly Account[]): string {
  * Warns if a request for a resource has succeeded and its duplicate gets an error. A client sends a duplicate because it has missed
  * the first result, so it needs that result again. An action is not warned of, since it may rightly refuse a second time.
  */
-function refusedRepeat(order: Order, spec: Spec, history: History): readonly string[] {
+function refusedRepeat(order: Order, spec: Spec, history: History): readonly Remark[] {
   if (formOf(spec) !== 'resource' || history.clientFault !== 'repeat') return [];
   const [first, repeat] = requestsFor(order.name, history.events).slice(-2);
   const operation = operationsFor(order, history).find(({ verb }) => verb === repeat?.verb);
   const isRefused = first?.outcome === 'ok' && first.verb === repeat?.verb && repeat.outcome !== 'ok';
   if (operation === undefined || !isRefused) return [];
-  return [`${requestText(operation)} had succeeded, and its repeat gets an error, not the first result`];
+  const text = `${requestText(operation)} had succeeded, and its repeat gets an error, not the first result`;
+  return [remark('repeat-refused', text, { subject: operation.name })];
 }

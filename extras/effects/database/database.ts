@@ -2,6 +2,7 @@
  * The database of one deployment: a copy of its own of the template, and of each *further database* that the setup has created.
  * A connection that names one of those gets it. Any other name leads to the *first* database.
  */
+
 import type { Socket } from 'node:net';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import { branchStepOf, xidIn } from '../../../conformance/harness/stores/branches.ts';
@@ -12,6 +13,7 @@ import type { Tables } from '../../../conformance/harness/stores/statements.ts';
 import { Transaction } from '../../../conformance/harness/stores/transactions.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../conformance/io/values.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Entrance } from '../sandbox/topology.ts';
 import { Copy } from './copy.ts';
 import type { Host, Named } from './host.ts';
@@ -64,8 +66,8 @@ export class Database extends Store {
     return this.names.tables;
   }
 
-  get warnings(): readonly string[] {
-    return [...(this.server.tenancy?.warnings ?? [])];
+  get warnings(): readonly Remark[] {
+    return [...(this.server.tenancy?.warnings ?? [])].map((text) => remark('database-server', text));
   }
 
   async keep(): Promise<void> {

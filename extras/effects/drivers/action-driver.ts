@@ -15,6 +15,7 @@ import type { Sighting } from '../../../conformance/harness/events/records.ts';
 import { decidesBranch } from '../../../conformance/harness/events/statements.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
 import { effectsCommittedBy } from '../file/reservations.ts';
@@ -263,14 +264,14 @@ export class ActionDriver implements Driver {
   }
 
   /** A refusal is truthful, so it breaks no rule. But the order may be stuck. */
-  private refusedSequel(): readonly string[] {
+  private refusedSequel(): readonly Remark[] {
     const { context, clients, tested } = this;
     const { effect: sequel, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
     const shouldSucceed = sequel?.after.includes(tested.effect.name) && sequel.atMost !== 0 && !context.isClientLate;
     const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
-    return isStuck && !context.isSequelEarly
-      ? [`${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`]
-      : [];
+    if (!isStuck || context.isSequelEarly) return [];
+    const text = `${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`;
+    return [remark('next-action-refused', text, { subject: context.sequel })];
   }
 
   /**
@@ -350,16 +351,19 @@ export class ActionDriver implements Driver {
   }
 
   /** After a pause a program may accept a request and then decline it, so this is only a warning. */
-  private unkeptPromises(): readonly string[] {
+  private unkeptPromises(): readonly Remark[] {
     const { spec, time, events } = this.context;
     const { effect: action, isPending } = this.tested;
     if (time?.wait !== 'a pause' || isPending !== true) return [];
     const wasCalled = (name: string) => callsIn(events).some(({ effect }) => effect === name);
     return spec.effects
       .filter(({ name }) => action.claims.has(name) && !wasCalled(name))
-      .map(
-        ({ name }) =>
+      .map(({ name }) =>
+        remark(
+          'pending-not-done',
           `after a pause ${action.name} stayed pending, and no call for ${name} came: if its answer is a promise, remove "pending"`,
+          { subject: action.name },
+        ),
       );
   }
 }

@@ -153,7 +153,7 @@ export class HttpPort {
         const { status } = await send().answer;
         if (status !== null && status < 400) return context.lookups.find(place);
         if (status !== null)
-          context.lookups.miss(place, `"ready" never succeeded: ${server.ready} was answered ${status}`, false);
+          context.lookups.hint(place, `"ready" never succeeded: ${server.ready} was answered ${status}`);
       }
       if (program === undefined) throw new CouldNotRun('target', `${this.url.origin} does not answer`);
       if (program.exit !== undefined)

@@ -3,6 +3,7 @@
  * which has the network and the ports of the providers. Starting a server is slow, so a deployment may be reused for the next run.
  * This class holds whatever outlives a run, and knows whether reuse is still safe.
  */
+
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -15,6 +16,7 @@ import type { Machine } from '../../../conformance/harness/power/machine.ts';
 import { removeFolder } from '../../../conformance/harness/process/janitor.ts';
 import { killFound, pidsFrom } from '../../../conformance/io/launch/tree.ts';
 import type { SqliteWatch } from '../../../conformance/io/power/sqlite-watch.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { Database } from '../database/database.ts';
 import type { InstalledServer } from '../database/store.ts';
 import type { Host } from '../edges/host.ts';
@@ -164,12 +166,14 @@ export class Deployment {
   }
 
   /** Returns a warning for each server or worker that has ended by itself since the last call. */
-  takeDeaths(): readonly string[] {
+  takeDeaths(): readonly Remark[] {
     const dead = [...this.lasting].filter(([{ isKilled, process }]) => !isKilled && process.exit !== undefined);
     for (const [program] of dead) this.lasting.delete(program);
-    return dead.map(
-      ([{ process, said }, name]) =>
+    return dead.map(([{ process, said }, name]) =>
+      remark(
+        'process-died',
         `${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
+      ),
     );
   }
 

@@ -2,9 +2,11 @@
  * A driver takes the program through one run, and records what happens. It gives no verdict. There is one for each form of file:
  * scripts, resources and actions. The run calls `run` once, and the other methods as the program's calls arrive.
  */
+
 import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { History } from '../history/history.ts';
 import type { Arrival } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -26,7 +28,7 @@ export interface Recording extends ClientHistory {
   /** How the run ended, as a text that is only compared. Pruning treats two runs as alike only if their endings are equal. */
   readonly ending: string;
   /** What the driver could not do as planned. */
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly Remark[];
   /** The actions or verbs with which the order could go on after its fault. */
   readonly sequels?: readonly string[];
   /** Those that could come before the background work that has followed the fault. */

@@ -15,6 +15,7 @@ import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/h
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { type Action, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { statementAt } from '../history/points.ts';
 import type { Arrival } from '../messages/message.ts';
@@ -56,12 +57,14 @@ export class Meeting {
     return second?.began !== undefined && second.ended === undefined ? second : undefined;
   }
 
-  get warnings(): readonly string[] {
+  get warnings(): readonly Remark[] {
     const { met, planned } = this.points;
     /** Two customers often cannot both get as far as two different actions, as when there is one seat. */
     const neverSent = met !== undefined && !this.wasSent(planned) && !this.points.isWithOtherAction;
     return [
-      ...(neverSent ? [`${met.name} was never sent: a step or an action before it was refused`] : []),
+      ...(neverSent
+        ? [remark('request-not-sent', `${met.name} was never sent: a step or an action before it was refused`)]
+        : []),
       ...this.hold.warnings,
     ];
   }

@@ -1,5 +1,7 @@
 /** Holds a call of the program while a rival's request runs, and tells whether the two have really met. */
+
 import { CLIENT, callsIn, isOwnCall } from '../../../conformance/harness/events/events.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { RunContext } from './run-context.ts';
 import { holdForRival } from './short-waits.ts';
 
@@ -9,8 +11,8 @@ const IDLE_RIVAL =
 export class RivalHold {
   private wasRivalIdle = false;
 
-  get warnings(): readonly string[] {
-    return this.wasRivalIdle ? [IDLE_RIVAL] : [];
+  get warnings(): readonly Remark[] {
+    return this.wasRivalIdle ? [remark('request-not-sent', IDLE_RIVAL)] : [];
   }
 
   /** Returns true once the rival has `ended`, and false if it seems to wait for the held call. `name` is that of its request. */

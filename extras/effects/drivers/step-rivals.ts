@@ -7,6 +7,7 @@
 
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { allowed, isAskedFor } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { BEFORE_COMMIT, isAtStore, withCompanion } from '../history/points.ts';
 import type { Arrival } from '../messages/message.ts';
 import { waitWithinReservation } from './before-commit.ts';
@@ -44,7 +45,7 @@ export class StepRivals {
   private rivalEnded: Promise<unknown> | undefined;
   private readonly hold = new RivalHold();
 
-  get warnings(): readonly string[] {
+  get warnings(): readonly Remark[] {
     return this.hold.warnings;
   }
 

@@ -75,10 +75,9 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
   for (const [outcome, signs] of Object.entries(spec.outcome ?? {}))
     for (const [index, sign] of (signs ?? []).entries())
       if (isQuotedCode(sign))
-        lookups.miss(
+        lookups.hint(
           ['outcome', outcome, index],
           `"${sign}" is in quotes, so it is first looked for on stdout; write ${sign} for the exit code`,
-          false,
         );
 }
 
@@ -104,7 +103,7 @@ function checkMembers(effect: Effect, spec: Spec, lookups: Lookups): void {
   const here = ['effects', effect.name];
   const isOwn = effect.at === undefined;
   const idle = (path: Path, where: string) =>
-    lookups.miss([...here, ...path], `"${path.at(-1)}" does nothing ${where}`, false);
+    lookups.hint([...here, ...path], `"${path.at(-1)}" does nothing ${where}`);
   const where = isOwn ? 'without "at"' : 'beside "at"';
   for (const member of isOwn ? OF_PROVIDERS : OF_SERVERS) if (effect[member] !== undefined) idle([member], where);
   for (const route of effect.routes) {

@@ -9,6 +9,7 @@
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Action, formOf, hasWorker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { pooled } from '../../../conformance/harness/search/pooled.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
 import { isProviderWrite, parsePoint } from '../history/points.ts';
 import type { Part } from './job.ts';
@@ -87,12 +88,14 @@ async function playLaterGaps(action: Action, step: string, root: Run, play: Play
   return tried;
 }
 
-const lateViolationText = ({ step, run }: Tried): string =>
-  [
+function lateViolationWarning({ step, run }: Tried): Remark {
+  const text = [
     `${run.broken.join(', ')} failed when the client waited for the program's background work before ${step}.`,
     'The result does not count this, since a late action may rightly have no effect.',
     'Check what the program does when a client is slow',
   ].join(' ');
+  return remark('fails-for-slow-client', text, { rules: run.harms.map(({ rule }) => rule) });
+}
 
 /** Adds the points that only a later gap has, or returns its run if that has a double. `runs` has the run of each action, in their order, and `root` is made of them. */
 export async function withLaterGaps(
@@ -115,7 +118,7 @@ export async function withLaterGaps(
   const laterGaps: LaterGap[] = [];
   for (const tried of allTried) {
     const { gaps, run } = tried;
-    if (run.broken.length > 0 && run.firstRefused === undefined) warnings.push(lateViolationText(tried));
+    if (run.broken.length > 0 && run.firstRefused === undefined) warnings.push(lateViolationWarning(tried));
     if (run.broken.length > 0 || run.unjudged !== null) continue;
     const knownCalls = new Set(points.map(({ call }) => call));
     const own = run.points.filter(({ call, faults }) => faults.length > 0 && !knownCalls.has(call));

@@ -215,6 +215,6 @@ function reportGapsOfFile({ spec, lookups, site }: RunContext): void {
     if (process.env[name] !== undefined) continue;
     const meant = misspeltName(name, Object.keys(process.env));
     const nearest = meant === undefined ? '' : `; the nearest is "${meant}"`;
-    lookups.miss(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`, false);
+    lookups.hint(['passEnv', index], `${name} is not set, so the program did not get it${nearest}`);
   }
 }

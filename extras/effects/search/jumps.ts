@@ -6,6 +6,7 @@
 import { DEFAULT_HORIZON_MS } from '../../../conformance/harness/effects-file/horizon.ts';
 import { JUMPS, lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
 import type { Run } from './run.ts';
 
 type Play = (schedule: FaultSchedule) => Promise<Run | undefined>;
@@ -60,6 +61,6 @@ export async function confirmShortestJump(
   let run: Run | undefined;
   for (const ms of new Set([shortest, doubled, longest])) if (!fails(run)) run = await confirm(withJump(schedule, ms));
   if (run === undefined || fails(run) || longest === failingMs) return run;
-  const warning = `waits of more than ${lengthText(longest)} were not judged, since they fail if the program's timers are late`;
-  return { ...run, warnings: [...run.warnings, warning] };
+  const gap = `waits of more than ${lengthText(longest)} were not judged, since they fail if the program's timers are late`;
+  return { ...run, warnings: [...run.warnings, remark('real-time', gap)] };
 }

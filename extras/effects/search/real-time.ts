@@ -1,6 +1,7 @@
 /** When a search cannot use the clock, and runs in real time. Each reason completes the sentence "It ran in real time, since …". */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
 import { whyNatsIsDeaf } from '../brokers/index.ts';
 import { hasPassed, type Run } from './run.ts';
 
@@ -31,12 +32,16 @@ export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run
   return isRoot && harms.length > 0 && !harms.some(({ rule }) => rule === 'SAGA-DOUBLE' || rule === 'EFFECT-INVARIANT');
 }
 
-/** The run in real time counts if it has passed, or if only it has a verdict. A warning then says what the clock has shown. */
+/** The run in real time counts if it has passed, or if only it has a verdict. A remark then says what the clock has shown. */
 export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean): Run {
   const { unjudged, harms } = underClock;
   const isBetter = hasPassed(real) || (unjudged !== null && real?.unjudged === null);
   if (real === undefined || !isBetter) return underClock;
   const subject = isRoot ? 'the run without faults' : 'a schedule';
-  const warning = `under the clock, ${subject} went wrong: ${unjudged ?? `${harms[0]?.harm}: ${harms[0]?.cause}`}`;
-  return { ...real, whyRealTime: `${subject} works only in real time`, warnings: [...real.warnings, warning] };
+  const gap = `under the clock, ${subject} went wrong: ${unjudged ?? `${harms[0]?.harm}: ${harms[0]?.cause}`}`;
+  return {
+    ...real,
+    whyRealTime: `${subject} works only in real time`,
+    warnings: [...real.warnings, remark('real-time', gap)],
+  };
 }

@@ -3,7 +3,9 @@
  * that spares other calls, can give that number to another call. The replay would then pass although the bug is still there. So before
  * a replay passes, its faults are also tried at the other numbers of their places.
  */
+
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { callOfPoint } from '../history/points.ts';
 import type { SavedFailure } from './plan.ts';
 import type { EffectsPlayer } from './player.ts';
@@ -28,7 +30,7 @@ function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly Fa
   );
 }
 
-const withWarning = (run: Run, warning: string): Run => ({ ...run, warnings: [...run.warnings, warning] });
+const withRemark = (run: Run, added: Remark): Run => ({ ...run, warnings: [...run.warnings, added] });
 
 /** Only a violation of the saved cases counts at another number, since any other is a different bug. */
 async function playRenumbered(
@@ -58,12 +60,15 @@ async function playRenumbered(
     const run = await play(schedule);
     if (run === undefined) return undefined;
     if ([...run.broken, ...run.alsoBroken].some((id) => breaks.includes(id)))
-      return withWarning(run, `the failure has moved to ${scheduleText(schedule)}; the run passed as it was saved`);
+      return withRemark(
+        run,
+        remark('failure-moved', `the failure has moved to ${scheduleText(schedule)}; the run passed as it was saved`),
+      );
     if (run.unjudged !== null) unjudged ??= run;
     addNeighbours(schedule, run);
   }
   const partial = `only the ${MAX_RENUMBERINGS} nearest other numbers of the saved fault points were tried`;
-  return unjudged ?? (waiting.length > 0 ? withWarning(asSaved, partial) : asSaved);
+  return unjudged ?? (waiting.length > 0 ? withRemark(asSaved, remark('faults-left-out', partial)) : asSaved);
 }
 
 /** Like `play`, and tries other numbers for the schedules of these saved failures. */

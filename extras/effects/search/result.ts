@@ -14,6 +14,14 @@ import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { Node } from '../../../conformance/harness/search/tree.ts';
 import type { Level, TreeResult } from '../../../conformance/harness/search/tree-search.ts';
 import {
+  distinctRemarks,
+  isWarning,
+  type Remark,
+  remark,
+  remarksField,
+  textsOf,
+} from '../../../properties/results/remarks/index.ts';
+import {
   type CaseResult,
   type ConformanceResult,
   LEVEL_IDS,
@@ -31,7 +39,7 @@ import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { hasPassed, type Run } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
-import { isExplained, sightingText, traceOf, unrepeatedText } from './unconfirmed.ts';
+import { isExplained, remarkOnUnrepeated, sightingText, traceOf } from './unconfirmed.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -110,6 +118,18 @@ export function resultOf(
     ...notSeenIn(plan, nodes),
     ...(blocker === undefined ? gaps.flatMap(({ note }) => note ?? []) : []),
   ]);
+  const remarks = [
+    ...missed.filter((miss) => mayConcernFailure(miss) || !hasFailure).map(remarkOnMiss),
+    ...replayedCases.flatMap((each) => each.remarks ?? []),
+    ...unrepeated
+      .filter(({ label }) => isConfirmed(label))
+      .slice(0, 1)
+      .map(remarkOnUnrepeated),
+    ...remarksOfRuns(nodes),
+    ...[...idleCallsText(nodes), ...timerCallsText(nodes), ...portMessagesText(nodes)].map((text) =>
+      remark('faults-left-out', text),
+    ),
+  ];
   const result: ConformanceResult = {
     target: plan.target,
     ...(options.length > 0 && { options: options.join(' ') }),
@@ -129,18 +149,8 @@ export function resultOf(
     ],
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
-    oddities: [
-      ...missed.filter((miss) => mayConcernFailure(miss) || !hasFailure).map(({ text }) => text),
-      ...replayedCases.flatMap(({ warning }) => warning ?? []),
-      ...unrepeated
-        .filter(({ label }) => isConfirmed(label))
-        .slice(0, 1)
-        .map(unrepeatedText),
-      ...warningsOf(nodes),
-      ...idleWarningOf(nodes),
-      ...timerWarningOf(nodes),
-      ...portWarningOf(nodes),
-    ],
+    oddities: textsOf(remarks),
+    ...remarksField(remarks),
     unseen: notSeen.map(unseenText),
     search: {
       ...searchResultOf(plan, levels),
@@ -198,7 +208,9 @@ function ruleCasesOf(
       const upholdsRule = verdict.verdict === 'passed' && !rulesAlsoBroken.has(rule);
       const result = plainCase(id, RULE[rule].statement, verdict, upholdsRule ? [rule] : []);
       const once = unrepeated.find(({ label }) => label === id);
-      return once === undefined ? result : { ...result, warning: unrepeatedText(once), ...traceOf(once) };
+      if (once === undefined) return result;
+      const remarked = remarkOnUnrepeated(once);
+      return { ...result, warning: remarked.text, remarks: [remarked], ...traceOf(once) };
     });
 }
 
@@ -240,16 +252,22 @@ function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): Conformanc
   return canPrepare === true && isFullPass ? 'strict' : null;
 }
 
-/** Each warning once, with the first schedule that gave it. */
-function warningsOf(nodes: readonly Node<Run>[]): readonly string[] {
-  return [...new Set(nodes.flatMap(({ run }) => run.warnings))].slice(0, MAX_LISTED).map((warning) => {
-    const [first, ...others] = nodes.filter(({ run }) => run.warnings.includes(warning));
+const remarkOnMiss = ({ text, isHint }: Miss): Remark =>
+  remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
+
+/** Each remark once, with the first schedule that gave it. The limit on their number spares the first warning of each id. */
+function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {
+  const all = distinctRemarks(nodes.flatMap(({ run }) => run.warnings));
+  const isFirstOfItsId = (each: Remark): boolean => all.find(({ id }) => id === each.id) === each;
+  const listed = all.filter((each, index) => index < MAX_LISTED || (isWarning(each) && isFirstOfItsId(each)));
+  return listed.map((each) => {
+    const [first, ...others] = nodes.filter(({ run }) => run.warnings.some(({ text }) => text === each.text));
     const more = others.length === 0 ? '' : `, and in ${others.length} more`;
-    return `${warning}: with ${scheduleText(first?.schedule ?? [])}${more}`;
+    return { ...each, text: `${each.text}: with ${scheduleText(first?.schedule ?? [])}${more}` };
   });
 }
 
-function idleWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+function idleCallsText(nodes: readonly Node<Run>[]): readonly string[] {
   const calls = new Set(nodes.flatMap(({ run }) => run.idle ?? []));
   const names = [...calls].sort().map((call) => `"${call}"`);
   return calls.size === 0
@@ -257,7 +275,7 @@ function idleWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
     : [`reads and statements that the idle program repeats got no faults: ${names.join(', ')}`];
 }
 
-function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+function timerCallsText(nodes: readonly Node<Run>[]): readonly string[] {
   const missed = nodes.filter((node) => isUnreached(node) && isOfWorkerTimer(node, nodes[0]?.run));
   const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
   return places.size === 0
@@ -265,7 +283,7 @@ function timerWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
     : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
-function portWarningOf(nodes: readonly Node<Run>[]): readonly string[] {
+function portMessagesText(nodes: readonly Node<Run>[]): readonly string[] {
   const missed = nodes.filter((node) => isUnreached(node) && isAtPort(node));
   const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
   return places.size === 0

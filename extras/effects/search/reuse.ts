@@ -8,12 +8,14 @@ import { type Action, databasesOf, isBroker, type Spec } from '../../../conforma
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
 import type { Point } from '../../../conformance/harness/search/tree.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { advise } from '../advice/reasons.ts';
 import type { Row } from '../advice/rows.ts';
 import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
 import { doesNotWork } from './gap-search.ts';
 import type { Job, Part } from './job.ts';
 import { hasPassed, type Run } from './run.ts';
+import { remarkOnSingleFailure } from './unconfirmed.ts';
 
 /** Reuse is given up once so many more attempts have been wasted than have succeeded. */
 const INITIAL_CREDIT = 4;
@@ -69,10 +71,11 @@ const whatFailedIn = ({ unjudged, harms: [first] }: Run): string =>
   unjudged ?? (first?.rule === 'EFFECT-WORKS' ? first.cause : `${first?.harm}`);
 
 /** A later order may rightly be refused, as when the stock is gone. Any other harm is one that no new start will show. */
-function warningsOfLaterOrder(control: Run | undefined): readonly string[] {
+function warningsOfLaterOrder(control: Run | undefined): readonly Remark[] {
   if (control === undefined || control.broken.length === 0 || doesNotWork(control)) return [];
   const remedy = 'if it only cannot bear that its stores and providers are reset, give it "fresh": true';
-  return [`orders without faults failed once the system had served others (${remedy}): ${whatFailedIn(control)}`];
+  const text = `orders without faults failed once the system had served others (${remedy}): ${whatFailedIn(control)}`;
+  return [remark('later-order-fails', text, { rules: control.harms.map(({ rule }) => rule) })];
 }
 
 const asSecondOrder = (text: string): string => text.replaceAll('order-1', 'order-2');
@@ -109,7 +112,7 @@ export class Reuse {
   async play(job: Job, part: Part, root: Run, needsNewStart: boolean): Promise<Run | undefined> {
     const { schedule, action } = part;
     const control = controlFor(action, root);
-    const warnings: string[] = [];
+    const warnings: Remark[] = [];
     /** Two first requests at once can expose a race in lazy initialization, which a used process has behind it. */
     const isFirstRace = schedule.length === 1 && schedule[0]?.fault === 'overlap';
     const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
@@ -128,7 +131,7 @@ export class Reuse {
   }
 
   /** Undefined if the schedule needs a new start after all. */
-  private async playReused(job: Job, part: Part, root: Run, warnings: string[]): Promise<Run | undefined> {
+  private async playReused(job: Job, part: Part, root: Run, warnings: Remark[]): Promise<Run | undefined> {
     const run = await job.playAgain(part);
     if (run === undefined) return void this.credit--;
     /** A run without faults shows which points there are, and nothing confirms it later. */
@@ -140,14 +143,14 @@ export class Reuse {
     return judged;
   }
 
-  private async playFresh(job: Job, part: Part, control: Part, warnings: string[]): Promise<Run | undefined> {
+  private async playFresh(job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run | undefined> {
     const run = await job.playFresh(part);
     const canServeAgain = this.controls.has(part.action) && (this.credit > 0 || this.spec.isSystem);
     return run !== undefined && canServeAgain ? this.withNextOrder(run, job, part, control, warnings) : run;
   }
 
   /** Finds out whether the program still works after the job's last run. */
-  private async withNextOrder(run: Run, job: Job, part: Part, control: Part, warnings: string[]): Promise<Run> {
+  private async withNextOrder(run: Run, job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run> {
     const { traceOfLastRun } = job;
     const isConfirming = part.grain === 'exact' && hasPassed(run);
     if (!isConfirming && this.hasShownItWorks(run, job, part.action)) this.workingJobs.add(job);
@@ -162,7 +165,12 @@ export class Reuse {
     await job.clear();
     /** Files of versions 1 and 2 make no such claim. And in real time, a circuit breaker may stay open for longer than the horizon. */
     if (this.spec.isSystem && run.time !== undefined) return failed;
-    return { ...run, warnings: [...run.warnings, ...failed.harms.map(({ harm, cause }) => `${harm}: ${cause}`)] };
+    const remarks = failed.harms.map(({ rule, harm, cause }) =>
+      run.time === undefined
+        ? remark('real-time', `${harm}: ${cause}`)
+        : remark('later-order-fails', `${harm}: ${cause}`, { rules: [rule] }),
+    );
+    return { ...run, warnings: [...run.warnings, ...remarks] };
   }
 
   /**
@@ -181,14 +189,19 @@ export class Reuse {
   }
 
   /** A pool may notice a broken connection only when it is used, so a control that fails gets a second try. */
-  private async playControl(job: Job, control: Part, warnings: string[]): Promise<Run | undefined> {
+  private async playControl(job: Job, control: Part, warnings: Remark[]): Promise<Run | undefined> {
     this.workingJobs.delete(job);
     const first = await job.playAgain(control);
     if (first === undefined) return undefined;
     const run = hasPassed(first) ? first : await job.playAgain(control);
     if (run === undefined || !hasPassed(run)) return run;
     if (run !== first)
-      warnings.push(`an order without faults failed once between two schedules: ${whatFailedIn(first)}`);
+      warnings.push(
+        remarkOnSingleFailure(
+          first.broken[0],
+          `an order without faults failed once between two schedules: ${whatFailedIn(first)}`,
+        ),
+      );
     this.controls.set(control.action, run);
     this.workingJobs.add(job);
     return run;

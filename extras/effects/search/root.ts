@@ -10,6 +10,7 @@ import { pooled } from '../../../conformance/harness/search/pooled.ts';
 import { type Point, shapeOf } from '../../../conformance/harness/search/tree.ts';
 import { hasResponses } from '../../../conformance/harness/stores/transactions.ts';
 import { pointerOf } from '../../../model/input.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-requests.ts';
 import type { Gaps } from '../history/gaps.ts';
 import { parsePoint } from '../history/points.ts';
@@ -169,11 +170,12 @@ async function playPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Prom
   if (run === undefined || run.unjudged !== null) return undefined;
   const points = run.points.filter(({ id }) => isPointOf(pair, id));
   const neverMet = `${request.name} never met ${action.name}: beside it,`;
-  const warnings: string[] = [];
+  const warnings: Remark[] = [];
   const isExpectedToMeet = request.kind !== 'other customer' || request.action === action;
   if (run.points.length === 0 && isExpectedToMeet)
-    warnings.push(`${neverMet} a step or an action before ${action.name} is refused`);
-  else if (request.isLate && points.length === 0) warnings.push(`${neverMet} no such webhook came about`);
+    warnings.push(remark('request-not-sent', `${neverMet} a step or an action before ${action.name} is refused`));
+  else if (request.isLate && points.length === 0)
+    warnings.push(remark('request-not-sent', `${neverMet} no such webhook came about`));
   return { pair, points, tables: run.tables, warnings };
 }
 

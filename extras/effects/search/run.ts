@@ -6,10 +6,12 @@
  * - `broken`: the ids of the cases that it has violated;
  * - `unjudged`: why it has no verdict, or null.
  */
+
 import * as z from 'zod';
 import { lookedUpSchema } from '../../../conformance/harness/effects-file/lookups.ts';
 import { totalsSchema } from '../../../conformance/harness/power/coverage.ts';
 import { playedSchema } from '../../../conformance/harness/search/tree.ts';
+import { storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
 import { FAULTS } from '../../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
@@ -150,7 +152,7 @@ export const runSchema = playedSchema.extend({
   names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(FAULTS).nullable(),
-  warnings: z.array(z.string()),
+  warnings: z.array(storedRemarkSchema),
   /** What it has met, and could not test. */
   unseen: z.array(unseenSchema).optional(),
   /** The trace, only of a run that failed. */

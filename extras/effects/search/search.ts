@@ -12,6 +12,7 @@ import type { Node } from '../../../conformance/harness/search/tree.ts';
 import { searchTree, type TreeOptions } from '../../../conformance/harness/search/tree-search.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
+import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
 import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
@@ -221,7 +222,8 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
     const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
     const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss, replayed);
     const serverChanges = (await unlessOverdue(player.takeServerChanges())) ?? [];
-    return { result: { ...result, oddities: [...serverChanges, ...result.oddities] }, schedules };
+    const remarks = [...serverChanges.map((text) => remark('database-server', text)), ...(result.remarks ?? [])];
+    return { result: { ...result, oddities: textsOf(remarks), ...remarksField(remarks) }, schedules };
   } finally {
     await unlessOverdue(player.close());
   }

@@ -8,6 +8,7 @@
  * None of these counts as a fault. Each has a run of its own, since a retry or an undo could cover up what the fault has left.
  */
 
+import { distinctRemarks } from '../../../properties/results/remarks/index.ts';
 import type { ClientVariant } from '../drivers/run-options.ts';
 import type { Play } from './gap-search.ts';
 import type { Part } from './job.ts';
@@ -53,7 +54,7 @@ function joined(plain: Run, runs: readonly Run[]): Run {
   return {
     ...plain,
     coveredMs: [plain, ...runs].find(({ coveredMs }) => coveredMs !== undefined)?.coveredMs,
-    warnings: [...new Set(runs.flatMap(({ warnings }) => warnings))],
+    warnings: [...distinctRemarks(runs.flatMap(({ warnings }) => warnings))],
     exercised: [...new Set([plain, ...runs].flatMap(({ exercised = [] }) => exercised))],
   };
 }

@@ -3,6 +3,7 @@
  * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls.
  * A *poll* is a read or a statement that the program repeats even while it is idle. It gets no faults.
  */
+
 import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
@@ -15,6 +16,7 @@ import {
 } from '../../../conformance/harness/events/statements.ts';
 import type { Point } from '../../../conformance/harness/search/tree.ts';
 import { excerpt } from '../../../model/excerpt.ts';
+import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { explain } from '../advice/explanation.ts';
 import { changeText } from '../advice/failure-context.ts';
 import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
@@ -93,7 +95,10 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...explanationOf(context, history, violations, scrubbed),
     unjudged: problem === undefined ? null : scrubbed(problem.message),
     blame: problem?.fault ?? null,
-    warnings: [...new Set([...databases.flatMap((each) => each.warnings), ...warnings])].map(scrubbed),
+    warnings: distinctRemarks([...databases.flatMap((each) => each.warnings), ...warnings]).map((each) => ({
+      ...each,
+      text: scrubbed(each.text),
+    })),
     unseen: unseenIn(context, scrubbed),
     idle: idleCallsOf(context).map(scrubbed),
     names: { found, missed: missed.map((miss) => ({ ...miss, text: scrubbed(miss.text) })) },
@@ -250,7 +255,7 @@ function idleCallsOf(context: RunContext): string[] {
   return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
 }
 
-function warningsOf(context: RunContext, recording: Recording, ofChecker: readonly string[]): readonly string[] {
+function warningsOf(context: RunContext, recording: Recording, ofChecker: readonly Remark[]): readonly Remark[] {
   const { provider, deployment } = context;
   const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
   const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
@@ -260,19 +265,34 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
     ...ofChecker,
     ...(recording.warnings ?? []),
     ...(hasSparedWrites(context, recording)
-      ? ['writes after the last answer got no faults: they get them only beside a worker or a change at a provider']
+      ? [
+          remark(
+            'faults-left-out',
+            'writes after the last answer got no faults: they get them only beside a worker or a change at a provider',
+          ),
+        ]
       : []),
-    ...[...provider.lapsed].map((effect) => `a hold of ${effect} ended only because it expired at its provider`),
-    ...[...context.path.outlasted].map(
-      (call) =>
+    ...[...provider.lapsed].map((effect) =>
+      remark('hold-expired', `a hold of ${effect} ended only because it expired at its provider`, {
+        subject: effect,
+        rules: ['SAGA-LEAK'],
+      }),
+    ),
+    ...[...context.path.outlasted].map((call) =>
+      remark(
+        'path-not-reached',
         `the program retried ${call} until the outage ended at ${limits}, so it never gave up, and that path is untested`,
+      ),
     ),
-    ...[...provider.unknownReads.keys()].slice(0, 1).map(unknownReadText),
-    ...[...context.invariantsAwaitingPoll].map(
-      (name) =>
+    ...[...provider.unknownReads.keys()].slice(0, 1).map((read) => remark('effects-file', unknownReadText(read))),
+    ...[...context.invariantsAwaitingPoll].map((name) =>
+      remark(
+        'invariant-awaits-poll',
         `the invariant ${name} stayed false until the worker's next poll, for longer than the repair time: give it "eventually": true, or raise limits.repairMs`,
+        { subject: name, rules: ['EFFECT-INVARIANT'] },
+      ),
     ),
-    ...(context.races.hasMissedSecondWorker ? [SILENT_SECOND_WORKER] : []),
+    ...(context.races.hasMissedSecondWorker ? [remark('request-not-sent', SILENT_SECOND_WORKER)] : []),
   ];
 }
 

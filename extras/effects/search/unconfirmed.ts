@@ -1,9 +1,12 @@
 /** A failure that was seen, and was not confirmed, fails no case. But its case tells of it, and has its run. */
+
 import type { Sighting } from '../../../conformance/harness/search/confirmations.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { Node } from '../../../conformance/harness/search/tree.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { stepsOf, timelineOf } from '../advice/timeline.ts';
+import { parseCaseId, type RuleId } from '../check/rules/index.ts';
 import { findingFor, type Run } from './run.ts';
 
 /** The report says already that it follows from another failure, or that the program works only in real time. */
@@ -18,10 +21,21 @@ export function sightingText({ label, schedule, run }: Sighting<Run>): string {
   return `with ${scheduleText(schedule)}: ${harm}${cause ? `: ${cause}` : ''}`;
 }
 
-export function unrepeatedText(sighting: Sighting<Run>): string {
+/** A busy machine can make an effect late, and so break most rules. It cannot make one effect too many. */
+const RULES_AGAINST_SURPLUS: readonly RuleId[] = ['SAGA-DOUBLE', 'EFFECT-OVERSOLD', 'EFFECT-EXCLUSIVE'];
+
+/** The remark on a run that has failed the case `label`, and has passed when it was repeated. */
+export function remarkOnSingleFailure(label: string | undefined, text: string): Remark {
+  const rule = label === undefined ? undefined : parseCaseId(label).rule;
+  if (rule === undefined || !RULES_AGAINST_SURPLUS.includes(rule)) return remark('failed-once', text);
+  return remark('doubled-once', text, { subject: label, rules: [rule] });
+}
+
+export function remarkOnUnrepeated(sighting: Sighting<Run>): Remark {
   const lateTimers = sighting.run.time === undefined ? '' : ', timers that were late';
   const suspects = `a rare race, a busy machine${lateTimers}, or what earlier orders have left`;
-  return `a run failed once, and not again on a new start, ${sightingText(sighting)}. That may come from ${suspects}`;
+  const text = `a run failed once, and not again on a new start, ${sightingText(sighting)}. That may come from ${suspects}`;
+  return remarkOnSingleFailure(sighting.label, text);
 }
 
 export function traceOf({ label, run }: Sighting<Run>): Pick<CaseResult, 'schedule' | 'timeline'> {

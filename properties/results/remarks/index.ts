@@ -51,6 +51,13 @@ export const storedRemarkSchema: z.ZodType<Remark> = z.union([
 
 export const textsOf = (remarks: readonly Remark[]): readonly string[] => remarks.map((each) => each.text);
 
+/** Keeps the first remark of each text. */
+export function distinctRemarks(remarks: readonly Remark[]): readonly Remark[] {
+  const byText = new Map<string, Remark>();
+  for (const each of remarks) if (!byText.has(each.text)) byText.set(each.text, each);
+  return [...byText.values()];
+}
+
 export const isWarning = ({ kind }: Remark): boolean => kind === 'warning';
 
 /** Returns `lost-proof` for `lost-proof:T1`. */

@@ -53,7 +53,7 @@ test('a program that outlasts an outage is warned that it never gave up, also on
   expect([exitCode, verdictOf(result, 'SAGA-LEAK.charge')?.verdict], text).toEqual([0, 'not applicable']);
   expect(result.oddities).toEqual([expect.stringMatching(/limits\.outageTries \(3\).* never gave up/)]);
   const page = readFileSync(html, 'utf8');
-  expect(page).toMatch(/<b>Warning:<\/b><\/p><ul><li>the program retried charge\.do until/);
+  expect(page).toMatch(/<li>not tested: the program retried charge\.do until/);
   expect(page).toContain('<b>Tried:</b> 1 schedule with faults');
 });
 

@@ -29,7 +29,7 @@ const OF_HOLD = { news: { effect: 'charge', isOfHold: true } };
 function warningsAfter(calls: readonly CallEvent[], webhooks: readonly CallEvent[]): readonly string[] {
   const history = { ...historyOf(spec, 'top-up ok'), events: [...calls, ...webhooks] };
   const account = { order: history.orders[0], effect: spec.effects[0], events: calls, expected: 'stands' };
-  return luckIn(account as unknown as Account, spec, history);
+  return luckIn(account as unknown as Account, spec, history).map(({ text }) => text);
 }
 
 test.each<[string, readonly CallEvent[], Partial<CallEvent>]>([

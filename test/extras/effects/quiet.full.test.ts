@@ -65,12 +65,12 @@ describe('a hang under a fault', () => {
     expect((await tested(script('', { limits, ...faults }), { schedule })).text).toContain('FIXED');
   });
 
-  it('that does not happen again is a warning', async () => {
+  it('that does not happen again is named, and may be due to a busy machine', async () => {
     const run = `${CHARGE} && exit; mkdir ${join(folder, 'once')} && sleep infinity; exit 75`;
     const { exitCode, text } = await tested(script('', { run, limits }));
     expect([exitCode, flat(text)]).toEqual([
       0,
-      expect.stringMatching(/Warning.*once, and not again.*the program hangs/),
+      expect.stringMatching(/Not tested.*once, and not again.*the program hangs/),
     ]);
   });
 

@@ -39,5 +39,7 @@ test('a number that cannot be judged keeps the replay from passing', async () =>
 });
 
 test('a warning says if numbers were left out', async () => {
-  expect(await replay([2], {}, 110)).toMatchObject({ warnings: [expect.stringContaining('only the 100 nearest')] });
+  expect(await replay([2], {}, 110)).toMatchObject({
+    warnings: [{ text: expect.stringContaining('only the 100 nearest') }],
+  });
 });

@@ -42,21 +42,21 @@ test.each([
   expect([exitCode, starts, result.search?.levels[1]?.ran, result.oddities], text).toEqual([0, 1, 6, []]);
 });
 
-describe('a failure that does not repeat is a warning', () => {
+describe('a failure that does not repeat is named', () => {
   test.each([
     ['the run without faults', '1', 'no fault', 3],
     ['a schedule', '3', 'reply-lost at', 2],
   ])('with its run, if it was in %s', async (_, LOSES, schedule, expectedStarts) => {
     const { exitCode, starts, money, text } = await searched({ FIXED: '1', LOSES });
     expect([exitCode, starts], text).toEqual([0, expectedStarts]);
-    expect(text).toMatch(new RegExp(`Warning a run failed once.* with ${schedule}.*sum money.*1 case has a warning`));
+    expect(text).toMatch(new RegExp(`Not tested a run failed once.* with ${schedule}.*sum money`));
     expect(money?.schedule.map((step) => step.text).join()).toContain('POST /debit');
   });
 
   test('also if it was in an order between two schedules', async () => {
     const { exitCode, starts, text } = await searched({ FIXED: '1', LOSES: '2' });
     expect([exitCode, starts], text).toEqual([0, 1]);
-    expect(text).toMatch(/Warning an order without faults failed once.*sum money/);
+    expect(text).toMatch(/Not tested an order without faults failed once.*sum money/);
   });
 });
 
@@ -109,6 +109,6 @@ describe('a system that serves no order after a fault', () => {
   test.each(['0', '300000'])('passes if it connects again after %s ms', async (PAUSE_MS) => {
     const { exitCode, text } = await tested(repaired(shopAndWallet('stays-down', { env: { PAUSE_MS } })), options);
     expect(exitCode, text).toBe(0);
-    expect(text).not.toContain('Warning');
+    expect(text).not.toMatch(/Warning|failed once/);
   });
 });

@@ -34,5 +34,7 @@ test('an invariant that only a rare poll mends gets a warning, whatever heartbea
   const file = stock('right', { order: ORDER });
   const always = { 'nothing-queued': { sql: "select id from orders where state = 'queued'" } };
   const { warnings } = await played({ ...file, always, env: { STYLE: 'right', POLL: '300', BEAT: '10' } });
-  expect(warnings.join()).toMatch(/the invariant nothing-queued stayed false .* "eventually": true/);
+  expect(warnings.map(({ text }) => text).join()).toMatch(
+    /the invariant nothing-queued stayed false .* "eventually": true/,
+  );
 });

@@ -51,7 +51,7 @@ describe('a worker that ends with 0', () => {
   test('after each job is started again', async () => {
     const run = await played(shop('one-job', 0.1), 'repeat', 'pay/request#1');
     expect(run.broken).toEqual([]);
-    expect(run.warnings.join()).not.toContain('died');
+    expect(JSON.stringify(run.warnings)).not.toContain('died');
   });
 
   test('after an hour is started again', async () => {

@@ -79,7 +79,9 @@ describe('an outage that outlasts the retries', () => {
   });
 
   test('gives a warning to a worker that never gives up', async () => {
-    expect(await expectPass(shopOnRedis('never-gives-up', { books }), 'down')).toMatch(/Warning .*limits.outageTries/);
+    expect(await expectPass(shopOnRedis('never-gives-up', { books }), 'down')).toMatch(
+      /Not tested .*limits.outageTries/,
+    );
   });
 });
 

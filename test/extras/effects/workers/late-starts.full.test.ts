@@ -27,7 +27,7 @@ describe('a second worker', () => {
   test('that never begins gets a warning', async () => {
     const run = await race('sleep 600', { limits: { repairMs: 2_000 } });
     expect(run.broken).toEqual([]);
-    expect(run.warnings.join()).toContain('the second worker sent no statement');
+    expect(JSON.stringify(run.warnings)).toContain('the second worker sent no statement');
   });
 });
 

@@ -76,7 +76,7 @@ describe('a payment that the shop learns of on its return page', () => {
     const file = shop('right', '200');
     const always = { 'same-seat': { sql: 'select id from holds where until is null' } };
     const { warnings } = await played({ ...file, always, env: { ...file.env, RESEAT: '1' } });
-    expect(warnings.join()).toContain(
+    expect(JSON.stringify(warnings)).toContain(
       "EFFECT-INVARIANT.same-seat failed when the client waited for the program's background work before confirm",
     );
   });

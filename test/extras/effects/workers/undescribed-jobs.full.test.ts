@@ -61,7 +61,7 @@ describe('if no invariant looks for the job', () => {
   test('a violation that only a late client meets is a warning', async () => {
     const file = stock('wrong', { reserve: RESERVE, collect: COLLECT });
     const { warnings } = await played({ ...file, always: NO_STRAY_PICK });
-    expect(warnings.join()).toContain('EFFECT-INVARIANT.no-stray-pick failed when the client waited');
+    expect(JSON.stringify(warnings)).toContain('EFFECT-INVARIANT.no-stray-pick failed when the client waited');
   });
 
   test('an effect that is missing only for a late client is no violation', async () => {

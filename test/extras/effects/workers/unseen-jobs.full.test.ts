@@ -35,7 +35,7 @@ describe('a job that makes no call that the harness sees', () => {
   test('gets its whole time from when it breaks an invariant halfway', async () => {
     const file = onSqlite('2', { order: ORDER });
     const run = await played({ ...file, env: { ...file.env, TIDY: '5.5' } });
-    expect(run.warnings.join()).not.toContain('picked-once');
+    expect(JSON.stringify(run.warnings)).not.toContain('picked-once');
   });
 
   describe('under a clock', () => {
@@ -52,7 +52,7 @@ describe('a job that makes no call that the harness sees', () => {
 
     test('gets as much time as without one', async () => {
       const run = await played(tidyingAfter('5.5'));
-      expect(run.warnings.join()).not.toContain('picked-once');
+      expect(JSON.stringify(run.warnings)).not.toContain('picked-once');
     });
   });
 
