@@ -1,6 +1,6 @@
 # A workflow for GitHub Actions, in which each service of a monorepo has its own job and its own gate.
 # Each service keeps its policy and its baseline in its folder. OWNER and RELEASE name your clone of composite-finality, and a commit of it.
-on: [pull_request]
+on: [pull_request, merge_group]
 jobs:
   finality:
     runs-on: ubuntu-latest

@@ -1,7 +1,7 @@
 # A workflow for GitHub Actions, in which each shard uploads its records, and one job gates all records.
 # Require both jobs, because a test that leaves no record fails only the job `test`.
 # If you have a baseline, add FINALITY_GATE_BASELINE to the tests and --baseline to the gate.
-on: [pull_request]
+on: [pull_request, merge_group]
 env:
   # The jobs share this name, so that the gate counts the runs of every shard.
   FINALITY_JOB: ${{ github.run_id }}
