@@ -1,9 +1,11 @@
-/** `npm run generate -- surface COMMIT`, run on the code of that release, writes `COMMIT/surface.json`. */
+/** `npm run generate -- surface COMMIT`, run on the code of that release, writes the names that it has added to `COMMIT/surface.json`. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { COMMAND } from '../../test/command.ts';
+import { addedBy, additions } from '../../test/released/added-names.ts';
+import { RELEASES } from '../../test/released/stored.ts';
 import {
   actionNames,
   exportedNames,
@@ -24,8 +26,8 @@ const jsonIn = (path: string) => JSON.parse(readFileSync(inRepository(path), 'ut
 const printed = (line: string): string =>
   execFileSync(process.execPath, [...COMMAND, ...line.split(' ')], { encoding: 'utf8', maxBuffer: 2 ** 28 });
 
-/** It has the command lines to print, and the built-in targets that are no mutants. */
-const earliest: Surface = jsonIn('test/released/178726fc/surface.json');
+const earlier = RELEASES.filter((each) => each !== release).map(addedBy);
+const commandLines = new Set(earlier.flatMap((each) => Object.keys(each.printed)));
 
 async function exportsByEntry(): Promise<Surface['exports']> {
   const exports: Record<string, readonly string[]> = {};
@@ -38,10 +40,9 @@ async function exportsByEntry(): Promise<Surface['exports']> {
 }
 
 const commands = await Promise.all(Object.values(COMMANDS).map(({ load }) => load()));
-const builtins = ROLES.flatMap(({ name: role, mutants = [] }) => {
-  const names = new Set([...(earliest.builtins[role] ?? []), ...mutants.map(({ name }) => name)]);
-  return names.size === 0 ? [] : [[role, [...names]]];
-});
+const builtins = ROLES.flatMap(({ name: role, mutants = [] }) =>
+  mutants.length === 0 ? [] : [[role, mutants.map(({ name }) => name)]],
+);
 const surface: Surface = {
   exports: await exportsByEntry(),
   flags: Object.assign({}, ...commands.map((command) => flagsOf(command))),
@@ -49,7 +50,7 @@ const surface: Surface = {
   builtins: Object.fromEntries(builtins),
   action: actionNames(inRepository('action.yml')),
   results: keysOfResults(JSON.parse(printed('schema result')), JSON.parse(printed('schema recovery'))),
-  printed: Object.fromEntries(Object.keys(earliest.printed).map((line) => [line, namesPrinted(printed(line))])),
+  printed: Object.fromEntries([...commandLines].map((line) => [line, namesPrinted(printed(line))])),
 };
 mkdirSync(new URL('.', record), { recursive: true });
-writeFileSync(record, `${JSON.stringify(surface, null, 2)}\n`);
+writeFileSync(record, `${JSON.stringify(additions(surface, earlier), null, 2)}\n`);

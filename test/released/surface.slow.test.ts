@@ -4,7 +4,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { commandLine } from '../../bin/options/command-line.ts';
 import { COMMANDS } from '../../bin/options/command-list.ts';
 import { roleNamed } from '../../runs/roles.ts';
-import { RELEASES } from './stored.ts';
+import { addedBy, additions, without as gone } from './added-names.ts';
+import { RELEASES, type Release } from './stored.ts';
 import {
   actionNames,
   exportedNames,
@@ -13,7 +14,6 @@ import {
   inRepository,
   keysOfResults,
   namesPrinted,
-  type Surface,
 } from './surface.ts';
 
 const ENTRY_POINTS: Readonly<Record<string, string>> = {
@@ -26,11 +26,6 @@ const ENTRY_POINTS: Readonly<Record<string, string>> = {
   './machines': 'model/plain/index.ts',
   './fast-check': 'runs/fast-check/index.ts',
   './fake-timers': 'extras/own-models/party/conformance/fake-timers/index.ts',
-};
-
-const gone = (then: readonly string[], now: readonly string[] = []): readonly string[] => {
-  const present = new Set(now);
-  return then.filter((name) => !present.has(name));
 };
 
 async function printed(line: string): Promise<string> {
@@ -46,15 +41,34 @@ async function printed(line: string): Promise<string> {
   }
 }
 
-describe.each(RELEASES)('what %s offered is still there', (release) => {
-  const surface: Surface = JSON.parse(readFileSync(new URL(`${release}/surface.json`, import.meta.url), 'utf8'));
+/** The released exports that an entry point lacks, if its file has this text. */
+async function goneExports(names: readonly string[], file: URL, text?: string): Promise<readonly string[]> {
+  return gone(names, [...exportedNames(file, text), ...(await exportedValues(file))]);
+}
+
+const withNewExports = RELEASES.filter((release) => addedBy(release).exports['.'] !== undefined);
+
+test.each([RELEASES[0], withNewExports.at(-1)])('an export of %s is missed once it is removed', async (release) => {
+  const names = addedBy(release as Release).exports['.'] ?? [];
+  const file = inRepository('index.ts');
+  const text = readFileSync(file, 'utf8');
+  const removed = names.find((name) => new RegExp(`\\b${name}\\b`).test(text));
+  const withoutExport = text.replace(new RegExp(`\\b${removed}\\b`, 'g'), '');
+  expect(await goneExports(names, file, withoutExport)).toEqual([removed]);
+});
+
+describe.each(RELEASES)('what %s added is still there', (release) => {
+  const surface = addedBy(release);
+
+  test('the list repeats no name of an earlier release', () => {
+    expect(additions(surface, RELEASES.slice(0, RELEASES.indexOf(release)).map(addedBy))).toEqual(surface);
+  });
 
   test.each(Object.entries(surface.exports))('the exports of "%s"', async (entry, names) => {
     const source = ENTRY_POINTS[entry] ?? '';
     const { exports } = JSON.parse(readFileSync(inRepository('package.json'), 'utf8'));
     expect(exports[entry].default).toBe(`./dist/${source.replace(/ts$/, 'js')}`);
-    const file = inRepository(source);
-    expect(gone(names, [...exportedNames(file), ...(await exportedValues(file))])).toEqual([]);
+    expect(await goneExports(names, inRepository(source))).toEqual([]);
   });
 
   test('the programs up to this release import every export', () => {

@@ -1,4 +1,4 @@
-/** What programs and scripts can name of this package, as lists of words. `COMMIT/surface.json` has them for a release. */
+/** What programs and scripts can name of this package, as lists of words. `COMMIT/surface.json` has those that a release has added. */
 import { readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { parse } from 'yaml';
@@ -24,8 +24,7 @@ export const inRepository = (path: string): URL => new URL(`../../${path}`, impo
 const unique = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();
 
 /** The names that a module exports, types included. The type checker has made sure that each of them exists. */
-export function exportedNames(file: URL): readonly string[] {
-  const text = readFileSync(file, 'utf8');
+export function exportedNames(file: URL, text: string = readFileSync(file, 'utf8')): readonly string[] {
   const all = (pattern: RegExp): readonly string[] => [...text.matchAll(pattern)].map((match) => match[1] ?? '');
   return unique([
     ...all(/^export (?:type )?\{([^}]*)\}/gm).flatMap((list) => list.match(/\w+(?=\s*(,|$))/g) ?? []),
