@@ -1,5 +1,5 @@
 /** What a check of a long log keeps. */
-import { setFlagsFromString } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
@@ -11,7 +11,7 @@ const collectGarbage: () => void = runInNewContext('gc');
 
 function bytesInUse(): number {
   collectGarbage();
-  return process.memoryUsage().heapUsed;
+  return getHeapStatistics().used_heap_size;
 }
 
 const machine = createMachine({
