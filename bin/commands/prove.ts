@@ -24,6 +24,10 @@ export function proveCommand(): Command {
     )
     .option('--max-views <n>', 'give up an invariant that has more views', MAX_VIEWS)
     .option('--runs <n>', 'seeded runs under the same faults, which cross-check the proof; 0: none', CROSS_CHECK_RUNS)
+    .option(
+      '--tables <file>',
+      'also write the transition tables of the machines, for an independent checker (docs/reference/tables.md)',
+    )
     .option('--despite-lint', 'go on if the lint refuses the document');
   return withReporting(withWarningRules(command))
     .addHelpText(

@@ -59,7 +59,7 @@ function failureLines(run: RunRecord, checks: readonly Check[], earlier: readonl
 function remarkLines(remarks: readonly Remark[]): readonly string[] {
   const lineOf = (each: Remark): string =>
     isWarning(each)
-      ? `- **Warning:** ${literal(warningText(each))}`
+      ? `- Warning: ${literal(warningText(each))}`
       : `- ${each.kind === 'note' ? 'Note' : 'Not tested'}: ${literal(each.text)}`;
   const more = remarks.length - REMARKS;
   const lines = [...remarks.slice(0, REMARKS).map(lineOf), ...(more > 0 ? [`- ${more} more.`] : [])];

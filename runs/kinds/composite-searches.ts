@@ -1,11 +1,13 @@
 /** The searches of a composite. */
 
+import { parseJoinRule } from '../../model/composite/join-rule.ts';
+import { tablesFileOf } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { quoted, withOptions } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import { type Act, misfitOf } from '../../sims/composite/act.ts';
+import { type Act, groupOf, misfitOf } from '../../sims/composite/act.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { ClosureScope } from '../../sims/model-checker/liveness/closure.ts';
 import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
@@ -178,6 +180,11 @@ function compositeProof({ file, draft: name, inline }: Given, options: ProveOpti
   return {
     test: formOfDraft(draft, options.document === undefined ? undefined : act),
     provable: namingUntaken(provableComposite(draft, act, faults), read),
+    tables: () =>
+      tablesFileOf(draft, {
+        joinRule: parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' },
+        hasUnpreparedChild: act.children.some((child) => groupOf(child) === 'unprepared'),
+      }),
     faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
   };
 }

@@ -1,6 +1,7 @@
 /** What the commands that search know of a kind of model. The engines behind this are loaded only by those commands. */
 
 import type { Draft } from '../../model/composite/draft.ts';
+import type { TablesFile } from '../../model/composite/tables-file.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
@@ -43,6 +44,8 @@ export interface AskedProof {
   readonly provable: Provable;
   readonly faults: readonly string[];
   readonly test: TestForm | undefined;
+  /** Only a draft of composites can be written as tables. */
+  readonly tables?: () => TablesFile;
   /** In place of the prover's own run. */
   readonly proving?: (mostViews: number, runs: number) => Slices<Proved>;
 }

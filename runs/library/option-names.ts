@@ -47,7 +47,7 @@ export const OPTIONS_OF = {
     'without',
     'runs',
   ],
-  prove: [...RUN, ...WARNINGS, ...MODEL, 'document', 'allow', 'logAccess', 'maxViews', 'runs'],
+  prove: [...RUN, ...WARNINGS, ...MODEL, 'document', 'allow', 'logAccess', 'maxViews', 'runs', 'tables'],
   replay: [...REPORT, 'draft', 'full'],
   check: [...REPORT, 'draft', 'trust', 'require', 'rogueCoordinator', 'name'],
   checkPartyLog: [...REPORT, 'name', 'system', 'set', 'complete'],

@@ -19,6 +19,8 @@ export interface ProveOptions extends RunOptions, WarningOptions {
   readonly maxViews?: Count;
   /** Seeded runs under the same faults, which cross-check the proof; 0: none. */
   readonly runs?: Count;
+  /** Also write the transition tables of a draft of composites to this file, for an independent checker. */
+  readonly tables?: string;
   /** Go on with a document that the lint refuses. */
   readonly despiteLint?: boolean;
 }

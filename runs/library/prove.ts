@@ -15,7 +15,7 @@ import { COMPOSITE_KIND, modelKindOf } from '../kinds/index.ts';
 import type { AskedProof } from '../kinds/searches.ts';
 import { notice } from '../notices.ts';
 import { headerOf } from '../store/open-run.ts';
-import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
+import { refuseOverwriting, saveFailures, saveTraces, writeOrRefuse } from '../store/results.ts';
 import { type Given, given } from './given.ts';
 import { refuseMisspeltOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
@@ -41,7 +41,8 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);
   refuseOverwriting(asked.file, options);
-  const { provable, faults, test, proving: ownProving } = await askedOf(asked, options);
+  const { provable, faults, test, tables, proving: ownProving } = await askedOf(asked, options);
+  if (options.tables !== undefined) writeTables(options.tables, tables);
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
   const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
   const plan = { draft: provable.system.name, subject: provable.subject, effort };
@@ -63,6 +64,12 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
     traces,
     failures,
   };
+}
+
+function writeTables(path: string, tables: AskedProof['tables']): void {
+  if (tables === undefined)
+    throw usageError('--tables: only a draft of composites can be written as tables', 'Leave the option out.');
+  writeOrRefuse(path, `${JSON.stringify(tables())}\n`);
 }
 
 /** Only these properties, and without a record. */

@@ -39,12 +39,14 @@ export function saveSchedule(id: string, schedule: object): void {
 /** An output that would overwrite the input, or another output, is a mistake of the command line. */
 export function refuseOverwriting(
   input: string | undefined,
-  options: { readonly junit?: string; readonly html?: string; readonly events?: string },
+  options: { readonly junit?: string; readonly html?: string; readonly events?: string; readonly tables?: string },
 ): void {
-  const outputs = [options.junit, options.html, options.events];
+  const outputs = [options.junit, options.html, options.events, options.tables];
   const paths = [input, ...outputs].flatMap((path) => (path === undefined ? [] : [resolve(path)]));
   if (outputs.includes('') || new Set(paths).size < paths.length)
-    throw usageError('--junit, --html and --events need a file each, and none of them may be the document');
+    throw usageError(
+      `${options.tables === undefined ? '' : '--tables, '}--junit, --html and --events need a file each, and none of them may be the document`,
+    );
   refuseForeign(options);
 }
 
