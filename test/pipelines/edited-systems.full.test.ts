@@ -275,7 +275,7 @@ test.each(['lease', ...searchRows(FURTHER)])(
     const edited = (edit: string) =>
       written(`${name}.ts`, `${source.replace('export default', 'const system =')}\n${edit};\nexport default system;`);
     const right = await verify(written(`${name}.ts`, source));
-    expect(gate(right, await verify(edited('')))).toMatch(/^yes: \d+ required checks? held$/);
+    expect(gate(right, await verify(edited('')))).toMatch(/^yes: \d+ required checks? held(; \d+ warnings?)?$/);
     for (const [member, edit] of weakenings(exportOf(source) as SystemDefinition)) {
       /** Its delegator names each task, so one task fewer is refused before there is a gate. */
       if (name === 'shared-budget' && member === 'roles.task.count') continue;
