@@ -55,7 +55,7 @@ service that gets the request. The default is the first service with a port, or 
 
 ${await fieldsAt(`/properties/given/items only ${REQUEST}`)}
 
-Steps, actions and routes may also say what a response means, with [matchers](../reference/effects-file.md#a-matcher):
+Steps, actions and routes may also say what a response means, with [matchers](../extras/effects/applications.md#what-a-response-means):
 
 ${await fieldsAt('/properties/answers')}
 
