@@ -16,13 +16,13 @@ import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
 import { boundText } from './file/binding-text.ts';
 import { HOOKS_FILE, type Source } from './file/file.ts';
-import { learntSchema } from './learnt.ts';
 import { learntIn, notTested } from './not-tested.ts';
-import { withOptions } from './options.ts';
+import type { Records } from './record/history.ts';
+import { HOOK_RULES } from './record/judge.ts';
+import { learntSchema } from './record/learnt.ts';
 import { KIT_GENERATOR } from './schedules/kit-run.ts';
-import type { HooksTarget } from './target.ts';
-import type { Records } from './trial/history.ts';
-import { HOOK_RULES } from './trial/judge.ts';
+import { withOptions } from './setup/options.ts';
+import type { HooksTarget } from './setup/target.ts';
 import { HooksTrial } from './trial/trial.ts';
 
 const FORMS = 'write hooks:COMMAND, hooks:stdio:COMMAND, hooks:http://…, hooks:module:FILE or hooks:FILE.json';

@@ -2,7 +2,7 @@
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { CURRENCY, type TestAccount } from '../money/accounts.ts';
-import { kitHookOf, type Order } from '../trial/history.ts';
+import { kitHookOf, type Order } from '../record/history.ts';
 import { answered, expectPromiseKept, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

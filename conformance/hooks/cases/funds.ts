@@ -6,8 +6,8 @@
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { movedBy } from '../money/due.ts';
+import { SETTLING_MS } from '../record/retries.ts';
 import { lookUpInEmptyFolder } from '../trial/empty-folder.ts';
-import { SETTLING_MS } from '../trial/retries.ts';
 import { answered } from '../trial/steps.ts';
 import type { FreeFunds, HooksTrial } from '../trial/trial.ts';
 import type { Account, Write } from './account.ts';

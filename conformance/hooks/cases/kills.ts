@@ -1,7 +1,7 @@
 /** Kills the hooks in the middle of a call or after its writes have failed, and repeats the call. */
 import { Interrupter } from '../interruptions/loop.ts';
 import { KILL, WRITE_ERROR } from '../interruptions/table.ts';
-import type { Called } from '../trial/history.ts';
+import type { Called } from '../record/history.ts';
 import { ended, expectReleased, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { acrossRestarts } from './request-faults.ts';

@@ -7,9 +7,9 @@ import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { LAST_FUNDS } from '../interruptions/table.ts';
 import { newAccount } from '../money/accounts.ts';
-import { competitorOf, takingHook } from '../money/competitor.ts';
 import { Scale } from '../money/scale.ts';
-import type { Call, Order } from '../trial/history.ts';
+import type { Call, Order } from '../record/history.ts';
+import { competitorOf, takingHook } from '../trial/competitor.ts';
 import { answered, ended } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

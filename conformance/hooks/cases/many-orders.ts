@@ -8,9 +8,9 @@ import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Charge } from '../money/accounts.ts';
-import { isClear, type Order } from '../trial/history.ts';
-import { judgeReference } from '../trial/judge.ts';
-import { PAUSES_MS } from '../trial/retries.ts';
+import { isClear, type Order } from '../record/history.ts';
+import { judgeReference } from '../record/judge.ts';
+import { PAUSES_MS } from '../record/retries.ts';
 import { answered, ended, expectPromiseKept, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

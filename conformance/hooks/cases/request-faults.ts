@@ -17,7 +17,7 @@ import {
   UNAVAILABLE,
 } from '../interruptions/table.ts';
 import { MOST_FAULTY_RETRIES } from '../provider/provider-server.ts';
-import { type Answered, type Fault, isClear, type Order, type Plan, type Sent } from '../trial/history.ts';
+import { type Answered, type Fault, isClear, type Order, type Plan, type Sent } from '../record/history.ts';
 import { deliverLate, ended, expectReleased, fresh, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

@@ -1,6 +1,6 @@
 /** Compensations. To the kit each is a post with a parent, so it has the duties of a post. */
 import { NotApplicable } from '../../io/could-not-run.ts';
-import type { Order } from '../trial/history.ts';
+import type { Order } from '../record/history.ts';
 import { ended, held, posted, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { SLOW } from './races.ts';

@@ -13,7 +13,7 @@ import {
   STORE_FAULTS,
 } from '../interruptions/table.ts';
 import { IN_STORES } from '../pause-points/pause-points.ts';
-import type { Order } from '../trial/history.ts';
+import type { Order } from '../record/history.ts';
 import { ended, expectReleased, fresh, held, posted, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

@@ -4,10 +4,10 @@
  */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
+import { isClear, type Order } from '../record/history.ts';
+import type { Suspect } from '../record/judge.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
-import { whyJobsMustNotRunEarly, whyTimeStands } from '../time/may-skip.ts';
-import { isClear, type Order } from '../trial/history.ts';
-import type { Suspect } from '../trial/judge.ts';
+import { whyJobsMustNotRunEarly, whyTimeStands } from '../trial/may-skip.ts';
 import { answered, ended, expectReleased, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

@@ -6,11 +6,11 @@
 import { sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
-import { type Called, type History, isClear, isProbe, type Order } from '../trial/history.ts';
-import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../trial/retries.ts';
+import { type Called, type History, isClear, isProbe, type Order } from '../record/history.ts';
+import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../record/retries.ts';
+import type { Violation } from '../record/violation.ts';
 import { answered, expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import type { Violation } from '../trial/violation.ts';
 
 /** A further repeat in a row shows nothing new. */
 const MOST_REPEATS = 2;

@@ -3,8 +3,8 @@
  * plays a named case, a generated schedule or a stored failure.
  */
 import { NotReached } from '../../io/could-not-run.ts';
+import type { Called } from '../record/history.ts';
 import { triesOwnHost } from '../trial/either-host.ts';
-import type { Called } from '../trial/history.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { prepareControl } from './control-run.ts';
 

@@ -3,11 +3,11 @@
  * two control runs repeat the calls on fresh keys: one through the relay, and one without it.
  */
 import { NotJudged } from '../../io/could-not-run.ts';
+import type { Order } from '../record/history.ts';
+import type { FailedCall } from '../record/violation.ts';
 import { triesOwnHost } from '../trial/either-host.ts';
-import type { Order } from '../trial/history.ts';
 import { answered } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import type { FailedCall } from '../trial/violation.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
 import { playAgain, ruleOutHost } from './host-control.ts';
 

@@ -3,8 +3,8 @@
 import { catchUp } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Pause, PausePoints, Point } from '../pause-points/pause-points.ts';
-import type { Answered, Call, Order } from '../trial/history.ts';
-import { withNames } from '../trial/narration.ts';
+import type { Answered, Call, Order } from '../record/history.ts';
+import { withNames } from '../record/narration.ts';
 import { ended } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { CONNECTION_CUT, type Interruption } from './table.ts';

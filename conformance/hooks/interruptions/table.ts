@@ -8,9 +8,9 @@ import { allowed } from '../../harness/effects-file/spec.ts';
 import { CALL_FAULTS, type CallFaultName } from '../../harness/search/faults.ts';
 import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
 import { OBEYED_QUIRKS } from '../file/fields.ts';
-import { competitorOf, takingHook } from '../money/competitor.ts';
 import { type Fate, IN_STORES, type PausePoints, POINT_KINDS, type PointKind } from '../pause-points/pause-points.ts';
-import { type Call, type Fault, type InterruptionKind, kindOfFault, type Order } from '../trial/history.ts';
+import { type Call, type Fault, type InterruptionKind, kindOfFault, type Order } from '../record/history.ts';
+import { competitorOf, takingHook } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** What a row gets in order to prepare its concurrent calls. */

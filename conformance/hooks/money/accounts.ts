@@ -4,8 +4,8 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotJudged } from '../../io/could-not-run.ts';
 import { thrownOf, thrownText } from '../../io/thrown.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
-import type { Order } from '../trial/history.ts';
-import { SETTLING_MS } from '../trial/retries.ts';
+import type { Order } from '../record/history.ts';
+import { SETTLING_MS } from '../record/retries.ts';
 import { type Balance, balanceIn, differenceOf, dueOf } from './due.ts';
 import { Scale } from './scale.ts';
 

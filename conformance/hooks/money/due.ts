@@ -4,7 +4,7 @@ import { excerpt } from '../../../model/excerpt.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
-import type { Answered } from '../trial/history.ts';
+import type { Answered } from '../record/history.ts';
 
 const PARTS = ['free', 'held', 'paid'] as const;
 

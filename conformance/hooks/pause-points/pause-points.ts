@@ -2,7 +2,7 @@
  * A *pause point* is a place inside a call of a hook at which the harness can hold that call: a request to a service or its reply, a
  * statement, a write to another store or to a file, or, as the last resort, a moment of time. Each kind implements `PausePoints`.
  */
-import type { Fault } from '../trial/history.ts';
+import type { Fault } from '../record/history.ts';
 
 export const POINT_KINDS = ['request', 'reply', 'statement', 'store write', 'file write', 'moment'] as const;
 export type PointKind = (typeof POINT_KINDS)[number];

@@ -9,7 +9,7 @@ import { quirksAt } from '../../harness/mocks/quirks.ts';
 import { callOf, httpReply, jsonReply, type RawReply, type Request } from '../../harness/mocks/request.ts';
 import type { Quirk } from '../../harness/search/faults.ts';
 import { wallTime } from '../../io/clock.ts';
-import type { Books, Entry } from './books.ts';
+import type { Books, Entry } from '../record/provider-books.ts';
 import type { Webhooks } from './webhooks.ts';
 
 export class Mocks implements Books {

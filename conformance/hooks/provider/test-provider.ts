@@ -2,7 +2,7 @@
 
 import { parametersOf, type RawReply, type Request } from '../../harness/mocks/request.ts';
 import { asText } from '../../io/values.ts';
-import type { Books, Entry } from './books.ts';
+import type { Books, Entry } from '../record/provider-books.ts';
 
 interface Hold extends Entry {
   word: 'held' | 'charged' | 'voided' | 'declined';

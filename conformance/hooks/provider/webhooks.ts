@@ -6,7 +6,7 @@ import { eventsOf, signed, signingOf } from '../../harness/mocks/webhooks.ts';
 import { afterWaiting, timeoutSignal } from '../../io/clock.ts';
 import { jsonText } from '../../io/exact-json.ts';
 import { fetchText } from '../../kit/hooks/wire.ts';
-import { TIMEOUT_MS } from '../trial/retries.ts';
+import { TIMEOUT_MS } from '../record/retries.ts';
 
 /** An event usually comes between two calls. A hook that waits for its event gets it after so long. */
 const DELAY_MS = 100;

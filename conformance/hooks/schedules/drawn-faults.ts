@@ -9,8 +9,8 @@ import type { HookName } from '../../kit/sink/hooks.ts';
 import { almostExpire, clockOrWhyNot } from '../cases/time.ts';
 import { endOtherOrders, interrupt } from '../interruptions/interrupt.ts';
 import { applicable, canHappenAt, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
+import type { Order } from '../record/history.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
-import type { Order } from '../trial/history.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 export const WAIT = { at: 'wait before post#1', fault: 'time-passes' } as const;

@@ -20,8 +20,8 @@ import {
   type Order,
   type Plan,
   type Records,
-} from './history.ts';
-import { isMute, TIMEOUT_MS } from './retries.ts';
+} from '../record/history.ts';
+import { isMute, TIMEOUT_MS } from '../record/retries.ts';
 
 const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
 

@@ -4,9 +4,9 @@ import { sleep } from '../../io/clock.ts';
 import { hear } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { type Fixture, inOtherFixture } from '../fixture/fixture.ts';
+import { isClear, type Order } from '../record/history.ts';
+import { PAUSES_MS, TIMEOUT_MS } from '../record/retries.ts';
 import { callFor, type HooksDriver } from './driver.ts';
-import { isClear, type Order } from './history.ts';
-import { PAUSES_MS, TIMEOUT_MS } from './retries.ts';
 
 async function outcomeIn({ connection, canReserve }: Fixture, hook: HookName, call: HookCall): Promise<Outcome> {
   return (await hear(connection.send, hook, callFor(hook, call, canReserve), TIMEOUT_MS)).outcome;

@@ -4,9 +4,9 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Source } from '../file/file.ts';
 import { NO_SUCH_ROUTE } from '../provider/test-provider.ts';
+import { isClear, type Order, type Records, type Sent } from '../record/history.ts';
+import { MAX_TRYING_MS, PAUSES_MS } from '../record/retries.ts';
 import type { HooksDriver } from './driver.ts';
-import { isClear, type Order, type Records, type Sent } from './history.ts';
-import { MAX_TRYING_MS, PAUSES_MS } from './retries.ts';
 
 const meantForOtherProvider = ([first]: readonly Sent[]): CouldNotRun =>
   new CouldNotRun(

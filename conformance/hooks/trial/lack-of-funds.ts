@@ -1,7 +1,7 @@
 /** Hooks that keep their own books may rightly refuse an order, because the stock or the funds are used up. */
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Scale } from '../money/scale.ts';
-import type { Answered, Called, Count } from './history.ts';
+import type { Answered, Called, Count } from '../record/history.ts';
 
 /** Whether the hook that begins an order has refused one that has neither a hold nor an effect. */
 export function isRefusalOfNewOrder({ hook, order, outcome }: Called, after: Count, canReserve: boolean): boolean {

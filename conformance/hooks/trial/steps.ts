@@ -2,9 +2,9 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
-import { type Answered, noteAnswer, type Order } from './history.ts';
-import { type Breach, PHASE_AFTER, withDoubt } from './judge.ts';
-import { mayBeLockedOut, PAUSES_MS } from './retries.ts';
+import { type Answered, noteAnswer, type Order } from '../record/history.ts';
+import { type Breach, PHASE_AFTER, withDoubt } from '../record/judge.ts';
+import { mayBeLockedOut, PAUSES_MS } from '../record/retries.ts';
 import type { HooksTrial } from './trial.ts';
 
 export const fresh = async (trial: HooksTrial): Promise<Order> => trial.driver.order();

@@ -8,16 +8,8 @@ import { type Check, type Identity, Trial, type TrialOptions } from '../../harne
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
 import { type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
-import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../causes/circumstances.ts';
-import { takeTurn, turnsNeeded } from '../fixture/turns.ts';
-import type { Learnt } from '../learnt.ts';
-import { BROKEN_BEFORE, MoneyComparison } from '../money/comparison.ts';
-import { PausePointChoice } from '../pause-points/choice.ts';
-import type { HooksTarget } from '../target.ts';
-import { whyTimeStands } from '../time/may-skip.ts';
-import { HooksDriver } from './driver.ts';
-import { startWithEitherHost } from './either-host.ts';
-import { findRecords } from './find-records.ts';
+import { takeTurn, turnsNeeded } from '../fixture/case-locks.ts';
+import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../record/circumstances.ts';
 import {
   type Answered,
   type Called,
@@ -28,7 +20,7 @@ import {
   noteAnswer,
   type Order,
   type Plan,
-} from './history.ts';
+} from '../record/history.ts';
 import {
   attributed,
   type Breach,
@@ -40,11 +32,19 @@ import {
   judgeReference,
   RULE_OF,
   type Suspect,
-} from './judge.ts';
+} from '../record/judge.ts';
+import type { Learnt } from '../record/learnt.ts';
+import { eventsShowing, scheduleOf, timelineOf } from '../record/narration.ts';
+import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from '../record/retries.ts';
+import { checkOf, type FailedCall, snapshotOf, type Violation, withStop } from '../record/violation.ts';
+import type { HooksTarget } from '../setup/target.ts';
+import { HooksDriver } from './driver.ts';
+import { startWithEitherHost } from './either-host.ts';
+import { findRecords } from './find-records.ts';
 import { isRefusalOfNewOrder, lackOfFunds } from './lack-of-funds.ts';
-import { eventsShowing, scheduleOf, timelineOf } from './narration.ts';
-import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from './retries.ts';
-import { checkOf, type FailedCall, snapshotOf, type Violation, withStop } from './violation.ts';
+import { whyTimeStands } from './may-skip.ts';
+import { BROKEN_BEFORE, MoneyComparison } from './money-comparison.ts';
+import { PausePointChoice } from './pause-point-choice.ts';
 
 /** What `reserve` accepts, as a measure of one account's balance. */
 export interface FreeFunds {

@@ -4,7 +4,7 @@
  * for a moment. A driver that never gives up gets through afterwards.
  */
 import { sleep } from '../../../io/clock.ts';
-import type { Fault } from '../../trial/history.ts';
+import type { Fault } from '../../record/history.ts';
 import type { Write, WriteRelay } from './write-relay.ts';
 
 /** That is more than the drivers of MongoDB make. */

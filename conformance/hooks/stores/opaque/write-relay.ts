@@ -10,7 +10,7 @@ import { preciseTime, within } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
 import type { Traffic } from '../../pause-points/idle.ts';
 import type { Step } from '../../pause-points/pause-points.ts';
-import type { Fault } from '../../trial/history.ts';
+import type { Fault } from '../../record/history.ts';
 
 export interface Write extends Step {
   readonly length: number;

@@ -6,7 +6,7 @@ import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../io/values.ts';
 import { LOOK_MS, quietTimeFor } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
-import type { Fault } from '../../trial/history.ts';
+import type { Fault } from '../../record/history.ts';
 import type { Store, StoreUser } from '../store.ts';
 import type { StatementWatch } from './statement-watch.ts';
 

@@ -1,6 +1,6 @@
 /** The changes before which a call is stopped, if it has more than there are orders. */
 import { expect, test } from 'vitest';
-import { chosenPoints } from '../../../conformance/hooks/pause-points/chosen-points.ts';
+import { chosenPoints } from '../../../../conformance/hooks/pause-points/chosen-points.ts';
 
 /** Each `+` is a write that continues another, and each `o` is any other change. */
 test.each([

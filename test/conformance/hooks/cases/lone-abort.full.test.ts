@@ -1,7 +1,7 @@
 /** Routes get an abort without the kit's own prepare before it, as from a TCC coordinator. Whatever that shows, they pass. */
 import { expect, test } from 'vitest';
-import { testFile } from './run.ts';
-import { tccFile } from './tcc.ts';
+import { testFile } from '../run.ts';
+import { tccFile } from '../tcc.ts';
 
 const BEHIND_THE_KIT = /only behind the kit.*finality test effects/;
 

@@ -1,6 +1,7 @@
 /** An order that competes with another for the last funds of its account. */
-import type { HooksDriver } from '../trial/driver.ts';
-import type { Order } from '../trial/history.ts';
+
+import type { Order } from '../record/history.ts';
+import type { HooksDriver } from './driver.ts';
 
 /** The hook that takes the funds of an order. */
 export const takingHook = ({ fixture }: HooksDriver): 'reserve' | 'post' => (fixture.canReserve ? 'reserve' : 'post');

@@ -6,13 +6,13 @@
 import { waitUntil } from '../../io/clock.ts';
 import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
+import { fileWrites } from '../pause-points/file-writes.ts';
+import { MOMENTS } from '../pause-points/moments.ts';
+import type { PausePoints, PointKind } from '../pause-points/pause-points.ts';
 import { requestPoints } from '../provider/request-points.ts';
-import type { HooksDriver } from '../trial/driver.ts';
-import { lookUpInEmptyFolder } from '../trial/empty-folder.ts';
-import { type InterruptionKind, isClear, noteAnswer } from '../trial/history.ts';
-import { fileWrites } from './file-writes.ts';
-import { MOMENTS } from './moments.ts';
-import type { PausePoints, PointKind } from './pause-points.ts';
+import { type InterruptionKind, isClear, noteAnswer } from '../record/history.ts';
+import type { HooksDriver } from './driver.ts';
+import { lookUpInEmptyFolder } from './empty-folder.ts';
 
 /** Hooks that have just started may turn calls away for so long. */
 const STARTING_MS = 3_000;

@@ -1,16 +1,16 @@
 /** Checks the options of hooks, and gives them to the target. */
 
-import { type Parsed, parsed, refused } from '../../model/input.ts';
-import { misspeltName, nearestText } from '../../model/nearest-name.ts';
-import { MAX_REPLICAS } from '../harness/effects-file/system-schema.ts';
-import { type HooksOptions, type Ledger, storesIn, UNNAMED } from '../harness/hooks-options.ts';
-import { isLiveHost } from '../harness/mocks/presets/index.ts';
-import type { TargetExtras } from '../harness/role.ts';
-import { variableOfStore } from './fixture/backends.ts';
-import { LEAST_FUNDS } from './money/scale.ts';
-import { runningService, type ServiceSource, serviceForEachCase, sharedService } from './provider/vendor-service.ts';
-import { sourceOfOption, sourceOfService } from './stores/sources.ts';
-import type { StoreSource } from './stores/store.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
+import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
+import { MAX_REPLICAS } from '../../harness/effects-file/system-schema.ts';
+import { type HooksOptions, type Ledger, storesIn, UNNAMED } from '../../harness/hooks-options.ts';
+import { isLiveHost } from '../../harness/mocks/presets/index.ts';
+import type { TargetExtras } from '../../harness/role.ts';
+import { variableOfStore } from '../fixture/backends.ts';
+import { LEAST_FUNDS } from '../money/scale.ts';
+import { runningService, type ServiceSource, serviceForEachCase, sharedService } from '../provider/vendor-service.ts';
+import { sourceOfOption, sourceOfService } from '../stores/sources.ts';
+import type { StoreSource } from '../stores/store.ts';
 import type { HooksTarget } from './target.ts';
 
 const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;

@@ -4,7 +4,7 @@ import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { CallFault, Quirk } from '../../harness/search/faults.ts';
 import type { Heard } from '../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
-import type { Entry } from '../provider/books.ts';
+import type { Entry } from './provider-books.ts';
 
 /** One reservation and its effect. */
 export interface Order {

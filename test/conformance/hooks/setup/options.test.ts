@@ -1,11 +1,11 @@
 /** Bad options and files are refused before the hooks start, or any connection is made. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
-import { withOptions } from '../../../conformance/hooks/options.ts';
-import { HOOKS } from '../../../conformance/hooks/role.ts';
-import { describeConformance, runConformance } from '../../../index.ts';
-import { weaknesses } from '../../../reports/policy/effort.ts';
-import { ledger, wallet } from './file-wallet.ts';
+import { HOOKS_FILE } from '../../../../conformance/hooks/file/file.ts';
+import { HOOKS } from '../../../../conformance/hooks/role.ts';
+import { withOptions } from '../../../../conformance/hooks/setup/options.ts';
+import { describeConformance, runConformance } from '../../../../index.ts';
+import { weaknesses } from '../../../../reports/policy/effort.ts';
+import { ledger, wallet } from '../file-wallet.ts';
 
 test.each<[object, string]>([
   [{ allways: () => true }, 'Write "always"'],

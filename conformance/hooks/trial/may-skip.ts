@@ -2,9 +2,9 @@
 
 import type { TrialOptions } from '../../harness/trial.ts';
 import type { Source } from '../file/file.ts';
-import type { HooksDriver } from '../trial/driver.ts';
-import { lookUpInEmptyFolder } from '../trial/empty-folder.ts';
-import type { Order } from '../trial/history.ts';
+import type { Order } from '../record/history.ts';
+import type { HooksDriver } from './driver.ts';
+import { lookUpInEmptyFolder } from './empty-folder.ts';
 
 /** Why these hooks get no clock. */
 export function whyTimeStands({ target, power }: TrialOptions, { file }: Source): string | undefined {

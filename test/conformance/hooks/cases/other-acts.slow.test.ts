@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { runConformance } from '../../../runs/library/conformance.ts';
-import { served } from './opened.ts';
-import { blamedIn, inFolder } from './run.ts';
+import { runConformance } from '../../../../runs/library/conformance.ts';
+import { served } from '../opened.ts';
+import { blamedIn, inFolder } from '../run.ts';
 
 test.each([
   [

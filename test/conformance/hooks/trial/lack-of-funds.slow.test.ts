@@ -1,10 +1,10 @@
 /** A refusal by hooks that keep their own books is no failure if their funds are used up. */
 import { expect, test } from 'vitest';
-import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
-import { OwnBooks } from './designs.ts';
-import type { Design } from './mutants.ts';
-import { blamedIn, testDesign, testFile } from './run.ts';
-import { tccFile } from './tcc.ts';
+import type { HookCall } from '../../../../conformance/kit/sink/hooks.ts';
+import { OwnBooks } from '../designs.ts';
+import type { Design } from '../mutants.ts';
+import { blamedIn, testDesign, testFile } from '../run.ts';
+import { tccFile } from '../tcc.ts';
 
 test('a refusal for lack of funds is shown with its status and body, and is not judged', async () => {
   const { exitCode, result, text } = await testFile(tccFile({ FUNDS: '100' }), { cases: ['hooks-plain'] });

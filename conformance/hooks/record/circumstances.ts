@@ -2,8 +2,8 @@
 
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
-import { type Called, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from '../trial/history.ts';
-import { PHASE_AFTER } from '../trial/judge.ts';
+import { type Called, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
+import { PHASE_AFTER } from './judge.ts';
 
 type Interrupted = Pick<Circumstances, 'after' | 'at'>;
 

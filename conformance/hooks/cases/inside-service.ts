@@ -7,7 +7,7 @@
 import { preciseTime } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Hooked } from '../fixture/fixture.ts';
-import type { Order } from '../trial/history.ts';
+import type { Order } from '../record/history.ts';
 import { answered, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

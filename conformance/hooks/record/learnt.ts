@@ -1,6 +1,6 @@
 /** What the earlier cases of a run have found out about the hooks. Later cases and the lines under `Not tested` depend on that. */
 import * as z from 'zod';
-import { RECORDS, type Records } from './trial/history.ts';
+import { RECORDS, type Records } from './history.ts';
 
 export interface Learnt {
   readonly records: Records | null;

@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
-import { runConformance } from '../../../runs/library/conformance.ts';
-import { OwnBooks } from './designs.ts';
-import { type Design, wallet } from './mutants.ts';
-import { blamedIn, inFolder, testDesign } from './run.ts';
+import { HOOKS_FILE } from '../../../../conformance/hooks/file/file.ts';
+import { runConformance } from '../../../../runs/library/conformance.ts';
+import { OwnBooks } from '../designs.ts';
+import { type Design, wallet } from '../mutants.ts';
+import { blamedIn, inFolder, testDesign } from '../run.ts';
 
 const cases = ['hooks-balance'];
 

@@ -8,13 +8,13 @@
  */
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
-import type { Audit } from '../fixture/own-books.ts';
-import type { HooksDriver } from '../trial/driver.ts';
-import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Order } from '../trial/history.ts';
-import type { Breach } from '../trial/judge.ts';
-import { SETTLING_MS } from '../trial/retries.ts';
-import type { TestAccount } from './accounts.ts';
-import { type Balance, type Due, differenceOf, dueOf, movedBy, type Position, positionAfter } from './due.ts';
+import type { TestAccount } from '../money/accounts.ts';
+import { type Balance, type Due, differenceOf, dueOf, movedBy, type Position, positionAfter } from '../money/due.ts';
+import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Order } from '../record/history.ts';
+import type { Breach } from '../record/judge.ts';
+import { SETTLING_MS } from '../record/retries.ts';
+import type { Audit } from '../setup/file-books.ts';
+import type { HooksDriver } from './driver.ts';
 
 export const BROKEN_BEFORE =
   '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';

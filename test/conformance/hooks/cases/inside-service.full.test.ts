@@ -2,8 +2,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
+import { flat } from '../provider/adapter.ts';
 import { blamedIn, PROGRAMS, testFile } from '../run.ts';
-import { flat } from './adapter.ts';
 
 const INSIDE = `${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`;
 const { connect } = await import(INSIDE);

@@ -1,6 +1,6 @@
 /** The hooks under test, with all that the options and an effects file say about them. */
-import type { Target } from '../harness/process/targets/target.ts';
-import type { Hooked } from './fixture/fixture.ts';
+import type { Target } from '../../harness/process/targets/target.ts';
+import type { Hooked } from '../fixture/fixture.ts';
 
 export type HooksTarget = Target &
   Hooked & {
