@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
+import { remarksField } from '../../properties/results/remarks/index.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
@@ -17,6 +18,7 @@ import {
   DISHONEST_COORDINATOR,
   departuresText,
 } from '../../reports/text/claims.ts';
+import { withRemarkLines } from '../../reports/text/comparison.ts';
 import type { Rereading } from '../../runs/authors/claims/repairs.ts';
 import { compareInStages, type DraftChange, type Stages } from '../../runs/authors/comparison/comparison.ts';
 import { compositeStages } from '../../runs/authors/comparison/composite-stages.ts';
@@ -29,11 +31,17 @@ import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { draftFromFile, isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
-import { FILE_DETAILS, switchesNamedIn } from '../../runs/inputs/drafts/file-details.ts';
+import { FILE_DETAILS, type FileWarnings, switchesNamedIn } from '../../runs/inputs/drafts/file-details.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { COMPOSITE_KIND } from '../../runs/kinds/index.ts';
 import { refuseIdle, refuseVectors } from '../../runs/library/given.ts';
+import {
+  underWarningRules,
+  type WarningOptions,
+  warningRulesFrom,
+  withWarningRules as withRulesInPlan,
+} from '../../runs/library/warning-rules.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { withoutNotices } from '../../runs/notices.ts';
 import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
@@ -41,8 +49,16 @@ import { refuseOverwriting } from '../../runs/store/results.ts';
 import type { JobRunner } from '../../runs/workers/jobs.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { isLeftOut } from '../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { type Reporting, setOption, typed, withReporting, withWorkers } from '../options/shared-options.ts';
+import {
+  type Reporting,
+  setOption,
+  typed,
+  withReporting,
+  withWarningRules,
+  withWorkers,
+} from '../options/shared-options.ts';
 import { tuneForShortSearches } from '../options/short-searches.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
@@ -52,7 +68,7 @@ import { betterComparison } from './better-comparison.ts';
 import type { VectorOptions } from './compare-vectors.ts';
 import { comparedFamilies } from './compared-families.ts';
 
-interface CompareOptions extends Reporting, WorkerOptions, SettingOptions, VectorOptions {
+interface CompareOptions extends Reporting, WorkerOptions, SettingOptions, VectorOptions, WarningOptions {
   readonly children?: string;
   readonly on?: string;
   readonly allow?: string;
@@ -100,7 +116,7 @@ export function compareCommand(): Command {
     .option('--probe <command>', 'a program that looks at the real system behind the sink, as for finality test')
     .option('--call-timeout <ms>', 'how long to wait for a response of the sink, as for finality test')
     .option('--sources <files...>', 'files and folders that the sink consists of, if its command does not name them');
-  return withReporting(command, 'print the verdicts of both drafts, and a run for each difference')
+  return withReporting(withWarningRules(command), 'print the verdicts of both drafts, and a run for each difference')
     .addHelpText(
       'after',
       `
@@ -115,7 +131,8 @@ Two systems of your own are verified whole, each under its own faults. A propert
 --vectors and --sink are only for drafts of composites. For each vector, a sink follows A, B, both or neither.
 
 Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
-seen (--max-states); 64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
+seen (--max-states), or there is a warning under --fail-on-warnings or failOnWarnings of B;
+64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
 With --sink, also: 1 the sink does not follow B; 2 a vector was not judged, there is no vector, or the wire lacks a
 message of B; 3 the sink cannot start.
 
@@ -140,6 +157,8 @@ interface Comparison {
   /** The task or the workflow on which the drafts are compared. */
   readonly test?: TestForm;
   readonly change: DraftChange;
+  /** Of the changed draft. */
+  readonly file: FileWarnings | undefined;
   readonly better: ComparisonResult['betterComparison'];
   readonly theorems: readonly Theorem[];
   /** The ids of all properties that are compared. */
@@ -179,6 +198,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
     const generic = isOpen ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
     return {
       composites: read,
+      file: FILE_DETAILS.get(read[1]),
       change: compositeChange(drafts),
       better: betterComparison(drafts),
       isSmall: children <= 2 && allowed === undefined,
@@ -198,6 +218,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
   const { task, plan: workflow } = Object(settings[0]);
   return {
     change,
+    file: FILE_DETAILS.get(drafts[1]),
     better: betterComparison(drafts),
     isSmall: false,
     theorems,
@@ -224,12 +245,8 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   const exitCode = await firstAnswer('compare', (compareOwn) => compareOwn(names, given, limit, options));
   if (exitCode !== undefined) return exitCode;
   refuseIdle(given, 'drafts', (option) => option === 'set');
-  const { drafts, plan, test, change, better, stages, theorems, properties, isSmall, composites } = await comparisonOf(
-    a,
-    b,
-    children,
-    options,
-  );
+  const { drafts, plan, test, change, file, better, stages, theorems, properties, isSmall, composites } =
+    await comparisonOf(a, b, children, options);
   if (isSmall) tuneForShortSearches();
   const workers = isSmall && options.workers === undefined ? 1 : mostWorkers;
   const acceptance =
@@ -239,7 +256,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     ...(options.on === undefined ? [] : [options.on]),
   ];
   const asked = { drafts, ...(isDraftFile(b) && { draftFile: b }), ...plan, ...acceptance, mostStates };
-  const header = { ...headerOf('comparison', files, asked), test };
+  const header = withRulesInPlan({ ...headerOf('comparison', files, asked), test }, warningRulesFrom(options, file));
   let opened: OpenRun | undefined;
   const openRecord = (begun: RunHeader): OpenRun => {
     opened ??= new OpenRun(begun, options);
@@ -262,6 +279,8 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
       children,
       mostStates,
       trustsCoordinator: acceptance.accepted?.includes(DISHONEST_COORDINATOR) === true,
+      isGivenUp: (id) =>
+        composites !== undefined && PROPERTIES.some((each) => each.id === id && isLeftOut(each, composites[1])),
       comparesProofs: mostStates >= MAX_STATES,
       lanes: workers,
       stop,
@@ -285,14 +304,22 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   });
   if (!interrupted) note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
   const { on, allow, accept } = given;
-  const result = {
-    ...compared,
-    ...(better && { betterComparison: better }),
-    ...acceptance,
-    ...withOptions({ children: given.children, on, allow, accept, 'max-states': given.maxStates }),
-    ...withVectors?.result,
-  };
+  const result = underWarningRules(
+    {
+      ...compared,
+      ...remarksField([...(file?.remarks ?? []), ...(compared.remarks ?? [])]),
+      ...(better && { betterComparison: better }),
+      ...acceptance,
+      ...withOptions({ children: given.children, on, allow, accept, 'max-states': given.maxStates }),
+      ...withVectors?.result,
+    },
+    header,
+  );
   const text = (): string =>
-    [departuresText(result, paint(), options.verbose === true), ...(withVectors?.lines ?? [])].join('\n');
+    withRemarkLines(
+      [departuresText(result, paint(), options.verbose === true), ...(withVectors?.lines ?? [])].join('\n'),
+      result,
+      paint(),
+    );
   return conclude(run, { kind: 'comparison', result, interrupted }, text, options);
 }

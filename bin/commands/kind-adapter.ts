@@ -1,6 +1,7 @@
 /** What a kind of model adds to the commands that print or serve by themselves. Each function returns undefined for another kind. */
 
 import type { Pair } from '../../runs/authors/comparison/options.ts';
+import type { WarningOptions } from '../../runs/library/warning-rules.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { Failure } from '../../sims/run/failures/failure.ts';
@@ -37,7 +38,7 @@ export interface KindAdapter {
     names: Pair<string>,
     given: object,
     mostStates: number | undefined,
-    options: Output & RunPlace,
+    options: Output & RunPlace & WarningOptions,
   ): Promise<number | undefined>;
   /** Returns the exit code. `isPatient`: the user has said how many states a mutant may have. */
   mutate(

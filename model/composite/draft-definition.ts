@@ -23,6 +23,7 @@ import type { RoleMachine } from '../machine/setup.ts';
 import { withoutSurplus } from '../machine/surplus.ts';
 import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
+import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
 import { type Draft, type Duration, parseDraft, type Written } from './draft.ts';
@@ -46,7 +47,9 @@ export interface FoldDefinition {
   readonly tags: readonly string[];
 }
 
-export interface DraftDefinition<Roles extends RoleMachines = Record<never, never>> extends OpenDefinition<Roles> {
+export interface DraftDefinition<Roles extends RoleMachines = Record<never, never>>
+  extends OpenDefinition<Roles>,
+    WarningFields {
   /** The version of the format of draft files. The default is 1. */
   readonly version?: 1;
   /** The draft that this one changes: `reference`, `published`, or a longer name such as `reference+profile=mitigation_nocdl`. */
@@ -102,7 +105,7 @@ export function defineDraft(...given: [definition: object]): object {
 }
 
 /** The fields of a draft in JSON, and those of a draft in TypeScript. */
-const JSON_MEMBERS = ['extends', 'switches', 'claims'] as const;
+const JSON_MEMBERS = ['extends', 'switches', 'claims', ...WARNING_FIELDS] as const;
 const MEMBERS = [...JSON_MEMBERS, 'rules', 'machines', 'timers', 'folds', 'unreachable', ...OPEN_MEMBERS] as const;
 
 /**
@@ -122,6 +125,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     ...problemsIn(value, [], (name) => memberComplaint(name, onlySwitches)),
     ...(typeof value.extends === 'string' ? [] : [NO_BASE]),
     ...claimProblems(value.claims),
+    ...warningFieldProblems(value),
     ...problemsIn(value.switches, ['switches'], (name) => unknownName(name, 'switches', SWITCH_NAMES)),
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(name, String(reading))),
     ...problemsIn(value.machines, ['machines'], machineComplaint),

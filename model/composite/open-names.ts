@@ -11,6 +11,7 @@ import { NameRefused } from '../machine/chart-names.ts';
 import { handledBy, handles, isHandledBy } from '../machine/dead-handlers.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { isMarked } from '../machine/unreachable.ts';
+import { aboutMachine, type ModelRemark, withoutRepeats } from '../model-remark.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { type Output, SENDER } from '../outputs.ts';
@@ -48,7 +49,7 @@ const roleOf = (address: string): string => address.replace(/ \d+$/, '');
 
 /** The check of one draft file. It throws `NameRefused` at the first mistake, and collects warnings in `notes`. */
 class Names {
-  readonly notes = new Set<string>();
+  readonly notes: ModelRemark[] = [];
   private readonly open: OpenPart;
   /** The draft's rules and folds, and the handlers that the file marks as unreachable on purpose. */
   private readonly surroundings: Surroundings;
@@ -204,7 +205,7 @@ class Names {
     const eventFor = (output: Output): string => (output.type === 'answer' ? output.reply : '');
     const notes = outputs.flatMap((output) => checkOutput(kind, eventFor(output), output));
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
-    for (const note of [...notes, ...checkTags(kind, role, isRead)]) this.notes.add(`machine "${name}": ${note}`);
+    this.notes.push(...aboutMachine(name, [...notes, ...checkTags(kind, role, isRead)]));
     const coming = [
       ...this.builtIn(name).alphabet.map(({ type }) => type),
       ...(kind === 'head' ? folds.map(({ event }) => event.type) : []),
@@ -255,10 +256,10 @@ export function checkedNames(
   open: OpenPart,
   surroundings: Surroundings,
   timersWithLength: readonly string[],
-): { readonly timers: readonly string[]; readonly notes: readonly string[] } {
+): { readonly timers: readonly string[]; readonly notes: readonly ModelRemark[] } {
   const names = new Names(open, surroundings);
   names.check();
   const isBuiltIn = (timer: string): boolean => (TIMERS as readonly string[]).includes(timer);
   const computed = timersWithLength.filter((timer) => names.mayBeComputed(timer) && !isBuiltIn(timer));
-  return { timers: [...new Set([...names.timers, ...computed])], notes: [...names.notes] };
+  return { timers: [...new Set([...names.timers, ...computed])], notes: withoutRepeats(names.notes) };
 }

@@ -2,12 +2,14 @@
  * Runs the functions with which a draft file edits machines, such as `child: ({ redraw }) => redraw(…)`, and checks the
  * charts that they return.
  */
+
 import type { AnyStateMachine } from 'xstate';
 import { checkedChart, NameRefused } from '../machine/chart-names.ts';
 import type { GivenMachine } from '../machine/redraw.ts';
 import { Redraws, surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { type Edit, explained, missedDeletions } from '../machine/watched-edits.ts';
+import { aboutMachine, type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { DraftDefinition, MachineChange } from './draft-definition.ts';
 import { BUILT, CHARTS, type ChartName, kindOfChart } from './machines.ts';
@@ -59,7 +61,10 @@ export function changedChart<Values>(
     const returned = redraws.unwrapped(machineIn(runWith(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
-    const notes = [...redraws.notesFor(returned), ...missedDeletions(rerunOnCopy, given.machine, events)];
+    const notes = [
+      ...redraws.notesFor(returned),
+      ...remarksNamed('lost-edit', missedDeletions(rerunOnCopy, given.machine, events)),
+    ];
     return { role: { ...given, machine }, notes, written: [...redraws.machines, returned] };
   } catch (error) {
     // If the error comes from a misspelt state, it is replaced by one that names the state.
@@ -76,9 +81,9 @@ export function ownCharts(
   changes: NonNullable<DraftDefinition['machines']>,
   rules: Rules,
   say: (line: string) => void,
-): { readonly charts: OwnCharts; readonly notes: readonly string[] } {
+): { readonly charts: OwnCharts; readonly notes: readonly ModelRemark[] } {
   const charts: { [Name in ChartName]?: RoleMachine } = {};
-  const notes: string[] = [];
+  const notes: ModelRemark[] = [];
   const written: AnyStateMachine[] = [];
   for (const name of CHARTS) {
     const change = changes[name] as MachineChange | undefined;
@@ -88,7 +93,7 @@ export function ownCharts(
     const made = within(name, () => changedChart(name, change, charts[kind] ?? BUILT[kind](rules), rules));
     charts[name] = made.role;
     written.push(...made.written);
-    notes.push(...made.notes.map((note) => `machine "${name}": ${note}`));
+    notes.push(...aboutMachine(name, made.notes));
   }
   // `surplusNotes` warns of arguments that the author has passed to an output, and that it ignores.
   return { charts, notes: [...notes, ...surplusNotes(written)] };

@@ -19,6 +19,7 @@ import { MOST_STATES } from '../machine/redraw.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineRefused, MachineTable } from '../machine/table.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
+import { aboutMachine, type ModelRemark, remarksNamed, withoutRepeats } from '../model-remark.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { LOG_REPLIES, type Output } from '../outputs.ts';
@@ -59,7 +60,7 @@ export interface ClosedCharts {
   /** The timers that only this draft has. */
   readonly timers: readonly string[];
   /** Warnings about what the file names, but what has no effect. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ModelRemark[];
   /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
 }
@@ -107,7 +108,7 @@ class Closing {
   /** The events of each kind of machine. They only grow, so the transitions that were computed keep their numbers. */
   private readonly alphabets: Readonly<Record<MachineKind, EventObject[]>>;
   private readonly surroundings: Surroundings;
-  private readonly notes = new Set<string>();
+  private readonly notes: ModelRemark[] = [];
   private readonly unchecked: string[] = [];
   private readonly timers = new Set<string>();
   private readonly orders = new Set<string>();
@@ -142,7 +143,7 @@ class Closing {
       ...withOneChildTable(finished),
       outlines,
       timers: [...this.timers],
-      notes: [...this.notes],
+      notes: withoutRepeats(this.notes),
       unchecked: this.unchecked,
     };
   }
@@ -171,7 +172,7 @@ class Closing {
       causeOf(event, given, this.orders.has(event.type) && kind === 'leg'),
     );
     const { table, notes } = attested(written, OBSERVABLE[kind], causes);
-    for (const note of notes) this.notes.add(`machine "${name}": ${note}`);
+    this.notes.push(...aboutMachine(name, notes));
     return table;
   }
 
@@ -200,7 +201,7 @@ class Closing {
         const key = JSON.stringify([output.type === 'answer' && event, output, sentText(output)]);
         if (seen.has(key)) continue;
         seen.add(key);
-        for (const note of checkOutput(kind, event, output)) this.notes.add(`machine "${name}": ${note}`);
+        this.notes.push(...aboutMachine(name, checkOutput(kind, event, output)));
         if (output.type === 'arm') this.addTimer(name, output.timer);
         if (output.type === 'tell') this.orders.add(output.order);
         // The head passes its own CRASH on to the legs, which know that event already.
@@ -331,10 +332,10 @@ class Closing {
       rows.flatMap(([, , outputs]) => outputs),
       given,
     );
-    for (const vote of unobservedVotes(rows.map(([, , outputs]) => outputs)))
-      this.notes.add(
-        `machine "${name}": the properties read only observations, and the vote "${vote}" comes without one; observe "prepared" or "rejected" with it, or { type: 'prepared', readOnly: true } if the child has nothing to post`,
-      );
+    const ofVotes = [...unobservedVotes(rows.map(([, , outputs]) => outputs))].map(
+      (vote) =>
+        `the properties read only observations, and the vote "${vote}" comes without one; observe "prepared" or "rejected" with it, or { type: 'prepared', readOnly: true } if the child has nothing to post`,
+    );
     const counted = tagsOf(role).find((tag) => kind === 'child' && folds.some(({ tags }) => tags.includes(tag)));
     if (counted !== undefined)
       throw new NameRefused(
@@ -351,11 +352,15 @@ class Closing {
       return true;
     };
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
-    const ofStates = [...checkTags(kind, role, isRead), ...lostInCrash(table)];
+    const ofStates = [
+      ...remarksNamed('unobserved-vote', ofVotes),
+      ...checkTags(kind, role, isRead),
+      ...remarksNamed('lost-in-crash', lostInCrash(table)),
+    ];
     const dropped = droppedFieldsOf(kind, role.alphabet);
     const { notes, unchecked } = handlerRemarks(role, given.machine, { name, unreachable, mayCome, dropped });
     this.unchecked.push(...unchecked);
-    for (const note of [...ofStates, ...notes]) this.notes.add(`machine "${name}": ${note}`);
+    this.notes.push(...aboutMachine(name, [...ofStates, ...notes]));
   }
 }
 

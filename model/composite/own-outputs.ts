@@ -3,9 +3,11 @@
  * understands would silently do nothing, so it is refused with `NameRefused`, or gets a warning (a *note*) if it may be
  * meant.
  */
+
 import { NameRefused } from '../machine/chart-names.ts';
 import { listOf, type NewState, statesIn } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { CHILD_STATES, REJECTION_CODES, type Role } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { observationSchema } from '../observation.ts';
@@ -87,7 +89,7 @@ function checkPrepare(message: { readonly retry?: unknown }): void {
  * Throws if the engines would not carry the output out as it is meant, and returns warnings otherwise. `event` is the
  * type of the event that the machine reacts to.
  */
-export function checkOutput(kind: MachineKind, event: string, output: Output): readonly string[] {
+export function checkOutput(kind: MachineKind, event: string, output: Output): readonly ModelRemark[] {
   if (output.type === 'send' && output.to === 'log')
     throw new NameRefused('sendTo', 'it sends a message to the log', LOG_OF_ROLES);
   const isAddressed = output.type === 'send' && output.to !== undefined && (kind === 'head' || kind === 'child');
@@ -107,9 +109,9 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       if (output.message.type === 'VOTE') requireName('a vote', output.message.vote);
       if (kind !== 'child' && output.message.type === 'PREPARE') checkPrepare(output.message);
       if (kind !== 'operator' || output.message.type === 'OPERATOR') return [];
-      return [
+      return remarksNamed('instant-message', [
         `its message "${output.message.type}" arrives at once and exactly once, so a delay, a loss and a duplicate are not checked; send it from a role of your own to check those`,
-      ];
+      ]);
     case 'call': {
       const { access } = output;
       requireKnownToLog('operation of the log', access?.operation, ['read', 'cas']);
@@ -138,7 +140,7 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
       requireOneOf('value of the log', output.write, DECISIONS);
       return [];
     case 'observe':
-      return checkObservation(ROLE_OF[kind], output.observation);
+      return remarksNamed('unread-name', checkObservation(ROLE_OF[kind], output.observation));
   }
 }
 
@@ -203,7 +205,11 @@ export const tagsOf = ({ machine }: RoleMachine): readonly string[] => [
  * The head knows a leg only by its tags, so an unread tag on a leg is refused. On other machines it gets a warning,
  * unless it looks like a typo.
  */
-export function checkTags(kind: MachineKind, role: RoleMachine, isRead: (tag: string) => boolean): readonly string[] {
+export function checkTags(
+  kind: MachineKind,
+  role: RoleMachine,
+  isRead: (tag: string) => boolean,
+): readonly ModelRemark[] {
   const known = TAGS_OF[kind];
   return tagsOf(role).flatMap((tag) => {
     if (known.includes(tag)) return [];
@@ -215,6 +221,6 @@ export function checkTags(kind: MachineKind, role: RoleMachine, isRead: (tag: st
       const remedy = `${nearestText(tag, known)}${kind === 'leg' ? '; if it is new, count it under `folds`' : ''}`;
       throw new NameRefused(tag, `nothing reads the tag "${tag}"`, remedy);
     }
-    return [`nothing reads the tag "${tag}"; ${nearestText(tag, known)}`];
+    return remarksNamed('unread-name', [`nothing reads the tag "${tag}"; ${nearestText(tag, known)}`]);
   });
 }

@@ -10,6 +10,7 @@ import type { InputProblem } from '../input.ts';
 import type { OutlinedTransition, Outlines } from '../machine/outline.ts';
 import { surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { aboutMachine, type ModelRemark, withoutRepeats } from '../model-remark.ts';
 import { type FamilyData, type FamilyDefinition, familyDraftOf, readFamilyDefinition } from './definition.ts';
 import type { Family, FamilyDraft, OwnMachines } from './family.ts';
 import { ownMachinesFor } from './own-machines.ts';
@@ -27,7 +28,7 @@ export interface ClosedForActs {
   /** The transitions of each edited machine in words, for reports. Those of all acts are listed one after the other. */
   readonly outlines: Outlines;
   /** The warnings for the author that apply to every act. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ModelRemark[];
 }
 
 interface Context {
@@ -44,7 +45,7 @@ interface ClosedForAct {
   readonly tables: OwnMachines;
   readonly outlines: Outlines;
   /** Warnings, which do not change a verdict. */
-  readonly notes: ReadonlySet<string>;
+  readonly notes: readonly ModelRemark[];
   /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked: ReadonlySet<string>;
 }
@@ -56,7 +57,7 @@ function closedForAct(
   act: unknown,
   say: Context['say'],
 ): ClosedForAct {
-  const notes = new Set<string>();
+  const notes: ModelRemark[] = [];
   const unchecked = new Set<string>();
   const outlines: Record<string, readonly OutlinedTransition[]> = {};
   const authorsMachines: unknown[] = [];
@@ -65,14 +66,14 @@ function closedForAct(
     if (edit === undefined) return undefined;
     say(`@making the machine "${name}"`);
     const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules));
-    for (const text of edited.notes) notes.add(`machine "${name}": ${text}`);
+    notes.push(...aboutMachine(name, edited.notes));
     authorsMachines.push(edited.written);
     return edited.role.machine;
   };
   const tables = ownMachinesFor(family, draft, act, {
     chartOf,
     say,
-    note: (text) => notes.add(text),
+    note: (remarks) => notes.push(...remarks),
     noteUnchecked: (text) => unchecked.add(text),
     noteOutline: (name, outline) => {
       outlines[name] = outline;
@@ -80,8 +81,8 @@ function closedForAct(
     unreachable,
   });
   // These warnings are about calls in the author's code that pass more arguments than the function takes.
-  for (const text of surplusNotes(authorsMachines)) notes.add(text);
-  return { tables, outlines, notes, unchecked };
+  notes.push(...surplusNotes(authorsMachines));
+  return { tables, outlines, notes: withoutRepeats(notes), unchecked };
 }
 
 function joinedOutlines(results: readonly ClosedForAct[]): Outlines {
@@ -106,13 +107,14 @@ export function closedForActs(
   const actsOfFamily = acts?.kind === family.kind ? acts.all : [];
   const results = actsOfFamily.map((act) => closedForAct(family, draft.value, read.value, act, say));
   // A handler that one act never triggers may be meant for another act. So only what holds for all acts is reported.
-  const ofEveryAct = (kind: 'notes' | 'unchecked'): readonly string[] =>
-    [...(results[0]?.[kind] ?? [])].filter((text) => results.every((each) => each[kind].has(text)));
-  const unchecked = ofEveryAct('unchecked');
+  const [first] = results;
+  const unchecked = [...(first?.unchecked ?? [])].filter((text) => results.every((each) => each.unchecked.has(text)));
+  const isOfEveryAct = ({ text }: ModelRemark): boolean =>
+    results.every(({ notes }) => notes.some((note) => note.text === text));
   return {
     data: { ...data, ...(unchecked.length > 0 && { unchecked }) },
     closed: results.map(({ tables }) => tables),
     outlines: joinedOutlines(results),
-    notes: ofEveryAct('notes'),
+    notes: first?.notes.filter(isOfEveryAct) ?? [],
   };
 }

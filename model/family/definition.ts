@@ -15,9 +15,10 @@ import { nearestText } from '../nearest-name.ts';
 import type { RuleTable } from '../rule.ts';
 import type { SagaRules, SagaSwitches } from '../saga/rules.ts';
 import type { SAGA_STATE_NAMES } from '../saga/state-names.ts';
+import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
 import type { Family, FamilyDraft, OwnMachines } from './family.ts';
 
-interface DefinitionOf<Base extends string, Switches, Rules, States extends StateNames> {
+interface DefinitionOf<Base extends string, Switches, Rules, States extends StateNames> extends WarningFields {
   /** The version of the format of draft files. The default is 1. */
   readonly version?: 1;
   readonly extends: Base;
@@ -59,7 +60,7 @@ export interface FamilyData extends Omit<FamilyDefinition, 'machines'> {
 /** In ms. A simulated run ends once nothing has happened for 30 s, so a much longer timer would never fire in it. */
 const LONGEST_TIMER = 10_000;
 
-const FIELDS_OF_DOCUMENT = ['extends', 'switches'];
+const FIELDS_OF_DOCUMENT = ['extends', 'switches', ...WARNING_FIELDS];
 const FIELDS = [...FIELDS_OF_DOCUMENT, 'rules', 'timers', 'machines', 'unreachable'];
 
 const unknownName = (name: string, what: string, known: readonly string[]): Complaint =>
@@ -76,6 +77,7 @@ export function readFamilyDefinition(family: Family, file: unknown, onlySwitches
   const fields = onlySwitches ? FIELDS_OF_DOCUMENT : FIELDS;
   const problems = [
     ...problemsIn(value, [], (name) => unknownName(name, `field of this draft of ${of}`, fields)),
+    ...warningFieldProblems(value),
     ...problemsIn(value.switches, ['switches'], (name, reading) => switchComplaint(rules, name, reading)),
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(rules, name, reading)),
     ...problemsIn(value.unreachable, ['unreachable'], markComplaint),

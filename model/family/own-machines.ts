@@ -20,6 +20,7 @@ import { type OutlinedTransition, outlineOf } from '../machine/outline.ts';
 import { eventKey, type RoleMachine } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
 import { refuseUnknownMark, type Unreachable } from '../machine/unreachable.ts';
+import { aboutMachine, type ModelRemark } from '../model-remark.ts';
 import { nearestText } from '../nearest-name.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import type { Family, FamilyDraft, OwnMachines, Party } from './family.ts';
@@ -31,8 +32,8 @@ export interface FileEdits {
   readonly chartOf: (name: string, builtIn: RoleMachine) => AnyStateMachine | undefined;
   /** Reports progress. If the author's code never returns, the last line that begins with `@` tells the user where. */
   readonly say: (line: string) => void;
-  /** Receives a warning for the author. */
-  readonly note: (text: string) => void;
+  /** Receives remarks for the author. */
+  readonly note: (remarks: readonly ModelRemark[]) => void;
   /** Receives a mistake that keeps a handler from being checked. */
   readonly noteUnchecked: (text: string) => void;
   /** Receives the transitions of an edited machine in words, for reports. */
@@ -101,7 +102,7 @@ function checkMachine(edited: WiredMachine, wiring: Wiring, { note, noteUnchecke
   const tag = tagsOf(edited).find((each) => !knownTags.includes(each));
   if (tag !== undefined) throw new NameRefused(tag, `nothing reads the tag "${tag}"`, nearestText(tag, knownTags));
   const { notes, unchecked } = handlerRemarks(edited, builtIn.machine, { name, unreachable });
-  for (const text of notes) note(`machine "${name}": ${text}`);
+  note(aboutMachine(name, notes));
   for (const text of unchecked) noteUnchecked(text);
 }
 
@@ -120,7 +121,7 @@ function withTrueObservations(
   const getsOrders = Object.values(parties).some(({ tells }) => tells === name);
   const causes = alphabet.map((event) => causeOf(event, builtIn.alphabet, getsOrders && orders.has(event.type)));
   const { table: truthful, notes } = attested(table, party.observable, causes);
-  for (const text of notes) note(`machine "${name}": ${text}`);
+  note(aboutMachine(name, notes));
   return { ...truthful, rows: rowsWithCauses(truthful, builtIn.alphabet.length, causes, party) };
 }
 

@@ -5,6 +5,7 @@
  * A machine may always report its own actions. It may report a fact about the outside only in a step that this fact has
  * caused; we then say that the cause *attests* the observation.
  */
+import { type ModelRemark, remarksNamed } from '../model-remark.ts';
 import type { ObservationBody, ObservationType } from '../observation.ts';
 import type { Output } from '../outputs.ts';
 import { type ClosedMachine, eventOfRow } from './closed-machine.ts';
@@ -79,7 +80,7 @@ export function attested(
   table: ClosedMachine,
   observable: Observable,
   causes: readonly Cause[],
-): { readonly table: ClosedMachine; readonly notes: readonly string[] } {
+): { readonly table: ClosedMachine; readonly notes: readonly ModelRemark[] } {
   const unattested = new Map<ObservationType, Set<string>>();
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
     const cause = causes[eventOfRow(table, row)] as Cause;
@@ -95,5 +96,5 @@ export function attested(
     ([type, events]) =>
       `its observation "${type}" does not count after ${[...events].join(', ')}: a fact about the outside counts only in a step that this fact has caused`,
   );
-  return { table: { ...table, rows }, notes };
+  return { table: { ...table, rows }, notes: remarksNamed('ignored-observation', notes) };
 }

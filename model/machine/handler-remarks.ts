@@ -4,7 +4,9 @@
  *
  * An author who means a handler never to run lists its event in the field `unreachable`, and then gets no complaint.
  */
+
 import type { AnyStateMachine } from 'xstate';
+import { type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { nearestText } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
 import type { ChartState } from './chart-states.ts';
@@ -36,7 +38,7 @@ export interface HandlerContext {
 
 export interface HandlerRemarks {
   /** Warnings, which do not change a verdict. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ModelRemark[];
   /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked: readonly string[];
 }
@@ -127,7 +129,10 @@ export function handlerRemarks(role: RoleMachine, builtIn: AnyStateMachine, cont
         `on "${event}" in ${place} it accesses the log while an earlier access has no response. The harness then drops that response, so it is not checked whether the machine would take it for the later one`,
     );
   return {
-    notes: [...new Set([...deadHandlers, ...overlappingAccesses])],
+    notes: [
+      ...remarksNamed('dead-handler', new Set(deadHandlers)),
+      ...remarksNamed('overlapping-accesses', new Set(overlappingAccesses)),
+    ],
     unchecked: [...new Set([...unstartedTimers, ...guardsOnDroppedFields])],
   };
 }

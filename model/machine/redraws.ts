@@ -6,8 +6,10 @@
  *     ({ redraw }) => { redraw(first); return redraw(second); }       // Chained: the result has both edits.
  *     ({ redraw }) => (isFast ? redraw(first) : redraw(second))       // Alternatives: each edits the built-in machine.
  */
+
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
+import { type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { NameRefused } from './chart-names.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
 import { placeOfCall, warningsIn } from './surplus.ts';
@@ -85,7 +87,7 @@ export class Redraws {
   }
 
   /** The warnings, given the machine that the function has returned. */
-  notesFor(returned: AnyStateMachine): readonly string[] {
+  notesFor(returned: AnyStateMachine): readonly ModelRemark[] {
     const others = [...this.calls.values()].filter(({ machine }) => machine.config !== returned.config);
     const isEndOfChain = this.isChained && this.machines.at(-1)?.config === returned.config;
     const noteOf = ({ place, isRead }: Call): string => {
@@ -93,7 +95,10 @@ export class Redraws {
       const outcome = isEndOfChain ? 'any later redraw() goes on from it' : alone;
       return `the result of redraw()${place} is not returned, and ${outcome}: make all changes in one redraw()`;
     };
-    return [...this.notes, ...others.map(noteOf)];
+    return [
+      ...remarksNamed('lost-edit', this.notes),
+      ...remarksNamed(isEndOfChain ? 'chained-redraws' : 'lost-edit', others.map(noteOf)),
+    ];
   }
 
   /** Runs one edit. An edit must change the chart in place, so it is a mistake if it returns a new object instead. */
@@ -121,8 +126,8 @@ const refusal = (reason: string, remedy: string): NameRefused => new NameRefused
  * The warnings about surplus arguments (`surplus.ts`) in the machines that an author has written. It throws
  * `NameRefused` if such an argument matters, as the data in `tell('ASK', { epoch: 1 })` does if a guard reads `epoch`.
  */
-export function surplusNotes(machines: unknown): readonly string[] {
+export function surplusNotes(machines: unknown): readonly ModelRemark[] {
   const { warnings, refusal: reason } = warningsIn(machines);
   if (reason !== undefined) throw refusal(reason, 'give each value a call, an order or a message of its own');
-  return warnings;
+  return remarksNamed('surplus-argument', warnings);
 }

@@ -3,8 +3,10 @@
  * it. Start at `Model`: parties that react to events, a network, events that happen by themselves, and properties. What
  * a user writes with `defineSystem` or `defineProtocol`, or as a draft with roles of its own, is translated to this.
  */
+
 import type { ComputedMachine } from '../machine/hidden-state.ts';
 import { MachineRefused, type MachineTable } from '../machine/table.ts';
+import type { ModelRemark } from '../model-remark.ts';
 import type { Role } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
 
@@ -284,7 +286,7 @@ export interface Model {
   /** A new model of the same definition, with or without the order of Sets and keys. */
   readonly remade?: (keepsOrder: boolean) => Model;
   /** What the steps so far have shown that a verdict does not cover. */
-  readonly warnings?: () => readonly string[];
+  readonly warnings?: () => readonly ModelRemark[];
   /** The handlers that no step so far has triggered, except those that the author has listed as `unreachable`. */
   readonly idleHandlers?: () => readonly IdleHandler[];
   /** The same system with one more fault each. A model is undefined if the system is refused under that fault. */

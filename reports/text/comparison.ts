@@ -15,10 +15,13 @@ import {
   type SeparatingSchedule,
 } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
+import { checksOf } from '../checks.ts';
 import { isBrokenByDishonesty, isUnjudged, settingText } from '../comparison-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
+import { remarksOf, rulesInDoubt } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
 import { baselineNote, lostProofsText } from './change-notes.ts';
+import { remarkLines } from './conclusion.ts';
 import { stepLines } from './failure.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
 
@@ -66,7 +69,10 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
     ...labelled(
       'Unchanged',
       LABEL_WIDTH,
-      unchangedLines(properties.filter((each) => !isJudgedInOneOnly(each) && !isUndecided(each))),
+      unchangedLines(
+        properties.filter((each) => !isJudgedInOneOnly(each) && !isUndecided(each)),
+        rulesInDoubt(result.remarks ?? []),
+      ),
     ),
     ...labelled(
       'Setting',
@@ -77,6 +83,13 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
     ...labelled('States', LABEL_WIDTH, [`${states[0]} and ${states[1]}`]),
     ...lastLines(result),
   ].join('\n');
+}
+
+/** Ends the text of a comparison with its remarks, if it has any. */
+export function withRemarkLines(text: string, result: ComparisonResult, paint: Paint): string {
+  const report = { kind: 'comparison', result } as const;
+  const remarks = remarksOf(report);
+  return remarks.length === 0 ? text : [text, '', ...remarkLines(checksOf(report), remarks, paint)].join('\n');
 }
 
 /** What the comparison could not show. */
@@ -125,9 +138,10 @@ const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired'
 const namesOf = (properties: readonly { readonly property: string }[]): string =>
   properties.map(({ property }) => property).join(', ') || 'nothing that was seen';
 
-function unchangedLines(properties: readonly ComparedProperty[]): readonly string[] {
+function unchangedLines(properties: readonly ComparedProperty[], inDoubt: ReadonlySet<string>): readonly string[] {
   const same = properties.filter(({ change }) => change === 'same');
-  const verdictOf = ({ verdicts }: ComparedProperty): string => [...new Set(verdicts.map(verdictCell))].join(', then ');
+  const verdictOf = ({ property, verdicts }: ComparedProperty): string =>
+    `${[...new Set(verdicts.map(verdictCell))].join(', then ')}${inDoubt.has(property) ? ', with a warning' : ''}`;
   return [...new Set(same.map(verdictOf))].flatMap((verdict) =>
     wrapped(`${verdict}: ${namesOf(same.filter((each) => verdictOf(each) === verdict))}`),
   );

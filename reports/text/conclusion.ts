@@ -91,8 +91,15 @@ export const conclusionLines = (
   paint: Paint,
   beside?: string,
   remarks: readonly Remark[] = [],
+): readonly string[] => [...openLines(checks, checks, paint, false), ...remarkLines(checks, remarks, paint, beside)];
+
+/** The remarks, and the last line, which counts the warnings. */
+export const remarkLines = (
+  checks: readonly Check[],
+  remarks: readonly Remark[],
+  paint: Paint,
+  beside?: string,
 ): readonly string[] => [
-  ...openLines(checks, checks, paint, false),
   ...factLines(remarkFacts(remarks, checks), paint, true),
   lastLine(checks, remarks, paint, beside),
 ];

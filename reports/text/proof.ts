@@ -17,7 +17,8 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
     ['Subject', `the draft ${draft}, for ${subject}`],
     ...result.settings.map(faultsFact),
     ['Cross-check', seededRuns === 0 ? 'none' : `${counted(seededRuns, 'seeded run')} under the same faults`],
-    ...(unreached.length === 0
+    // Only a result of an earlier release has no remark on these changes.
+    ...(unreached.length === 0 || result.remarks !== undefined
       ? []
       : [['Never reached', `these changes of the draft: ${unreached.join(', ')}`] as const]),
     ...assumptions.map((text): Fact => ['Assumed', text]),

@@ -8,7 +8,7 @@ import { counted, grouped } from '../characters.ts';
 import { checksOf } from '../checks.ts';
 import type { Paint } from '../paint.ts';
 import { exploredWhy } from '../reasons.ts';
-import { remarksOf } from '../remarks.ts';
+import { remarksOf, rulesInDoubt } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
 import { unclaimedFacts, verdictCell } from './campaign.ts';
 import { type Fact, framed } from './conclusion.ts';
@@ -60,7 +60,8 @@ function factsOf(result: VerificationResult): readonly Fact[] {
       `${grouped(states)}, ${grouped(edges)} edges, ${grouped(changingEdges)} of them change something; ${size}`,
     ],
     ['Bounds', bounds.map(({ name, value }) => `${name} ${value}`).join(', ')],
-    ...unclaimedFacts(result.properties),
+    // A result of an earlier release has no remark on these.
+    ...(result.remarks === undefined ? unclaimedFacts(result.properties) : []),
     ...proofFacts(result),
     ['Closure', result.closure ?? 'not judged'],
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
@@ -112,6 +113,7 @@ const isNotClaimed = ({ required, verdict, excuse }: ExploredProperty): boolean 
   !required && verdict === 'not judged' && excuse?.startsWith('not claimed:') === true;
 
 function remark(each: ExploredProperty, result: VerificationResult): string {
+  if (each.verdict === 'held' && rulesInDoubt(result.remarks ?? []).has(each.property)) return 'with a warning';
   if (each.excuse !== null) return each.excuse;
   if (each.verdict !== 'held') return exploredWhy(each, result);
   return result.proved?.includes(each.property) === true ? 'proved' : '';

@@ -33,6 +33,7 @@ import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
 import { choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
@@ -98,8 +99,9 @@ async function compositeSearch(
   const test = formOfDraft(draft, act);
   const unchecked = draft.written?.unchecked;
   const model = modelWords(options.file, act);
+  const file = FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(asked);
   if (draft.open === undefined)
-    return { plan, test, model, unchecked, slices: verifying(draft, act, bounds, settings) };
+    return { plan, test, model, unchecked, file, slices: verifying(draft, act, bounds, settings) };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
@@ -108,6 +110,7 @@ async function compositeSearch(
     test,
     model,
     unchecked,
+    file,
     slices: (await generic()).verifying(draft, act, bounds, { ...settings, oneKindAtATime }),
   };
 }
@@ -179,6 +182,7 @@ function compositeProof({ file, draft: name, inline }: Given, options: ProveOpti
   const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
   return {
     test: formOfDraft(draft, options.document === undefined ? undefined : act),
+    file: FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(read),
     provable: namingUntaken(provableComposite(draft, act, faults), read),
     tables: () =>
       tablesFileOf(draft, {

@@ -19,6 +19,7 @@ import type { VerificationOptions } from '../../sims/systems/composite/model-che
 import type { DraftChange } from '../authors/comparison/comparison.ts';
 import type { FamilyComparison } from '../authors/comparison/family-stages.ts';
 import type { GenericComparison } from '../authors/comparison/generic-comparison.ts';
+import type { FileWarnings } from '../inputs/drafts/file-details.ts';
 import type { Given } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
@@ -32,6 +33,7 @@ export interface Search {
   readonly slices: Slices<Verified>;
   /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
   readonly unchecked?: readonly string[] | undefined;
+  readonly file?: FileWarnings | undefined;
   /** Makes of what the search has found what is reported and saved. */
   readonly reported?: (verified: Verified) => Verified;
 }
@@ -44,6 +46,7 @@ export interface AskedProof {
   readonly provable: Provable;
   readonly faults: readonly string[];
   readonly test: TestForm | undefined;
+  readonly file?: FileWarnings | undefined;
   /** Only a draft of composites can be written as tables. */
   readonly tables?: () => TablesFile;
   /** In place of the prover's own run. */

@@ -12,6 +12,7 @@ import { formOfDraft } from '../fingerprints/system-form.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
 import { familyChange } from '../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../inputs/drafts/family-draft.ts';
+import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
@@ -38,6 +39,7 @@ function taskSearch({ file, draft: name, inline, liveness, closure }: VerifySett
     plan: classified('verification', { draft: draft.name, delegation, settings }),
     test: formOfDraft(draft, delegation),
     unchecked: draft.written?.unchecked,
+    file: FILE_DETAILS.get(draft),
     slices,
   };
 }
@@ -50,7 +52,7 @@ function taskProof({ file, draft, inline }: Given, options: ProveOptions): Asked
   const gate = delegationSystemFrom(draft, tasks, inline.definition).draft;
   const provable = namingUntaken(provableGate(gate, tasks), gate);
   const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
-  return { provable, test, faults: provable.settings.map(({ name }) => name) };
+  return { provable, test, file: FILE_DETAILS.get(gate), faults: provable.settings.map(({ name }) => name) };
 }
 
 function taskComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {

@@ -1,6 +1,7 @@
 /** Proves the properties of a draft for any number of children and faults. */
 
 import { SEEDED_RUNS } from '../../properties/results/effort.ts';
+import { remarksField } from '../../properties/results/remarks/index.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
 import { proofText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
@@ -41,12 +42,12 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);
   refuseOverwriting(asked.file, options);
-  const { provable, faults, test, tables, proving: ownProving } = await askedOf(asked, options);
+  const { provable, faults, test, file, tables, proving: ownProving } = await askedOf(asked, options);
   if (options.tables !== undefined) writeTables(options.tables, tables);
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
   const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
   const plan = { draft: provable.system.name, subject: provable.subject, effort };
-  const header = withWarningRules({ ...headerOf('proof', files, plan), test }, warningRulesFrom(options));
+  const header = withWarningRules({ ...headerOf('proof', files, plan), test }, warningRulesFrom(options, file));
   const run = openRun(header, options);
   const { value, seconds } = await inSlices(
     ownProving?.(mostViews, runs) ?? proving(provable, mostViews, runs),
@@ -54,7 +55,8 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
     options,
   );
   const { traces, failures } = value;
-  const result = underWarningRules(value.result, header);
+  const remarks = [...(file?.remarks ?? []), ...(value.result.remarks ?? [])];
+  const result = underWarningRules({ ...value.result, ...remarksField(remarks) }, header);
   notice(`${result.settings.reduce((sum, { views }) => sum + views, 0)} views in ${seconds.toFixed(1)} s`);
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));

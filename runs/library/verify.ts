@@ -1,5 +1,6 @@
 /** Every schedule of a composite, a delegated task, a saga or a protocol up to a bound, judged by every property. */
 
+import { remarksField } from '../../properties/results/remarks/index.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { verificationText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
@@ -13,6 +14,7 @@ import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts
 import { type Given, given, type Input } from './given.ts';
 import { refuseMisspeltOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
+import { remarksOfUnrequired } from './unrequired-violations.ts';
 import { VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from './verify-options.ts';
 import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
 import { inSlices } from './work.ts';
@@ -50,14 +52,27 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const asked = given(input, options);
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);
-  const { plan, test, model, slices, unchecked, reported } = await planned(search, asked, options);
-  const header = withWarningRules({ ...headerOf('verification', asked.files, plan), test }, warningRulesFrom(options));
+  const { plan, test, model, slices, unchecked, file, reported } = await planned(search, asked, options);
+  const header = withWarningRules(
+    { ...headerOf('verification', asked.files, plan), test },
+    warningRulesFrom(options, file),
+  );
   const run = openRun(header, options);
   const { value: found, seconds } = await inSlices(slices, progressText, options);
   notice(`${found.result.states} states in ${seconds.toFixed(1)} s`);
   const value = reported?.(found) ?? found;
   const { interrupted, traces } = value;
-  const searched: VerificationResult = { ...value.result, ...(model && { model }), ...(unchecked && { unchecked }) };
+  const remarks = [
+    ...(file?.remarks ?? []),
+    ...(value.result.remarks ?? []),
+    ...remarksOfUnrequired(value.result.properties),
+  ];
+  const searched: VerificationResult = {
+    ...value.result,
+    ...(model && { model }),
+    ...(unchecked && { unchecked }),
+    ...remarksField(remarks),
+  };
   const result = underWarningRules(searched, header);
   const failures = [...(value.savedPaths ?? []), ...(value.failingRuns ?? [])];
   if (run.isStored) saveTraces(traces);

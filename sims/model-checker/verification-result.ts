@@ -23,8 +23,6 @@ export interface Verified {
   /** The failure files of the violations that only seeded runs have found. */
   readonly failingRuns?: readonly Failure[];
   readonly interrupted: boolean;
-  /** By the id of a property that may be unable to fail: the warning about that, which `result` has too. */
-  readonly vacuous?: ReadonlyMap<string, string> | undefined;
   /** If the draft changes something that has never come up, this tells its author so. */
   readonly withoutEffect?: string | undefined;
 }

@@ -2,8 +2,11 @@
  * This is the whole of `finality prove`. It attempts the proofs, searches for a counterexample to each claimed property that is not
  * proved, cross-checks all with seeded runs, and gives each property its verdict.
  */
+
 import type { Tables } from '../../model/composite/changed-transitions.ts';
 import type { Property } from '../../properties/property.ts';
+import { remarksField } from '../../properties/results/remarks/index.ts';
+import { remarksOfUnreached } from '../../properties/results/remarks/of-models.ts';
 import type { ProofResult, ProvedProperty } from '../../properties/results/result.ts';
 import type { FoundTrace } from '../model-checker/counterexamples/failure.ts';
 import type { Slices } from '../model-checker/slices.ts';
@@ -74,6 +77,8 @@ export function* proving(provable: Provable, maxViews: number, crossCheckRuns = 
 
   const unreached = attempt.tables.length === 0 ? [] : (provable.unreached?.(attempt.tables) ?? []);
   const warnings = unreached.length === 0 ? [] : (provable.warnings?.(attempt.tables) ?? []);
+  const neverRan = `no proof has reached these changes of the draft: ${unreached.join(', ')}`;
+  const remarks = unreached.length === 0 ? [] : remarksOfUnreached(neverRan, warnings);
   return {
     result: {
       draft: system.name,
@@ -86,6 +91,7 @@ export function* proving(provable: Provable, maxViews: number, crossCheckRuns = 
       seededRuns: crossChecked.runs,
       unreached,
       ...(warnings.length > 0 && { warnings }),
+      ...remarksField(remarks),
       ...(provable.unchecked && { unchecked: provable.unchecked }),
       properties: [
         ...system.properties.map(resultOf),

@@ -8,6 +8,8 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { draftWord } from '../../../model/shell-word.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
+import { distinctRemarks, nameInId, type Remark } from '../../../properties/results/remarks/index.ts';
+import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import { sampledFailure } from '../../../sims/model-checker/counterexamples/sampled-failure.ts';
@@ -140,7 +142,7 @@ export function* verifyingOpenDraft(
   );
   const safety = [...done].flatMap(([{ mode }, { result }]) => (mode === 'search' ? [result] : []));
   const parts = [...(tuned === undefined ? [] : [tuned.result]), ...safety];
-  const [{ warnings: _, ...first }] = parts as [Verified['result']];
+  const [{ warnings: _, remarks: _remarks, ...first }] = parts as [Verified['result']];
   const sum = (what: 'states' | 'edges' | 'changingEdges') => parts.reduce((total, each) => total + each[what], 0);
   const isOfFile = ({ name }: { readonly name: string }) =>
     Object.keys(draft.open?.roles ?? {}).some((role) => name.endsWith(` ${role}`)) ||
@@ -182,15 +184,17 @@ export function* verifyingOpenDraft(
 function caveatsOf(
   tuned: Verified | undefined,
   searches: readonly Verified[],
-): Pick<Verified['result'], 'warnings' | 'beyondWithin'> {
+): Pick<Verified['result'], 'warnings' | 'remarks' | 'beyondWithin'> {
   const [first] = searches;
-  const doubts = [...(first?.vacuous ?? [])];
-  const shared = doubts.filter(([id]) => searches.every(({ vacuous }) => vacuous?.has(id))).map(([, text]) => text);
-  const others = ((tuned ?? first)?.result.warnings ?? []).filter((each) => !doubts.some(([, text]) => text === each));
+  const isDoubt = ({ id }: Remark): boolean => nameInId(id) === 'vacuous-property';
+  const isInEverySearch = ({ id }: Remark): boolean =>
+    searches.every(({ result }) => result.remarks?.some((each) => each.id === id));
+  const shared = (first?.result.remarks ?? []).filter((each) => isDoubt(each) && isInEverySearch(each));
+  const others = ((tuned ?? first)?.result.remarks ?? []).filter((each) => !isDoubt(each));
   const runs = searches.flatMap(({ result }) => result.beyondWithin ?? []);
   const beyondWithin = [...new Map(runs.map((run) => [run.property, run])).values()];
-  const warnings = [...new Set([...others, ...shared, ...beyondWithin.map(beyondWithinWarning)])];
-  return { ...(warnings.length > 0 && { warnings }), ...(beyondWithin.length > 0 && { beyondWithin }) };
+  const remarks = distinctRemarks([...others, ...shared, ...beyondWithin.map(beyondWithinWarning)]);
+  return { ...engineRemarks(remarks), ...(beyondWithin.length > 0 && { beyondWithin }) };
 }
 
 const counts = (system: OpenCompositeSystem, id: string): boolean =>

@@ -1,5 +1,7 @@
 /** A state that `within` cuts has been reached all the same. Since `within` may be an assumption, a violation there only warns. */
+
 import { SystemRefused } from '../../../model/system/model.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { scheduleOf } from '../../../properties/sentences.ts';
 import type { CachedClaim } from './conditions.ts';
@@ -34,5 +36,9 @@ export const runsBeyondWithin = (search: Search): readonly Beyond[] =>
     search.found.has(claim.place) ? [] : runTo(search, claim, state),
   );
 
-export const beyondWithinWarning = ({ property }: Beyond): string =>
-  `${property} is violated in a state that \`within\` cuts: unless that bound is an assumption, widen it`;
+export const beyondWithinWarning = ({ property }: Beyond): Remark =>
+  remark(
+    'violated-beyond-within',
+    `${property} is violated in a state that \`within\` cuts: unless that bound is an assumption, widen it`,
+    { subject: property, rules: [property] },
+  );

@@ -1,5 +1,8 @@
 /** Seeded runs beside the search of a system. The simulator has its own network, timers and crashes, so it is a second opinion. */
+
 import { GrowsWithoutEnd, SystemRefused } from '../../../model/system/model.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
+import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
@@ -32,7 +35,7 @@ export function* crossChecking(system: OpenSystem, searched: Verified, runs: num
     sample.violated.has(each.property)
       ? { ...each, verdict: 'violated', excuse: `in ${sample.runs} seeded runs, though not in the search` }
       : each;
-  const warning =
+  const givenUp =
     sample.endedBy && `the seeded runs were given up after ${sample.runs} of ${runs}: ${sample.endedBy.message}`;
   return {
     ...searched,
@@ -41,7 +44,7 @@ export function* crossChecking(system: OpenSystem, searched: Verified, runs: num
       seededRuns: sample.runs,
       properties: result.properties.map(judged),
       failures: [...result.failures, ...found.map(({ summary }) => summary)],
-      ...(warning && { warnings: [...(result.warnings ?? []), warning] }),
+      ...(givenUp && engineRemarks([remark('runs-given-up', givenUp)], result)),
     },
     failingRuns: found.map(({ failure }) => failure),
     interrupted: sample.interrupted,

@@ -1,6 +1,7 @@
 /** A deadlock as a schedule, and as the warning or the verdict that `verify` makes of it. */
 
 import { eventText } from '../../../model/system/data.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Deadlock } from '../../../properties/results/result.ts';
 import { scheduleOf } from '../../../properties/sentences.ts';
 import { unlessDropped } from '../../../sims/model-checker/pace.ts';
@@ -83,14 +84,19 @@ export function deadlockVerdict(system: OpenSystem, { found, incomplete }: Deadl
   return { verdict: 'not exercised', excuse: 'no machine has a state in which it waits: give the roles their `ends`' };
 }
 
-export function deadlockWarnings(system: OpenSystem, { found }: DeadlockCheck, isRequired: boolean): readonly string[] {
+export function deadlockWarnings(system: OpenSystem, { found }: DeadlockCheck, isRequired: boolean): readonly Remark[] {
   if (isRequired)
-    return rolesWithoutEnds(system).map(
-      (role) =>
+    return rolesWithoutEnds(system).map((role) =>
+      remark(
+        'ends-unknown',
         `${role} never changes its state, so only a message that it lets wait shows a deadlock: give it \`ends\``,
+      ),
     );
   if (found === undefined) return [];
   return [
-    `there is a deadlock, in which these wait for ever: ${found.waiting.join(', ')}. If a state is a proper end, list it in \`ends\` of its role. --deadlock makes this a failure`,
+    remark(
+      'deadlock',
+      `there is a deadlock, in which these wait for ever: ${found.waiting.join(', ')}. If a state is a proper end, list it in \`ends\` of its role. --deadlock makes this a failure`,
+    ),
   ];
 }

@@ -1,6 +1,8 @@
 /** What a complete search says of the handlers that it has never triggered. */
+
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
 import { type IdleHandler, type Model, SystemRefused } from '../../../model/system/model.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { CompiledModel } from './compiled.ts';
 import { OPEN_SCENARIOS } from './scenario.ts';
@@ -12,7 +14,7 @@ export interface Unreached {
   readonly unchecked: readonly string[];
   /** The handlers that those are about. */
   readonly mistaken: readonly IdleHandler[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Remark[];
 }
 
 /** The seeded runs that try whether one more fault reaches a handler. */
@@ -48,12 +50,13 @@ function faultsReaching(model: Model, handlers: readonly IdleHandler[]): Readonl
   return faults;
 }
 
-function warningOf(handlers: readonly IdleHandler[], fault: string | undefined): string {
+function warningOf(handlers: readonly IdleHandler[], fault: string | undefined): Remark {
   const names = handlers.slice(0, MOST_NAMED).map(keyOf).join(', ');
   const more = handlers.length > MOST_NAMED ? ` and ${handlers.length - MOST_NAMED} more` : '';
   const advice =
     fault === undefined ? 'if that is meant, list their events in `unreachable`' : `\`${fault}\` would reach them`;
-  return `no schedule triggers these handlers, so they are not checked: ${names}${more}; ${advice}`;
+  const text = `no schedule triggers these handlers, so they are not checked: ${names}${more}; ${advice}`;
+  return remark(fault === undefined ? 'never-ran' : 'needs-more-faults', text);
 }
 
 export function unreachedIn({ model, tables }: CompiledModel): Unreached {

@@ -4,6 +4,8 @@ import { harmlessText } from '../../../model/machine/unreachable.ts';
 import { GrowsWithoutEnd, type IdleHandler, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
 import type { Property } from '../../../properties/property.ts';
 import { hasProperty, propertySet } from '../../../properties/property-set.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
+import { engineRemarks, remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
 import type { MachineCoverage, VerificationResult } from '../../../properties/results/result.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { allHold, boundedBecause, type Verified } from '../../../sims/model-checker/verification-result.ts';
@@ -150,8 +152,8 @@ export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOpti
   } catch (error) {
     if (!(error instanceof PartlySymmetric)) return yield* verifyingOpen(system.inOrderAfter(error), options);
     const { result, ...rest } = yield* verifyingOpen(system, { ...options, symmetry: false });
-    const warnings = [...(result.warnings ?? []), `${error.message}, so the search has done without symmetry`];
-    return { ...rest, result: { ...result, warnings } };
+    const note = remark('without-symmetry', `${error.message}, so the search has done without symmetry`);
+    return { ...rest, result: { ...result, ...engineRemarks([note], result) } };
   }
 }
 
@@ -191,9 +193,9 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   const ofModel = model.warnings?.() ?? [];
   const vacuous =
     options.madeUpTries && isWhole ? vacuityWarnings(system.compiled.tables, options.madeUpTries) : undefined;
-  const warnings = [
-    ...ofModel,
-    ...(vacuous?.values() ?? []),
+  const remarks = [
+    ...ofModel.map(remarkOfModel),
+    ...[...(vacuous ?? [])].map(([id, text]) => remark('vacuous-property', text, { subject: id, rules: [id] })),
     ...(unreached?.warnings ?? []),
     ...(deadlocks === undefined ? [] : deadlockWarnings(system, deadlocks, isDeadlockRequired)),
     ...beyondWithin.map(beyondWithinWarning),
@@ -231,7 +233,7 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     failures: found.map(({ summary }) => summary),
     ...(cutBy.length > 0 && { cutBy }),
     ...(beyondWithin.length > 0 && { beyondWithin }),
-    ...(warnings.length > 0 && { warnings }),
+    ...engineRemarks(remarks),
     ...(unreached !== undefined && unreached.unchecked.length > 0 && { unchecked: unreached.unchecked }),
     ...(deadlocks?.found && { deadlock: { waiting: deadlocks.found.waiting, schedule: deadlocks.found.schedule } }),
   };
@@ -240,7 +242,6 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     traces: found.map(({ trace }) => trace),
     savedPaths: found.map(({ saved }) => saved),
     interrupted,
-    vacuous,
   };
   const spare = unreached?.mistaken ?? [];
   return spare.length > 0 && allHold(verified) ? yield* withSpareHandlers(system, verified, spare, options) : verified;
@@ -275,9 +276,10 @@ function* withSpareHandlers(
     if (error instanceof SystemRefused) return first;
     throw error;
   }
-  const { unchecked: _, warnings = [], ...result } = first.result;
+  const { unchecked: _, ...result } = first.result;
   const harmless = new Set(spare.map(({ role, event }) => harmlessText(role, event)));
-  return { ...first, result: { ...result, warnings: [...warnings, ...harmless] } };
+  const notes = [...harmless].map((text) => remark('spare-handler', text));
+  return { ...first, result: { ...result, ...engineRemarks(notes, result) } };
 }
 
 const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });

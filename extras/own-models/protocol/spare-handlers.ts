@@ -1,12 +1,14 @@
 /** A handler whose event never comes is harmless if all properties also hold when that event may come at any time. */
+
 import { harmlessText } from '../../../model/machine/unreachable.ts';
+import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
+import type { EngineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { ProtocolSystem } from './system.ts';
 
 interface Judged {
   readonly interrupted?: boolean;
-  readonly result: {
-    readonly warnings?: readonly string[] | undefined;
+  readonly result: EngineRemarks & {
     readonly unchecked?: readonly string[] | undefined;
   };
 }
@@ -23,7 +25,10 @@ export function* judgingSpareHandlers<Outcome extends Judged>(
   const widened = { ...protocol, mishaps: [...protocol.mishaps, ...spare] };
   const second = yield* judging(new ProtocolSystem({ name: system.name, protocol: widened }));
   if (!holds(second)) return { ...first, ...(second.interrupted === true && { interrupted: true }) };
-  const { unchecked: _settled, warnings = [], ...result } = first.result;
-  const harmless = spare.map(({ to, event }) => harmlessText(to, event));
-  return { ...first, result: { ...result, warnings: [...warnings, ...harmless] } };
+  const { unchecked: _settled, warnings = [], remarks = [], ...result } = first.result;
+  const harmless = spare.map(({ to, event }) => remark('spare-handler', harmlessText(to, event)));
+  return {
+    ...first,
+    result: { ...result, warnings: [...warnings, ...textsOf(harmless)], ...remarksField([...remarks, ...harmless]) },
+  };
 }

@@ -1,6 +1,8 @@
 /** Every schedule of a protocol of one's own, judged by its properties; in the words of any exploration. */
 
 import { draftWord } from '../../../model/shell-word.ts';
+import { remark } from '../../../properties/results/remarks/index.ts';
+import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
 import type { SearchOptions } from '../../../sims/model-checker/search/options.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
@@ -53,6 +55,9 @@ function* verifyingAsWritten(
   const isPass = result.bounded === null && failures.length === 0 && protocol.unchecked === undefined;
   const warnings = isPass ? unreachedWarnings(protocol, result.coverage) : [];
   const { unchecked } = protocol;
-  const remarks = { ...(warnings.length > 0 && { warnings }), ...(unchecked && { unchecked }) };
+  const remarks = {
+    ...engineRemarks(warnings.map((text) => remark('never-ran', text))),
+    ...(unchecked && { unchecked }),
+  };
   return { ...verified, result: { ...result, failures, ...remarks } };
 }

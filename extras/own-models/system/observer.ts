@@ -130,8 +130,9 @@ export class Observer implements Behaviour<State> {
       hasLeftPending ||= isPending(first) && !isPending(state);
     }
     if (hasLeftPending && isPending(state))
-      this.seen.remarks.add(
+      this.seen.remarks.set(
         `${this.id} leaves "${PENDING}" and enters it again within one step, which does not count as leaving it: let it leave on an event of an earlier step, such as the sending of the response`,
+        'observer-reenters',
       );
     return state.key === first.key ? undefined : { state, outputs: [] };
   }

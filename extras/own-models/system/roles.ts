@@ -84,15 +84,17 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
     /** A name leaves out the field `from`, unless that is all that tells two events apart. */
     const happening = (given: object): ReturnType<typeof happeningOf> => {
       const { name, what, when } = happeningOf(given, keepsOrder);
-      const note = (other: string): void => void seen.remarks.add(readsOthersText(role, what.type, other));
+      const note = (other: string): void =>
+        void seen.remarks.set(readsOthersText(role, what.type, other), 'reads-others');
       const condition = when && { when: 'readsOthers' in given ? when : notingReads(when, role, note) };
       const isAmbiguous = 'from' in what && listed.indexOf(name) !== listed.lastIndexOf(name);
       return { ...condition, what, name: isAmbiguous ? `${name} from ${dataText(what.from)}` : name };
     };
     const endings = endingsOf(role, definition, chart.nodes);
     if (endings.some(({ isGuessed }) => isGuessed))
-      seen.remarks.add(
+      seen.remarks.set(
         `a guard of ${role} reads the error of a promise, and only errors with the values that the guards name were tried: list them in \`invokes: { NAME: { errors: […] } }\` of the role`,
+        'values-sampled',
       );
     const own: readonly Omit<Happening, 'party'>[] = [
       ...(definition.spontaneous ?? []).map(happening),

@@ -2,6 +2,7 @@
 
 import type { AnyStateNode } from 'xstate';
 import type { AmbientSource } from '../../../model/machine/ambient.ts';
+import { type ModelRemark, type ModelRemarkName, remarksNamed } from '../../../model/model-remark.ts';
 import type { Model, Network } from '../../../model/system/model.ts';
 import type { ContextFields } from './context-fields.ts';
 import { type CrashingRole, crashWarnings } from './crash-warnings.ts';
@@ -19,7 +20,7 @@ export function caveatsOf(
     .join();
   const ofNetwork = order === 'fifo' && repeats && redelivers !== true ? [ONLY_THE_NEWEST] : [];
   return {
-    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...ofNetwork],
+    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...remarksNamed('older-duplicates', ofNetwork)],
     blindSpot: (isPartial = false) =>
       all.flatMap((each) => [...each.fields.neverAssigned(), ...each.blindSpots(source, isPartial)])[0],
   };
@@ -28,8 +29,8 @@ export function caveatsOf(
 export class Sightings {
   readonly fields: ContextFields;
   readonly plainActions = new Set<string>();
-  /** Warnings that are complete sentences already. */
-  readonly remarks = new Set<string>();
+  /** The remarks that are complete sentences already, each with its name. */
+  readonly remarks = new Map<string, ModelRemarkName>();
   /** Undefined if its parties neither crash nor stop. */
   crashing: CrashingRole | undefined;
   /** What steps have read without any sign that their results depend on it. */
@@ -53,24 +54,26 @@ export class Sightings {
   }
 
   /** `source`: the code of the properties. */
-  warnings(source: string): readonly string[] {
+  warnings(source: string): readonly ModelRemark[] {
     const { role, plainActions, writesAndSends, widestSend } = this;
     const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
     const whole = `${role} writes and sends in one step (${writesAndSends}), and no crash fell between the two: say \`atomic: false\` to try that, or \`atomic: true\` if it has an outbox`;
     const sampled = `${role} sends to ${widestSend} parties in one action, and a crash inside it has left only the first ones, one alone, or all but one`;
+    const ambient = [...this.ambientSources]
+      .sort()
+      .map(
+        (source) => `${role} reads ${source}, and its steps came out the same with the other values that were tried`,
+      );
+    const named = (name: ModelRemarkName, texts: readonly string[]) => remarksNamed(name, texts, role);
     return [
-      ...(widestSend === 0 ? [] : [sampled]),
-      ...(plainActions.size === 0 ? [] : [skipped]),
-      ...(writesAndSends === undefined ? [] : [whole]),
-      ...[...this.ambientSources]
-        .sort()
-        .map(
-          (source) => `${role} reads ${source}, and its steps came out the same with the other values that were tried`,
-        ),
-      ...[...this.remarks].sort(),
-      ...(this.crashing === undefined ? [] : crashWarnings(this.crashing, source)),
-      ...this.fields.warnings(),
-      ...this.fields.neverAssigned(),
+      ...named('crash-inside-step', widestSend === 0 ? [] : [sampled]),
+      ...named('plain-actions', plainActions.size === 0 ? [] : [skipped]),
+      ...named('crash-inside-step', writesAndSends === undefined ? [] : [whole]),
+      ...named('values-sampled', ambient),
+      ...[...this.remarks].sort().flatMap(([text, name]) => named(name, [text])),
+      ...named('reset-by-crash', this.crashing === undefined ? [] : crashWarnings(this.crashing, source)),
+      ...named('undeclared-field', this.fields.warnings()),
+      ...named('unassigned-field', this.fields.neverAssigned()),
     ];
   }
 

@@ -3,6 +3,7 @@
 import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import { surplusArguments } from '../../../model/machine/surplus.ts';
+import type { ModelRemarkName } from '../../../model/model-remark.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
@@ -13,14 +14,17 @@ import { hasObjects } from './object-identity.ts';
 export function anyOf<Asked>(
   name: string,
   holds: (asked: Asked) => boolean,
-  remarks?: Set<string>,
+  remarks?: Map<string, ModelRemarkName>,
 ): (asked: Asked) => boolean {
   return (first: Asked, ...rest: readonly Asked[]) => {
     /** A number names no state or tag. It is the index that `Array.from` adds. */
     if (rest.every((each) => typeof each === 'number')) return holds(first);
     const all = [first, ...(surplusArguments([first, ...rest], 1) as Asked[])];
     if (all.length > 1)
-      remarks?.add(`${name}(${JSON.stringify(all).slice(1, -1)}) is read as "any of these": write one call for each`);
+      remarks?.set(
+        `${name}(${JSON.stringify(all).slice(1, -1)}) is read as "any of these": write one call for each`,
+        'surplus-argument',
+      );
     return all.map((each) => holds(each)).includes(true);
   };
 }

@@ -4,6 +4,7 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { refusedWith } from '../../../model/json/schema-problems.ts';
 import { warningsIn } from '../../../model/machine/surplus.ts';
 import { literalsIn } from '../../../model/machine/written-parts.ts';
+import { remarksNamed } from '../../../model/model-remark.ts';
 import { claimsOf } from '../../../model/system/claims.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { definitionSchema, MAX_PARTIES } from '../../../model/system/definition-schema.ts';
@@ -78,7 +79,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
       ...(ordered !== true && {
         remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
       }),
-      warnings: () => [...remarks.warnings, ...warnings()],
+      warnings: () => [...remarksNamed('surplus-argument', remarks.warnings), ...warnings()],
       literals: () => literalsOf(definition),
       withEventsOf: (handlers) => {
         const model = systemModel(handlers.reduce(withEventOf, definition), name);

@@ -1,4 +1,66 @@
 /** The remarks of `compare`, `verify` and `prove`. */
-import type { RemarkTable } from './definition.ts';
+import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
-export const MODEL_REMARKS = {} as const satisfies RemarkTable;
+export const MODEL_REMARKS = {
+  'lost-proof': warning(
+    'A property is proved of the baseline, and not of the changed draft. The subject is the property.',
+  ),
+  'violated-unclaimed': warning(
+    'A property is violated, and does not count only because a switch of the draft drops its assumption. The subject is the property.',
+  ),
+  'violated-beyond-within': warning(
+    'A property is violated in a state that `within` cuts. The subject is the property.',
+  ),
+  'vacuous-property': warning(
+    'A property may be unable to fail, so that its pass says nothing. The subject is the property.',
+  ),
+  deadlock: warning('A party can wait for ever.'),
+  'never-ran': warning(
+    'No search or proof takes a transition that you have written, and no further fault is known to reach it.',
+  ),
+  'lost-edit': warning('An edit of a machine has no effect. The subject is the machine.'),
+  'unchanged-machine': warning('A draft edits a machine, which then behaves as before. The subject is the machine.'),
+  'surplus-argument': warning('A function is given an argument that it does not take.'),
+  'dead-handler': warning('Nothing can trigger a handler. In a draft, the subject is the machine.'),
+  'overlapping-accesses': warning(
+    'A machine accesses the log while an earlier access has no response, and may mistake the late response. The subject is the machine.',
+  ),
+  'instant-message': warning(
+    'The operator sends a message of its own, which the model never delays, loses or repeats. The subject is the machine.',
+  ),
+  'lost-in-crash': warning('A machine starts a timer or calls the log while it is down. The subject is the machine.'),
+  'unobserved-vote': warning(
+    'A vote comes without the observation that the properties read. The subject is the machine.',
+  ),
+  'ignored-observation': warning(
+    'A machine reports a fact in a step that this fact has not caused. The subject is the machine.',
+  ),
+  'reads-others': warning(
+    'A `when` reads the state of another party, which no message has told. In a system, the subject is the role.',
+  ),
+  'reset-by-crash': warning('A delay or a property reads a field that a crash resets. The subject is the role.'),
+  'observer-reenters': warning(
+    'An observer leaves and enters its state `pending` within one step. The subject is the observer.',
+  ),
+  'unassigned-field': warning('A field is named that no step assigns. The subject is the role.'),
+  'needs-more-faults': notTested('The allowed faults do not reach a transition that you have written.'),
+  'proofs-not-compared': notTested(
+    '`--max-states` is below its default, so `compare` has not looked for lost proofs of the other rules.',
+  ),
+  'crash-inside-step': notTested('Not every crash inside a step was tried. The subject is the role.'),
+  'plain-actions': notTested('A machine has plain actions, which were not run. The subject is the role.'),
+  'values-sampled': notTested(
+    'Only some values of the clock, of chance or of an error were tried. The subject is the role.',
+  ),
+  'older-duplicates': notTested('On a FIFO link, only the newest message was repeated.'),
+  'ends-unknown': notTested('A role has no `ends`, so not every deadlock can be seen.'),
+  'runs-given-up': notTested('The seeded runs that cross-check a search have ended early.'),
+  'violated-as-asked': note('A property is violated after an option has dropped its assumption, as `--without` does.'),
+  'chained-redraws': note(
+    'A function calls `redraw` several times, and each call goes on from the one before. The subject is the machine.',
+  ),
+  'unread-name': note('A machine has a tag or a code that nothing reads. The subject is the machine.'),
+  'undeclared-field': note('A machine assigns a field that its first context lacks. The subject is the role.'),
+  'spare-handler': note("A handler's event never comes, and all properties also hold if it may come at any time."),
+  'without-symmetry': note('The parties of a role are not interchangeable, so the search has done without symmetry.'),
+} as const satisfies RemarkTable;

@@ -4,6 +4,7 @@
  */
 
 import { type OutlineChange, withoutRows } from '../../../model/machine/outline-changes.ts';
+import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '../../../properties/results/result.ts';
 import { neverRanText } from '../../../reports/proof-checks.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
@@ -12,6 +13,7 @@ import { TakenTransitions } from '../claims/taken-transitions.ts';
 import { affectedClauses } from './affected-clauses.ts';
 import { lostProofsOf } from './lost-proofs.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
+import { comparisonRemarks, PROOFS_NOT_COMPARED } from './remarks.ts';
 
 /** `composite-stages.ts` and `family-stages.ts` implement the stages for each kind of model. */
 export interface Stages {
@@ -41,6 +43,13 @@ export async function compareInStages(
   change: DraftChange,
   options: ComparisonOptions,
 ): Promise<ComparisonResult> {
+  const result = await runStages(stages, change, options);
+  const skipsProofs = stages.provables !== undefined && !options.comparesProofs;
+  const remarks = [...comparisonRemarks(result, options), ...(skipsProofs ? [PROOFS_NOT_COMPARED] : [])];
+  return { ...result, ...remarksField(remarks) };
+}
+
+async function runStages(stages: Stages, change: DraftChange, options: ComparisonOptions): Promise<ComparisonResult> {
   const taken = new TakenTransitions(change.transitions);
   const answers = await stages.claims({
     onTables: (tables) => taken.note(tables),

@@ -19,6 +19,8 @@ export interface ComparisonOptions extends Concurrency {
   readonly comparesProofs: boolean;
   /** The author accepts that Theorem 1 needs an honest coordinator. */
   readonly trustsCoordinator?: boolean;
+  /** Whether the changed draft's list of `claims` leaves the property out, so that its author means to lose it. */
+  readonly isGivenUp?: (property: string) => boolean;
   /** Receives the text of the progress line. */
   readonly show?: (text: string) => void;
   /** Receives each answer on a claim as soon as the answer is known. */

@@ -5,6 +5,7 @@ import { optionsOf, Space } from '../../../extras/own-models/engine/space.ts';
 import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { type OpenVerificationOptions, verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
 import { possibleAt } from '../../../extras/own-models/engine/walk.ts';
+import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type {
   ComparedProperty,
   ComparedVerdict,
@@ -52,6 +53,7 @@ export function* comparingSystems(
         ? telling(property, 1, second, systems)
         : telling(property, 0, first, systems);
     }),
+    ...remarksField(b.remarks ?? []),
   };
 }
 

@@ -24,7 +24,7 @@ const MIN_RUNS_FOR_VACUITY = 1_000;
 function noteBlindSpots(system: System, runs: number, hasFailures: boolean): void {
   if (!(system instanceof OpenSystem)) return;
   const { model, tables } = system.compiled;
-  for (const warning of model.warnings?.() ?? []) notice(`warning: ${warning}`);
+  for (const { text } of model.warnings?.() ?? []) notice(`warning: ${text}`);
   if (hasFailures) return;
   const blindSpot = model.blindSpot?.();
   const certain = blindSpot && model.blindSpot?.(true);

@@ -10,8 +10,8 @@ import { isSystem } from '../../../model/system/definition-schema.ts';
 import { withImported } from '../../fingerprints/imported-files.ts';
 import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
 import { fileNamed, type NamedFile, readerProgram, type Said, said, saidHere } from '../../inputs/drafts/draft-file.ts';
+import { FILE_DETAILS, fileWarnings } from '../../inputs/drafts/file-details.ts';
 import { definitionIn, type Loaded } from '../../inputs/drafts/in-process.ts';
-import { notice } from '../../notices.ts';
 
 export const EXPORTS_A_DRAFT = 'it exports a draft, not a protocol of its own';
 
@@ -61,6 +61,7 @@ function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 
       'a protocol has no switches and no mutations, and no parameters',
       `leave it out, or use +${OMIT}…; --children sets the number of participants`,
     );
-  for (const text of answer.value.warnings) notice(`warning: ${file}: ${text}`);
-  return parsed({ name: [file, ...more].join('+'), ...(answer.value as ProtocolAnswer) });
+  const { warnings, ...closed } = answer.value as ProtocolAnswer;
+  FILE_DETAILS.set(closed.protocol, { outlines: {}, ...fileWarnings(file, warnings) });
+  return parsed({ name: [file, ...more].join('+'), ...closed });
 }

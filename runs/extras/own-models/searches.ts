@@ -20,6 +20,7 @@ import type { Limits, Verified } from '../../../sims/model-checker/verification-
 import type { System } from '../../../sims/system.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
+import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
 import {
   type AskedProof,
   type GenericSearches,
@@ -102,6 +103,7 @@ function protocolSearch(
     plan: classified('verification', { draft: system.name, settings }),
     test: formOfSystem(system),
     reported: withoutTraces,
+    file: FILE_DETAILS.get(system.sent.protocol),
     slices: verifyingProtocol(system, settings),
   };
 }
@@ -120,6 +122,7 @@ function protocolProof({ file, inline }: Given, options: ProveOptions): AskedPro
   return {
     provable,
     test: formOfSystem(system),
+    file: FILE_DETAILS.get(system.sent.protocol),
     faults: provable.settings.map(({ name }) => name),
     proving: (mostViews, runs) => provingProtocol(system, mostViews, runs),
   };

@@ -10,6 +10,7 @@ import type { FamilyComparison } from '../../authors/comparison/family-stages.ts
 import { formOfDraft } from '../../fingerprints/system-form.ts';
 import { familyChange } from '../../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
+import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
 import type { AskedComparison, ComparedFamily, Search, Searches } from '../../kinds/searches.ts';
 import { refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, type VerifySettings } from '../../library/verify-options.ts';
@@ -41,6 +42,7 @@ function sagaSearch(options: VerifySettings, limits: Limits): Search {
     plan: classified('verification', { draft: draft.name, plan, bounds, settings }),
     test: formOfDraft(draft, plan),
     unchecked: draft.written?.unchecked,
+    file: FILE_DETAILS.get(draft),
     slices: verifyingSaga(draft, plan, bounds, settings),
   };
 }

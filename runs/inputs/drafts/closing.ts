@@ -5,6 +5,7 @@ import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { TOO_DEEP } from '../../../model/machine/redraw.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
+import type { ModelRemark } from '../../../model/model-remark.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import { familyOf, READERS } from '../../kinds/definitions.ts';
 import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
@@ -20,7 +21,7 @@ export interface DraftText {
 
 /** What is data in a definition, and its machines as tables; a protocol of one's own; or what is wrong. */
 export type DraftAnswer =
-  | { readonly protocol: object; readonly warnings: readonly string[] }
+  | { readonly protocol: object; readonly warnings: readonly ModelRemark[] }
   | ClosedForActs
   | ClosedDraft
   | OpenDraft

@@ -19,18 +19,22 @@ import { NameRefused } from '../../../model/machine/chart-names.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
+import type { ModelRemark } from '../../../model/model-remark.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
 import { READERS } from '../../kinds/definitions.ts';
 
 export interface ClosedDraft {
-  readonly definition: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>;
+  readonly definition: Pick<
+    DraftDefinition,
+    'extends' | 'switches' | 'rules' | 'claims' | 'failOnWarnings' | 'acceptWarnings'
+  >;
   readonly machines: OwnMachines;
   readonly outlines: Outlines;
   readonly added: Added;
   /** What is named but has no effect. */
-  readonly notes: readonly string[];
+  readonly notes: readonly ModelRemark[];
   /** Only if the file has run in this process. */
   readonly open?: OpenPart;
 }

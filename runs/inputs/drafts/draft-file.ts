@@ -13,10 +13,11 @@ import { textOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
+import type { ModelRemark } from '../../../model/model-remark.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
-import { FILE_DETAILS, switchesNamedIn } from './file-details.ts';
+import { FILE_DETAILS, fileWarnings, switchesNamedIn } from './file-details.ts';
 import { definitionIn, loadedValue } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
@@ -68,7 +69,9 @@ export function draftFromFile(name: string, reader = readerProgram(), keepsChart
   if (isDocumentName(path)) {
     const read = (value: unknown) => readDefinition(value, true);
     const definition = readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read });
-    return definition.ok ? withDetails(draftOf(definition.value, {}, file, more), definition.value, {}) : definition;
+    return definition.ok
+      ? withDetails(draftOf(definition.value, {}, file, more), definition.value, { file, outlines: {}, notes: [] })
+      : definition;
   }
   const answer = said({ path, more, bytes: bytes.value }, reader);
   const isOpen = answer.ok && ('isOpenDraft' in answer.value || (keepsCharts && 'machines' in answer.value));
@@ -130,19 +133,29 @@ function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 'by
     );
   if ('isOpenDraft' in answer.value) throw new RangeError(`${path} has not been run in this process`);
   const { definition, machines, outlines, added, notes, open } = answer.value;
-  for (const note of notes) notice(`warning: ${file}: ${note}`);
   const draft = draftOf(definition, machines, file, more, added);
-  return withDetails(draft.ok && open !== undefined ? parsed({ ...draft.value, open }) : draft, definition, outlines);
+  return withDetails(draft.ok && open !== undefined ? parsed({ ...draft.value, open }) : draft, definition, {
+    file,
+    outlines,
+    notes,
+  });
 }
 
 function withDetails(
   draft: Parsed<Draft>,
-  definition: Pick<DraftDefinition, 'extends' | 'switches'>,
-  outlines: Outlines,
+  definition: Pick<DraftDefinition, 'extends' | 'switches' | 'failOnWarnings' | 'acceptWarnings'>,
+  {
+    file,
+    outlines,
+    notes,
+  }: { readonly file: string; readonly outlines: Outlines; readonly notes: readonly ModelRemark[] },
 ): Parsed<Draft> {
   const namedSwitches = [...switchesNamedIn(definition.extends), ...Object.keys(definition.switches ?? {})];
-  if (draft.ok) FILE_DETAILS.set(draft.value, { outlines, namedSwitches });
-  return draft;
+  if (!draft.ok) return draft;
+  // A file that only sets switches gives a built-in draft, which may be shared. The details belong to a copy.
+  const own = { ...draft.value };
+  FILE_DETAILS.set(own, { outlines, namedSwitches, ...fileWarnings(file, notes, definition) });
+  return parsed(own);
 }
 
 export type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;

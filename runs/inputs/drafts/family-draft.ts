@@ -13,7 +13,7 @@ import { familyOf } from '../../kinds/definitions.ts';
 import { notice } from '../../notices.ts';
 import { refuseUnfitXState } from '../xstate-version.ts';
 import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';
-import { FILE_DETAILS } from './file-details.ts';
+import { FILE_DETAILS, fileWarnings } from './file-details.ts';
 import { readCheckingMutation } from './idle-mutation.ts';
 
 /** Undefined if the file holds something else, such as a draft of composites. */
@@ -61,10 +61,12 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
       return refused('/extends', `it is no draft of ${of}`, `write '${prefix}reference' or '${prefix}published'`);
     const { data, closed, outlines, notes } = answer.value;
     const { file, more } = fileNamed(asked);
-    for (const note of notes) notice(`warning: ${file}: ${note}`);
     const draft = familyDraftOf(family, data, closed, file, more);
-    if (draft.ok) FILE_DETAILS.set(draft.value, { outlines });
-    return draft;
+    if (!draft.ok) return draft;
+    // A built-in draft may be shared, so the details belong to a copy.
+    const own = { ...draft.value };
+    FILE_DETAILS.set(own, { outlines, ...fileWarnings(file, notes, data) });
+    return parsed(own);
   };
   const editedMachinesOf = (draft: Draft): readonly EditedMachine[] =>
     acts.flatMap((act) =>

@@ -1,10 +1,34 @@
 /**
- * What a draft's file says beyond the draft itself. No verdict depends on these details, so they are kept beside the draft, where
+ * What a draft's file says beyond the draft itself. No search depends on these details, so they are kept beside the draft, where
  * they reach neither a thread nor the digest of a policy.
  */
-import type { Outlines } from '../../../model/machine/outline.ts';
 
-export interface FileDetails {
+import type { Outlines } from '../../../model/machine/outline.ts';
+import type { ModelRemark } from '../../../model/model-remark.ts';
+import type { WarningFields } from '../../../model/warning-fields.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
+import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
+import { notice } from '../../notices.ts';
+
+/** What reading a file has found, and which warnings the file wants to fail a run. */
+export interface FileWarnings extends WarningOptionsOfFile {
+  readonly remarks?: readonly Remark[];
+}
+
+type WarningOptionsOfFile = { readonly [Field in keyof WarningFields]?: WarningFields[Field] | undefined };
+
+/** Also publishes the remarks, so that every command shows them, and shows them before its work begins. */
+export function fileWarnings(
+  file: string,
+  found: readonly ModelRemark[],
+  { failOnWarnings, acceptWarnings }: WarningFields = {},
+): FileWarnings {
+  const remarks = found.map((each) => remarkOfModel({ ...each, text: `${file}: ${each.text}` }));
+  for (const { kind, text } of remarks) notice(`${kind}: ${text}`);
+  return { remarks, failOnWarnings, acceptWarnings };
+}
+
+export interface FileDetails extends FileWarnings {
   /** Of the machines that the file edits. */
   readonly outlines: Outlines;
   /** The switches that the file names, even if it gives them their usual values. */

@@ -18,13 +18,16 @@ type ClaimingDraft = Pick<Draft, 'switches' | 'written'>;
 export const isLeftOut = (property: Property, draft: ClaimingDraft): boolean =>
   assumptionsUnder(property, draft).includes('not claimed');
 
+/** The reason begins so if the draft's switches drop an assumption of the property. */
+export const LACKS_ASSUMPTION = 'not claimed by this draft: it needs the assumption';
+
 /** Says why a property is not required of a draft. */
 export function whyNotClaimed(property: Property, draft: ClaimingDraft): string {
   if (isLeftOut(property, draft)) return `not claimed: this draft does not claim ${claimOf(property.id)}`;
   const lacking = assumptionsUnder(property, draft).filter(
     (each) => each !== 'not claimed' && !isAssumptionMet(each, draft.switches),
   );
-  return `not claimed by this draft: it needs the assumption ${lacking.map((each) => `"${each}"`).join(' and ')}`;
+  return `${LACKS_ASSUMPTION} ${lacking.map((each) => `"${each}"`).join(' and ')}`;
 }
 
 /** Whether an act is large enough to exercise a property. Its `occasion` may need two children that promise or post. */

@@ -46,7 +46,10 @@ test('a name in an input, a context or a property is no read of an event', () =>
 });
 
 const GIVEN = { role: 'child', machine: createMachine({ initial: 'a', states: { a: {} } }), alphabet: [] };
-const changed = (change: Parameters<typeof changedChart>[1]) => changedChart('child', change, GIVEN, {});
+function changed(change: Parameters<typeof changedChart>[1]) {
+  const { role, notes } = changedChart('child', change, GIVEN, {});
+  return { role, notes: notes.map(({ text }) => text) };
+}
 const tagging = (tag: string) => (_states: unknown, chart: { tags: string[] }) => void chart.tags.push(tag);
 
 type Given = Parameters<Parameters<typeof changed>[0]>[0];

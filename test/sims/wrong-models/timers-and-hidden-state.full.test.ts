@@ -1,7 +1,7 @@
 /** Wrong drafts and systems that were written against engines which already catch those of `crashes-and-messages`. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { verify } from '../../../index.ts';
+import { prove, verify } from '../../../index.ts';
 import { proofOf } from '../../../runs/library/prove.ts';
 import { isLeftOut } from '../../conformance/left-out.ts';
 import { KNOWN } from '../../known.ts';
@@ -55,5 +55,36 @@ test.each(inReach.filter((name) => idOf(name) in REFUSED))(
   KNOWN,
   async (name) => {
     await expect(verdictOn(name)).rejects.toThrow(REFUSED[idOf(name)]);
+  },
+);
+
+/** The other models of `NAMED` are undecided, with or without the option. */
+const WARNINGS: Record<string, string> = {
+  'drafts/01': 'overlapping-accesses',
+  'drafts/03': 'instant-message',
+  'drafts/04': 'instant-message',
+  'systems/16': 'reset-by-crash',
+  'systems/19': 'reset-by-crash',
+};
+
+test.each(Object.keys(LABELS).filter((name) => idOf(name) in WARNINGS))(
+  'wrong-models/timers-and-hidden-state/%s does not pass under failOnWarnings',
+  KNOWN,
+  async (name) => {
+    const definition = (await import(pathOf(`${name}.mjs`).pathname)).default;
+    const { exitCode, record } = name.startsWith('drafts')
+      ? await prove({
+          draft: definition,
+          allow: LABELS[name]?.allow ?? '',
+          logAccess: 'atomic',
+          runs: 0,
+          failOnWarnings: true,
+        })
+      : await verify(definition, { failOnWarnings: true });
+    const failed = record?.checks.filter(({ required, verdict }) => required && verdict !== 'held');
+    expect(exitCode).toBe(2);
+    expect(failed?.map((check) => check.name)).toContainEqual(
+      expect.stringContaining(`the warning ${WARNINGS[idOf(name)]}`),
+    );
   },
 );

@@ -2,6 +2,7 @@
 
 import type { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
 import { comparisonText, withOptions } from '../../../../reports/index.ts';
+import { withRemarkLines } from '../../../../reports/text/comparison.ts';
 import type { Pair } from '../../../../runs/authors/comparison/options.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
 import { comparingSystems } from '../../../../runs/extras/own-models/compared-systems.ts';
@@ -11,6 +12,12 @@ import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
 import { orThrow, usageError } from '../../../../runs/input-error.ts';
 import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { refuseIdle, refuseVectors } from '../../../../runs/library/given.ts';
+import {
+  underWarningRules,
+  type WarningOptions,
+  warningRulesFrom,
+  withWarningRules,
+} from '../../../../runs/library/warning-rules.ts';
 import { inSlices } from '../../../../runs/library/work.ts';
 import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
 import { attended } from '../../../output/attended.ts';
@@ -49,13 +56,17 @@ function comparedSystems(a: string, b: string, given: object): Pair<OpenSystem> 
 async function compareSystems(
   systems: Pair<OpenSystem>,
   asked: number | undefined,
-  options: Output & RunPlace,
+  options: Output & RunPlace & WarningOptions,
 ): Promise<number> {
   const mostStates = asked ?? MAX_STATES;
   const files = systems.toReversed().flatMap(({ name }) => filesOfOptions({ draft: name }));
   const drafts = systems.map(({ name, sent }) => ({ draft: name, written: sent.digest }));
   const test = formOfSystem(systems[1]);
-  const run = new OpenRun({ ...headerOf('comparison', files, { drafts, mostStates }), test }, options);
+  const header = withWarningRules(
+    { ...headerOf('comparison', files, { drafts, mostStates }), test },
+    warningRulesFrom(options),
+  );
+  const run = new OpenRun(header, options);
   const slices = comparingSystems(systems, {
     symmetry: true,
     mostStates,
@@ -70,6 +81,7 @@ async function compareSystems(
     return EXIT.interrupted;
   }
   note(`compared in ${seconds.toFixed(1)} s`);
-  const shown = { ...result, ...withOptions({ 'max-states': asked?.toString() }) };
-  return conclude(run, { kind: 'comparison', result: shown }, () => comparisonText(shown, paint()), options);
+  const shown = underWarningRules({ ...result, ...withOptions({ 'max-states': asked?.toString() }) }, header);
+  const text = (): string => withRemarkLines(comparisonText(shown, paint()), shown, paint());
+  return conclude(run, { kind: 'comparison', result: shown }, text, options);
 }

@@ -3,6 +3,7 @@
 import type { InputProblem } from '../../../../model/input.ts';
 import { OMIT } from '../../../../model/machine/omissions.ts';
 import { surplusNotes } from '../../../../model/machine/redraws.ts';
+import { type ModelRemark, remarksNamed } from '../../../../model/model-remark.ts';
 import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import { deadHandlersIn } from './names.ts';
@@ -11,7 +12,7 @@ import { whenWarnings } from './when-reads.ts';
 
 export interface ProtocolAnswer {
   readonly protocol: ClosedProtocol;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly ModelRemark[];
   readonly incomplete?: readonly Incomplete[];
 }
 
@@ -27,8 +28,11 @@ export function protocolAnswer(
   const protocol = closed.value;
   const written = definition as ProtocolDefinition;
   const warnings = [
-    ...deadHandlersIn(written).map(({ text }) => text),
-    ...whenWarnings(written),
+    ...remarksNamed(
+      'dead-handler',
+      deadHandlersIn(written).map(({ text }) => text),
+    ),
+    ...remarksNamed('reads-others', whenWarnings(written)),
     ...surplusNotes(written),
   ];
   return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };

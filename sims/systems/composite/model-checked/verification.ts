@@ -6,11 +6,14 @@
  * 4. A second search finds a shortest path to each violation.
  * 5. Theorem 2, closure, is proved or checked on a graph.
  */
+
 import { startOf, type Tables, withoutEffect } from '../../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { faultHints, unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
 import { judgementFor, type Property, type PropertyId } from '../../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../../properties/registry.ts';
+import type { Remark } from '../../../../properties/results/remarks/index.ts';
+import { engineRemarks, remarksOfUnreached } from '../../../../properties/results/remarks/of-models.ts';
 import type { VerificationResult } from '../../../../properties/results/result.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { Searchable } from '../../../model-checker/assembly.ts';
@@ -124,7 +127,7 @@ export function* verifying(
 
   const tables = [space.machines, ...(closure?.tables ?? [])];
   const isPass = search.ended === 'complete' && failures.length === 0;
-  const warnings = isPass && draft.written !== undefined ? unreachedChangeWarnings(draft, tables, bounds) : [];
+  const remarks = isPass && draft.written !== undefined ? unreachedChangeRemarks(draft, tables, bounds) : [];
   const properties = propertyReports({
     draft,
     act,
@@ -151,7 +154,7 @@ export function* verifying(
     closure: isClosureProved ? PROVED_CLOSURE_TEXT : closureText(closure, closureSettings),
     coverage: coverageOf(space.machines, search.transitions),
     failures: failures.map(({ summary }) => summary),
-    ...(warnings.length > 0 && { warnings }),
+    ...engineRemarks(remarks),
   };
   return {
     result,
@@ -208,11 +211,11 @@ function* checkingTheorem2(
 }
 
 /** A pass says nothing about the changes of a draft file that no search has reached. */
-function unreachedChangeWarnings(draft: Draft, tables: readonly Tables[], bounds: CompositeBounds): readonly string[] {
+function unreachedChangeRemarks(draft: Draft, tables: readonly Tables[], bounds: CompositeBounds): readonly Remark[] {
   const unreached = unreachedChanges(draft, tables);
   if (unreached.length === 0) return [];
-  const warning = `the search never reached these changes of the draft: ${unreached.join(', ')}`;
-  return [warning, ...faultHints(draft, tables, allowedNames(bounds))];
+  const text = `the search never reached these changes of the draft: ${unreached.join(', ')}`;
+  return remarksOfUnreached(text, faultHints(draft, tables, allowedNames(bounds)));
 }
 
 function whyNotBegun({ states, bytes }: Estimate, { mostBytes }: VerificationOptions): string {

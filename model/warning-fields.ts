@@ -1,0 +1,26 @@
+/** The fields `failOnWarnings` and `acceptWarnings` of a draft file. They are no part of the draft that the file describes. */
+import type { InputProblem } from './input.ts';
+
+export interface WarningFields {
+  /** `compare`, `verify` and `prove` exit with 2 if they have a warning. In `compare`, the changed draft's field counts. */
+  readonly failOnWarnings?: boolean;
+  /** The ids of the warnings that you mean, such as `lost-proof:T2`. They are still shown, and do not fail the run. */
+  readonly acceptWarnings?: readonly string[];
+}
+
+export const WARNING_FIELDS = ['failOnWarnings', 'acceptWarnings'] as const;
+
+export function warningFieldProblems({
+  failOnWarnings = false,
+  acceptWarnings = [],
+}: Readonly<Record<string, unknown>>): readonly InputProblem[] {
+  const isListOfIds = Array.isArray(acceptWarnings) && acceptWarnings.every((id) => typeof id === 'string');
+  return [
+    ...(typeof failOnWarnings === 'boolean'
+      ? []
+      : [{ pointer: '/failOnWarnings', reason: 'this is neither true nor false', remedy: 'write true' }]),
+    ...(isListOfIds
+      ? []
+      : [{ pointer: '/acceptWarnings', reason: 'this is no list of ids', remedy: "write it like ['lost-proof:T2']" }]),
+  ];
+}

@@ -1,0 +1,26 @@
+/** Puts remarks into the result of `verify` or `prove`. */
+import type { ModelRemark } from '../../../model/model-remark.ts';
+import { type Remark, remark, textsOf } from './index.ts';
+
+export const remarkOfModel = ({ name, text, subject }: ModelRemark): Remark => remark(name, text, { subject });
+
+export interface EngineRemarks {
+  readonly warnings?: readonly string[] | undefined;
+  readonly remarks?: readonly Remark[] | undefined;
+}
+
+/**
+ * The fields of a result for an engine's remarks, after those that `earlier` has. `warnings` has the text of each,
+ * whatever its kind, since a policy's `maxWarnings` counts those texts.
+ */
+export function engineRemarks(
+  added: readonly Remark[],
+  earlier: EngineRemarks = {},
+): { readonly warnings?: readonly string[]; readonly remarks?: readonly Remark[] } {
+  const remarks = [...(earlier.remarks ?? []), ...added];
+  return remarks.length === 0 ? {} : { warnings: textsOf(remarks), remarks };
+}
+
+/** `text` names transitions that never ran. Each hint names a further fault that may reach them. */
+export const remarksOfUnreached = (text: string, hints: readonly string[]): readonly Remark[] =>
+  hints.length === 0 ? [remark('never-ran', text)] : [text, ...hints].map((each) => remark('needs-more-faults', each));
