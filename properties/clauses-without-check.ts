@@ -71,7 +71,10 @@ export const CLAUSES_WITHOUT_CHECK: Partial<Readonly<Record<ClauseId, WithoutChe
   'SAGA-70': { kind: 'shown', why: '`finality saga` counts all of it over the sagas of a journal' },
   'SAGA-72': { kind: 'wire', why: 'no machine of the model reads a trace; an engine might' },
   'SAGA-73': { kind: 'testing', why: '`verify` restarts the orchestrator at every step, `test saga` kills a real one' },
-  'SAGA-74': { kind: 'testing', why: 'every schedule has late, repeated and lost messages, and targets that change' },
+  'SAGA-74': {
+    kind: 'testing',
+    why: 'every schedule has late, repeated and lost messages, status queries among them; targets change under the fault `changes`, and holds expire only under the fault `lapses`',
+  },
   'SAGA-75': { kind: 'testing', why: 'SAGA-INVARIANT, JRN and SAGA-DOUBLE judge every run' },
   'SAGA-76': { kind: 'testing', why: 'providers are simulated, and faults come from a seed' },
 };

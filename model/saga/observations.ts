@@ -134,8 +134,8 @@ export const SAGA_OBSERVATIONS = [
   ),
   kind(
     'inverse.committed',
-    "Oracle: an inverse took effect in the world. `percent`: how much of the step's effect it reverses; if absent, all of it.",
-    { percent: z.int().min(1).max(100).optional() },
+    "Oracle: an inverse took effect in the world. `percent`: how much of the step's effect it reverses; if absent, all of it. `expired`: no inverse has done that, but the step was a hold that has expired.",
+    { percent: z.int().min(1).max(100).optional(), expired: z.boolean().optional() },
   ),
   kind(
     'inverse.proved',

@@ -225,6 +225,13 @@ export const SAGA_RULES = {
     readBy: 'orchestrator',
     about: 'what happens when a confirmed inverse is taken back',
   },
+  holdsAtSuccess: {
+    values: ['are queried'],
+    wrong: ['are taken for granted'],
+    clauses: ['SAGA-14', 'SAGA-74'],
+    readBy: 'orchestrator',
+    about: 'whether the providers are asked for their holds after the last step',
+  },
   onRepeatedInverse: {
     values: ['answer as before'],
     wrong: ['reverse again'],

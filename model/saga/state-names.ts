@@ -8,7 +8,7 @@ export const SAGA_STATE_NAMES = {
   orchestrator: {
     asked_for: {}, // The saga has not started.
     // In `going_on`, one step waits for the owner while the other inverses proceed. In `escalated`, all of them wait.
-    open: { forward: {}, compensating: {}, going_on: {}, escalated: {} },
+    open: { forward: {}, querying_holds: {}, compensating: {}, going_on: {}, escalated: {} },
     success: {},
     compensated: {},
     partially_resolved: {},
@@ -24,6 +24,7 @@ export const SAGA_STATE_NAMES = {
     doubtful: {}, // Only a faulty orchestrator comes here, to reverse a step whose effect is unknown.
     in_part: { found: {}, left: {} }, // The step has failed, and has left a part of its effect.
     done: {},
+    hold: { queried: {}, confirmed: {}, unconfirmed: {} }, // After the last step, the provider is asked for the hold.
     failed: {},
     inverse: { intended: {}, called: {}, answered: {} },
     reversed: { confirmed: {}, bouncing: {} }, // In `bouncing`, the confirmed inverse will be taken back.

@@ -75,7 +75,7 @@ export function sagaWords(observation: Observation): string | undefined {
       if (isBounce(observation)) return `learns that the inverse of ${step} has BOUNCED`;
       return `${answers} the inverse of ${step}: ${answerWords(observation)}`;
     case 'inverse.committed':
-      return `REVERSES ${step}`;
+      return observation.expired === true ? 'lets its hold EXPIRE' : `REVERSES ${step}`;
     case 'inverse.proved':
       return observation.closure === 'contained'
         ? `has receipts that cover all of ${step}`

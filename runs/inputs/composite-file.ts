@@ -59,8 +59,8 @@ export function compositeFrom(file: string, asked: Draft, options: ReadingOption
 /** The example that every mutation is tried on. What the lint says of it is judged by `finality main`. */
 export const strictExample = (): CompositeFile => compositeFrom(STRICT_EXAMPLE, REFERENCE, { despiteLint: true });
 
-/** Rules that find a name which the document does not define. Going on despite them leaves that name out. */
-const ABOUT_NAMES = ['known-generations', 'dependency-graph', 'invariants-stated'];
+/** Rules that find a name which the model does not have. A run leaves out that name, or the invariant that uses it. */
+const ABOUT_NAMES = ['known-generations', 'dependency-graph', 'invariants-stated', 'invariants-of-effects'];
 
 export function holdToLint(result: LintResult, draft: Pick<Draft, 'name'>, options: ReadingOptions): void {
   if (options.despiteLint !== true && result.findings.some(({ level }) => level === 'MUST'))

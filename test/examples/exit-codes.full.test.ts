@@ -27,6 +27,7 @@ const DOCUMENTS: readonly {
   { file: 'a2a/report-upload.task.json', sim: 0, runs: 4000 },
   { file: 'a2a/transfers.task.json', sim: 0, runs: 4000 },
   { file: 'workflows/access-revocation.workflow.json', lint: 0, sim: 0, runs: 600 },
+  { file: 'workflows/seat-booking.workflow.json', lint: 0, sim: 0, runs: 600 },
   { file: 'workflows/order-payment-shipment.workflow.json', lint: 0, sim: 0, runs: 600 },
   { file: 'workflows/procurement.workflow.json', lint: 0, sim: 0, runs: 600 },
   { file: 'protocols/trip.ts', sim: 0, runs: 300 },

@@ -7,7 +7,7 @@ import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
 import { SAGA_MUTATIONS } from '../../extras/sagas/model/mutations.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import { searchDraft } from '../../runs/authors/search/search.ts';
-import { usualSagaSettings } from '../../runs/extras/sagas/settings.ts';
+import { SETTINGS_OF_HOLDS, usualSagaSettings } from '../../runs/extras/sagas/settings.ts';
 import { folder } from '../bin/folder.ts';
 import { sampleOf, searchRows, sizeOf } from '../search.ts';
 
@@ -50,7 +50,7 @@ test.each([...WRONG, ...searchRows(RIGHT)])('%s breaks %s', (file, property) => 
 test.each(sampleOf(SAGA_MUTATIONS, 10, 1))('the usual settings of sagas show $id', ({ id, caughtBy }) => {
   const draft = SAGA_FAMILY.parse(`saga-reference+${id}`);
   if (!draft.ok) throw new Error(id);
-  const isShown = usualSagaSettings().some((setting) =>
+  const isShown = [...usualSagaSettings(), ...SETTINGS_OF_HOLDS].some((setting) =>
     searchDraft(draft.value, setting, { mostStates: 200_000 }).violations.some(({ property }) =>
       caughtBy.some((each) => each === property),
     ),

@@ -10,6 +10,7 @@ import { emergencyAuthority } from './emergency-authority.ts';
 import { endsNamed } from './ends-named.ts';
 import { failedInverse } from './failed-inverse.ts';
 import { forwardContract } from './forward-contract.ts';
+import { invariantsOfEffects } from './invariants-of-effects.ts';
 import { invariantsStated } from './invariants-stated.ts';
 import { inverseAuthorized } from './inverse-authorized.ts';
 import { inverseContract } from './inverse-contract.ts';
@@ -38,6 +39,7 @@ export const WORKFLOW_RULES: readonly WorkflowRule[] = [
   endsNamed,
   residualEnd,
   invariantsStated,
+  invariantsOfEffects,
   sagaOwner,
   partiesTold,
   sagaRecord,

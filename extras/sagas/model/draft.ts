@@ -26,7 +26,7 @@ export const SAGA_FAMILY: Family<SagaDraft, SagaPlan> = {
       hasTimers: true,
       addedByEngine: ['fate', 'lacks', 'isFinal'],
       observable: BY_PROVIDER,
-      outsideEvents: ['PROVES'],
+      outsideEvents: ['PROVES', 'HOLD_EXPIRES'],
     },
     owner: { tells: 'journal', hasTimers: false, observable: BY_OWNER, outsideEvents: OWNER_DECISIONS },
   },

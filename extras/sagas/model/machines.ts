@@ -30,7 +30,9 @@ export function builtForSaga(rules: SagaRules, plan: SagaPlan, kind: SagaMachine
 /** The machines of a workflow also fit one that has only some of its steps. */
 export const needsOfPlan = ({ afterFailedInverse, steps }: SagaPlan): readonly string[] => [
   afterFailedInverse,
-  ...steps.map(({ step, hasInverse }) => JSON.stringify([step, hasInverse])),
+  ...steps.map(({ step, hasInverse, holdExpires }) =>
+    JSON.stringify([step, hasInverse, ...(holdExpires ? ['its hold expires'] : [])]),
+  ),
 ];
 
 export function sagaMachineOf(

@@ -29,6 +29,9 @@ export type SagaMessage =
   /** `isConditional`: it names the state of the target in which it applies, and is refused in any other (SAGA-32). */
   | { readonly type: 'REVERSE'; readonly key: SagaKey; readonly isConditional: boolean }
   | { readonly type: 'STATUS' }
+  /** The status query for a hold. It has its own response, because a late `STATE` says nothing about the hold now. */
+  | { readonly type: 'HOLD_STATUS' }
+  | { readonly type: 'HOLD_STATE'; readonly isHeld: boolean }
   /** `completed`: a remote task has ended, which proves no effect. */
   | {
       readonly type: 'ANSWER';

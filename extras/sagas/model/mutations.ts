@@ -4,7 +4,7 @@ import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';
 
 /** Files in `examples/workflows`. */
-export type WorkflowExample = 'order-payment-shipment' | 'access-revocation' | 'procurement';
+export type WorkflowExample = 'order-payment-shipment' | 'access-revocation' | 'procurement' | 'seat-booking';
 
 export interface SagaMutation {
   readonly id: string;
@@ -139,6 +139,14 @@ const OWN: readonly SagaMutation[] = [
     clauses: ['SAGA-66', 'SAGA-68'],
     change: { onBounce: 'ignore it' },
     caughtBy: ['SAGA-LEAK'],
+  },
+  {
+    id: 'PR-07',
+    title: 'a saga succeeds on a hold that has expired',
+    clauses: ['SAGA-14', 'SAGA-74'],
+    change: { holdsAtSuccess: 'are taken for granted' },
+    example: 'seat-booking',
+    caughtBy: ['SAGA-SUCCESS', 'SAGA-INVARIANT'],
   },
 ];
 

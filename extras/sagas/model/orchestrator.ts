@@ -7,7 +7,7 @@ import { OUTPUT_ACTIONS, observe, type RoleMachine, tell } from '../../../model/
 import type { LegOrder } from '../../../model/outputs.ts';
 import type { SagaEnd } from '../../../model/saga/observations.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';
-import type { SagaPlan } from './plan.ts';
+import { expiringHoldsOf, type SagaPlan } from './plan.ts';
 import type { StepOrder } from './step-events.ts';
 
 export type PlanEvent =
@@ -46,6 +46,7 @@ const stepIn = (event: PlanEvent): string => ('step' in event ? event.step : '')
 export function orchestratorMachine(rules: SagaRules, plan: SagaPlan): RoleMachine {
   const hasInverse = new Set(plan.steps.filter((each) => each.hasInverse).map(({ step }) => step));
   const goesOn = rules.afterFailedInverse === 'policy' && plan.afterFailedInverse === 'go on';
+  const queriedHolds = rules.holdsAtSuccess === 'are queried' ? expiringHoldsOf(plan) : [];
   const machine = setup({
     types: { events: {} as PlanEvent },
     actions: {
@@ -75,10 +76,19 @@ export function orchestratorMachine(rules: SagaRules, plan: SagaPlan): RoleMachi
         states: {
           forward: {
             on: {
-              DONE: { target: '#saga.success' },
+              DONE: { target: queriedHolds.length > 0 ? 'querying_holds' : '#saga.success' },
               FAILED: { target: 'compensating' },
               CANCEL: { target: 'compensating' },
               READY: { actions: ['call the step'] },
+            },
+          },
+          /** SAGA-14: a step with a hold is done again only when its provider has confirmed the hold. */
+          querying_holds: {
+            entry: queriedHolds.map(({ step }) => order(`QUERY_HOLD.${step}`)),
+            on: {
+              DONE: { target: '#saga.success' },
+              FAILED: { target: 'compensating' },
+              CANCEL: { target: 'compensating' },
             },
           },
           compensating: {

@@ -15,6 +15,8 @@ export interface PlannedStep {
   readonly remembersKeys: boolean;
   /** The provider forgets a key after some time. */
   readonly forgetsKeys?: true | undefined;
+  /** The step is tentative, and its hold may expire by itself (SAGA-14). Only a run that asks for that fault has this mark. */
+  readonly holdExpires?: true | undefined;
   /** What "not found" means (SAGA-48, AMB-S02). */
   readonly notFound: 'final' | 'provisional' | 'none';
   /** A remote agent carries the step out, and reports the end of its task, which proves no effect (SAGA-46). */
@@ -41,8 +43,18 @@ export const closuresOf = ({ provider }: Pick<WorkflowStep, 'provider'>): readon
 /** An exploration keeps what holds of all steps in the bits of one number. */
 export const MOST_STEPS = 8;
 
-export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
+/** The steps whose holds may expire. */
+export const expiringHoldsOf = ({ steps }: SagaPlan): readonly PlannedStep[] =>
+  steps.filter(({ holdExpires }) => holdExpires === true);
+
+export interface PlanOptions {
+  /** Whether the hold of each tentative step may expire. */
+  readonly holdsExpire?: boolean;
+}
+
+export function sagaPlanOf(document: WorkflowDocument, { holdsExpire = false }: PlanOptions = {}): Parsed<SagaPlan> {
   const isRead = ({ class: of }: WorkflowStep): boolean => of === 'read-only';
+  const isTentative = ({ class: of }: WorkflowStep): boolean => of === 'tentative';
   /** `seen` is shared by all paths from one step, because a ladder of reads has exponentially many paths. */
   const builtOn = (step: WorkflowStep, seen = new Set<string>()): readonly string[] =>
     step.after.flatMap((name) => {
@@ -55,6 +67,12 @@ export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
   if (effective.length === 0) return refused('/steps', 'every step only reads', 'give it a step with an effect');
   if (effective.length > MOST_STEPS)
     return refused('/steps', `more than ${MOST_STEPS} steps have an effect`, 'run a part of the workflow');
+  if (holdsExpire && !effective.some(isTentative))
+    return refused(
+      '/steps',
+      'the fault "lapses" lets holds expire, but no step has the class "tentative"',
+      'give that class to the step that places a hold, or leave the fault out',
+    );
   const isEffective = (name: string): boolean => effective.some(({ step }) => step === name);
   return parsed({
     workflow: document.workflow,
@@ -65,6 +83,7 @@ export function sagaPlanOf(document: WorkflowDocument): Parsed<SagaPlan> {
       hasInverse: each.compensation !== undefined,
       remembersKeys: each.provider.remembers_keys ?? false,
       ...(each.provider.forgets_keys_after_ms !== undefined && { forgetsKeys: true as const }),
+      ...(holdsExpire && isTentative(each) && { holdExpires: true as const }),
       notFound: each.provider.status ?? 'none',
       isRemoteTask: each.provider.agent !== undefined,
       closures: closuresOf(each),

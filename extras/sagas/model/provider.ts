@@ -46,6 +46,9 @@ export type ProviderEvent =
     }
   /** `isFinal`: a provider that has not seen the call refuses it from now on. */
   | { readonly type: 'STATUS'; readonly isFinal: boolean }
+  | { readonly type: 'HOLD_STATUS' }
+  /** The hold of a tentative step ends by itself. `lacks`: what others have to show of that. */
+  | { readonly type: 'HOLD_EXPIRES'; readonly lacks: Lack }
   /** A coordinator has the receipts of all compensation acts, or another organization acknowledges the compensation. */
   | { readonly type: 'PROVES'; readonly closure: Closure }
   | {
@@ -80,6 +83,8 @@ const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
       (each): ProviderEvent => ({ type: 'CALL', key, fate: SELF_COMPENSATION, lacks: each }),
     ),
   ),
+  { type: 'HOLD_STATUS' },
+  ...LACKS.map((each): ProviderEvent => ({ type: 'HOLD_EXPIRES', lacks: each })),
 ];
 
 interface Memory {
@@ -112,6 +117,7 @@ const says = <const Is extends 'committed' | 'absent' | 'reversed'>(is: Is) => (
   actions: [`say that it is ${is}` as const],
 });
 const isUnclear = { actions: [send({ type: 'STATE', is: 'unclear', lacks: 'nothing' })] };
+const saysOfHold = (isHeld: boolean) => ({ actions: [send({ type: 'HOLD_STATE', isHeld })] });
 /** A refund is an operation of its own, so a provider may carry it out although there was nothing to reverse. */
 const reversesNothing = { guard: 'it lands', target: 'reversed_nothing', actions: [...reverses] } as const;
 
@@ -252,6 +258,12 @@ export function providerMachine(rules: SagaRules): RoleMachine {
           ],
           STATUS: says('committed'),
           MOVES_ON: { target: 'moved_on', actions: [observe({ type: 'target.changed' })] },
+          HOLD_STATUS: saysOfHold(true),
+          /** An expired hold is reversed without an inverse. A repeated call still gets the answer of the first one. */
+          HOLD_EXPIRES: {
+            target: 'reversed',
+            actions: [observe({ type: 'inverse.committed', expired: true }), 'note what is lacking'],
+          },
         },
       },
       /** The inverse does not apply any more, and only one that ignores that has an effect: the wrong one. */
@@ -263,6 +275,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
             { actions: [send({ type: 'INVERSE', outcome: 'failed' })] },
           ],
           STATUS: says('committed'),
+          HOLD_STATUS: saysOfHold(true),
         },
       },
       committed_twice: {
@@ -293,6 +306,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
             { actions: [accepts] },
           ],
           STATUS: says('reversed'),
+          HOLD_STATUS: saysOfHold(false),
         },
       },
       reversed_twice: {

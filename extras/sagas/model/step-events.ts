@@ -4,11 +4,11 @@ import { OPEN_OUTCOMES } from '../../../model/saga/observations.ts';
 import { LACKS, type SagaMessage, STEP_STATUSES } from './messages.ts';
 
 /** Orders of the plan to one step, by its name, and orders to all steps. */
-export type StepOrder = `${'CALL' | 'REVERSE' | 'LEAVE'}.${string}` | 'RESTART' | 'ACCEPT' | 'TRY_AGAIN';
+export type StepOrder = `${'CALL' | 'REVERSE' | 'LEAVE' | 'QUERY_HOLD'}.${string}` | 'RESTART' | 'ACCEPT' | 'TRY_AGAIN';
 
 export type StepEvent =
   | { readonly type: StepOrder }
-  | Extract<SagaMessage, { readonly type: 'ANSWER' | 'INVERSE' | 'STATE' | 'PROVED' }>
+  | Extract<SagaMessage, { readonly type: 'ANSWER' | 'INVERSE' | 'STATE' | 'PROVED' | 'HOLD_STATE' }>
   /** A status that shows the reversal, of an inverse that will bounce. The orchestrator cannot tell it from any other. */
   | (Extract<SagaMessage, { readonly type: 'STATE' }> & { readonly bouncesLater: true })
   | {
@@ -51,4 +51,6 @@ export const alphabetFor = (steps: readonly string[]): readonly StepEvent[] => [
   ...(
     ['GO', 'NO_ANSWER', 'ASK', 'REPEAT', 'BREAKER', 'MIGRATE', 'RELEASE', 'EXPIRE', 'BOUNCE', 'GIVE_UP'] as const
   ).map((type): StepEvent => ({ type })),
+  ...steps.map((step): StepEvent => ({ type: `QUERY_HOLD.${step}` })),
+  ...[true, false].map((isHeld): StepEvent => ({ type: 'HOLD_STATE', isHeld })),
 ];

@@ -3,7 +3,8 @@
  * call is made in separate steps, so a crash fits between them. A restart goes on from the journal (SAGA-26).
  *
  * Tags are what the plan of the saga sees of a step: `planned`, `done`, `failed`, `stands` (an effect to be reversed),
- * `settled` (nothing is left, or the owner has accepted it), `accepted`, `waits for the owner`.
+ * `settled` (nothing is left, or the owner has accepted it), `accepted`, `waits for the owner`, and
+ * `hold is queried` (the step was done, and the plan waits to hear whether its hold is still there).
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
@@ -148,6 +149,7 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
         hasOutcome('completed')(heard) && rules.remoteCompletion === 'counts as the effect',
       'it is committed': is('committed'),
       'it is absent': is('absent'),
+      'the hold is still there': ({ event }: Heard) => event.type === 'HOLD_STATE' && event.isHeld,
       'it is not found, and that counts as final': (heard: Heard) =>
         is('unclear')(heard) && rules.negativeStatus === 'plain',
       'it is still unclear': (heard: Heard) => is('unclear')(heard) && rules.negativeStatus === 'fenced',
@@ -312,6 +314,28 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
         on: {
           'REVERSE.*': { target: 'inverse.intended', actions: ['ask for permission', 'journal the intention'] },
           'LEAVE.*': { target: 'irreversible' },
+          'QUERY_HOLD.*': { target: 'hold' },
+        },
+      },
+      /** SAGA-14: a hold may have expired while later steps ran, so the provider is asked before the saga succeeds. */
+      hold: {
+        initial: 'queried',
+        on: {
+          'REVERSE.*': { target: 'inverse.intended', actions: ['ask for permission', 'journal the intention'] },
+          'LEAVE.*': { target: 'irreversible' },
+        },
+        states: {
+          queried: {
+            tags: ['hold is queried', 'stands'],
+            on: {
+              ASK: { actions: [send({ type: 'HOLD_STATUS' })] },
+              HOLD_STATE: [{ guard: 'the hold is still there', target: 'confirmed' }, { target: 'unconfirmed' }],
+              GIVE_UP: { target: 'unconfirmed' },
+            },
+          },
+          confirmed: { tags: ['done', 'stands'] },
+          /** The hold has expired, or the provider does not say. Releasing the hold is safe in both cases. */
+          unconfirmed: { tags: ['failed', 'stands'] },
         },
       },
       failed: { tags: ['failed', 'settled'] },

@@ -8,11 +8,12 @@ import type { Group, Message } from '../../../model/outputs.ts';
 import { type Assembly, type Count, type Fact, withoutLog } from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
 import type { Observer } from '../../../sims/model-checker/observer.ts';
+import { Facts } from '../../../sims/model-checker/state/facts.ts';
 import type { SagaDraft } from '../model/draft.ts';
 import { needsOfPlan, sagaMachineOf } from '../model/machines.ts';
 import { lackOf, type SagaMessage } from '../model/messages.ts';
 import type { PlanEvent } from '../model/orchestrator.ts';
-import type { PlannedStep, SagaPlan } from '../model/plan.ts';
+import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../model/plan.ts';
 import {
   CALL_FATES,
   FAULTY_CALL_FATES,
@@ -25,7 +26,7 @@ import {
 import type { StepEvent } from '../model/step-events.ts';
 import type { SagaBounds } from './bounds.ts';
 import type { CompiledSaga } from './compiled-saga.ts';
-import { group, spontaneousIn } from './happenings.ts';
+import { group, spontaneousIn, UNFINISHED } from './happenings.ts';
 
 export function sagaAssembly(
   draft: SagaDraft,
@@ -45,6 +46,7 @@ export function sagaAssembly(
   const planned = (kind: { readonly group: Group }): PlannedStep | undefined =>
     plan.steps.find((each) => group(each) === kind.group);
   const { facts, triggers } = factsOf(plan);
+  const hasExpiringHolds = expiringHoldsOf(plan).length > 0;
   return {
     children: plan.steps.length,
     ...withoutLog(),
@@ -57,7 +59,7 @@ export function sagaAssembly(
     addedMessages: messages,
     facts,
     triggers,
-    budgets: { ...bounds },
+    budgets: { ...bounds, ...(hasExpiringHolds && { lapses: bounds.lapses ?? 0 }) },
     spontaneous: spontaneousIn(plan),
     recipientsOf: (order) => {
       const step = order.slice(order.indexOf('.') + 1) as Group;
@@ -92,7 +94,8 @@ const count = (tags: readonly string[], over: readonly Group[], from = over.leng
 });
 
 /** What the orchestrator sees of all steps together, in the order in which it reacts. */
-function factsOf({ steps }: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
+function factsOf(plan: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
+  const { steps } = plan;
   const all = steps.map(group);
   const seen = (event: PlanEvent, ...counts: readonly Count[]) => ({ fact: { name: factName(event), counts }, event });
   const some = (...tags: readonly string[]) => count(tags, all, 1);
@@ -115,8 +118,20 @@ function factsOf({ steps }: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
       ];
     }),
   ];
-  const facts: readonly Fact[] = found.map(({ fact }) => fact);
+  const unfinished: Fact = { name: UNFINISHED, counts: [count(['done', 'hold is queried'], all, 0, all.length - 1)] };
+  const facts = [...found.map(({ fact }) => fact), ...(expiringHoldsOf(plan).length > 0 ? [unfinished] : [])];
   return { facts, triggers: found.map(({ fact, event }) => ({ fact: fact.name, event })) };
+}
+
+/** Each step and each set of dependencies takes bits of one number, which a long chain of steps can use up. */
+export function fitsTheEngines(plan: SagaPlan): boolean {
+  try {
+    new Facts(factsOf(plan).facts, plan.steps.map(group));
+    return true;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
 }
 
 const WAITS = 'waits for the owner';
@@ -158,6 +173,8 @@ function heardByProvider(message: Message, step: PlannedStep | undefined): reado
       return INVERSE_FATES.map((fate) => ({ ...said, fate, lacks: lackOf(step?.closures ?? []) }));
     case 'STATUS':
       return step?.notFound === 'none' ? [] : [{ type: 'STATUS', isFinal: step?.notFound === 'final' }];
+    case 'HOLD_STATUS':
+      return step?.notFound === 'none' ? [] : [said];
     default:
       return [said as unknown as ProviderEvent];
   }

@@ -19,6 +19,8 @@ export interface SagaBounds {
   readonly errors: number;
   /** Above 0, any inverse may bounce after it was confirmed. */
   readonly bounces: number;
+  /** Holds of tentative steps that expire. The member is absent unless the fault was named. */
+  readonly lapses?: number;
 }
 
 export const SAGA_BOUNDS: SagaBounds = {
@@ -46,21 +48,25 @@ export const NO_MISHAPS: SagaBounds = {
 };
 
 export const SAGA_MISHAPS = Object.keys(SAGA_BOUNDS) as readonly (keyof SagaBounds)[];
+/** All names that `--allow` takes. */
+export const ALLOWED_NAMES: readonly (keyof SagaBounds)[] = [...SAGA_MISHAPS, 'lapses'];
 const MOST = 9;
 
-/** `usual`: each once, but no errors and bounces; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
+export const letsHoldsExpire = ({ lapses = 0 }: SagaBounds): boolean => lapses > 0;
+
+/** `usual`: each once, but no errors, bounces and lapses; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
 export function sagaBoundsFrom(text: string): Parsed<SagaBounds> {
   if (text === 'usual') return parsed(SAGA_BOUNDS);
   if (text === 'none') return parsed(NO_MISHAPS);
   let bounds = NO_MISHAPS;
   for (const part of text.split(',')) {
     const [, given, times = '1'] = /^([a-z]+)(?:=([0-9]))?$/.exec(part) ?? [];
-    const name = SAGA_MISHAPS.find((each) => each === given);
+    const name = ALLOWED_NAMES.find((each) => each === given);
     if (name === undefined)
       return refused(
         part,
         'it is nothing that can go wrong in a saga',
-        `use usual, none, or some of ${SAGA_MISHAPS.join(', ')}, each with =N up to ${MOST}`,
+        `use usual, none, or some of ${ALLOWED_NAMES.join(', ')}, each with =N up to ${MOST}`,
       );
     bounds = { ...bounds, [name]: Number(times) };
   }

@@ -2,9 +2,10 @@
 import type { Group } from '../../../model/outputs.ts';
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import { lackOf } from '../model/messages.ts';
 import type { PlanEvent } from '../model/orchestrator.ts';
 import type { OwnerEvent } from '../model/owner.ts';
-import type { PlannedStep, SagaPlan } from '../model/plan.ts';
+import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../model/plan.ts';
 import type { ProviderEvent } from '../model/provider.ts';
 import type { StepEvent } from '../model/step-events.ts';
 import type { SagaBounds } from './bounds.ts';
@@ -32,7 +33,20 @@ export const SAGA_TIMES: Readonly<Record<string, number>> = {
 /** The budgets of the faults that a correct orchestrator may ignore in every state. */
 export const IGNORABLE: readonly (keyof SagaBounds)[] = ['breakers', 'migrations', 'releases', 'expiries'];
 
-export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
+/**
+ * The name of the fact under which a hold can expire: some step is not done. No orchestrator can rule out an expiry after
+ * its last query, so a later expiry would fail every design, and is left out.
+ */
+export const UNFINISHED = 'UNFINISHED';
+
+function expiryOfHold(hold: PlannedStep): Spontaneous {
+  const event: ProviderEvent = { type: 'HOLD_EXPIRES', lacks: lackOf(hold.closures) };
+  const name = `the hold of ${hold.step} expires`;
+  return { name, at: 'child', event, of: [group(hold)], when: UNFINISHED, budget: 'lapses' };
+}
+
+export function spontaneousIn(saga: SagaPlan): readonly Spontaneous[] {
+  const { steps } = saga;
   const plan = (name: string, event: PlanEvent, budget?: keyof SagaBounds): Spontaneous => ({
     name,
     at: 'head',
@@ -88,5 +102,6 @@ export function spontaneousIn({ steps }: SagaPlan): readonly Spontaneous[] {
     ...(forgetful.length === 0
       ? []
       : [journal('the provider forgets the key', { type: 'EXPIRE' }, { budget: 'expiries', of: forgetful })]),
+    ...expiringHoldsOf(saga).map(expiryOfHold),
   ];
 }

@@ -49,12 +49,22 @@ export const SAGA_SCENARIOS: readonly SagaScenario[] = [
   },
 ];
 
-/** `main`: all of them; `none`: nothing goes wrong; or one by its name. */
+/** Only this scenario lets the holds of tentative steps expire. It is no part of `main`. */
+export const LAPSES: SagaScenario = scenario('lapses', 'holds expire, among restarts and late or lost messages', {
+  delay: 16,
+  loss: 6,
+  duplication: 6,
+  mishap: 16,
+  fate: 4,
+});
+
+/** `main`: all of `SAGA_SCENARIOS`; `none`: nothing goes wrong; or one by its name. */
 export function sagaScenariosNamed(name: string): Parsed<readonly TimedScenario[]> {
   if (name === 'main') return parsed(SAGA_SCENARIOS);
   if (name === 'none') return parsed([scenario('none', 'nothing goes wrong', {})]);
-  const found = SAGA_SCENARIOS.find((each) => each.name === name);
-  const names = ['main', 'none', ...SAGA_SCENARIOS.map((each) => each.name)].join(', ');
+  const named = [...SAGA_SCENARIOS, LAPSES];
+  const found = named.find((each) => each.name === name);
+  const names = ['main', 'none', ...named.map((each) => each.name)].join(', ');
   return found === undefined
     ? refused('--faults', `no scenario "${name}" of sagas`, `use one of ${names}`)
     : parsed([found]);

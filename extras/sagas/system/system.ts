@@ -39,6 +39,7 @@ const planSchema: z.ZodType<SagaPlan> = z.strictObject({
         hasInverse: z.boolean(),
         remembersKeys: z.boolean(),
         forgetsKeys: z.literal(true).optional(),
+        holdExpires: z.literal(true).optional(),
         notFound: z.enum(['final', 'provisional', 'none']),
         isRemoteTask: z.boolean(),
         closures: z.array(z.enum(CLOSURES)).max(2),

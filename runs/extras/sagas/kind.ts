@@ -4,8 +4,8 @@ import { lintWorkflow, WORKFLOW_RULES } from '../../../extras/sagas/lint/index.t
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { SagaMutation } from '../../../extras/sagas/model/mutations.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
-import { SAGA_MISHAPS } from '../../../extras/sagas/system/bounds.ts';
-import { SAGA_SCENARIOS, sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
+import { ALLOWED_NAMES } from '../../../extras/sagas/system/bounds.ts';
+import { LAPSES, SAGA_SCENARIOS, sagaScenariosNamed } from '../../../extras/sagas/system/scenario.ts';
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
@@ -21,7 +21,7 @@ export const SAGA_KIND: ModelKind = {
   accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
   idleInSimulation: [],
   simulation(file, options) {
-    const act = sagaUnder(file, options);
+    const act = sagaUnder(file, { ...options, holdsExpire: options.faults === LAPSES.name });
     const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
     const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
     return { kind: 'saga', system: system as System, act, scenarios };
@@ -42,6 +42,6 @@ export const SAGA_KIND: ModelKind = {
     check: (file) => ({ findings: lintWorkflow(workflowDocumentFrom(file)), draft: SAGA_FAMILY.reference }),
   },
   searches: async () => (await import('./searches.ts')).SAGA_SEARCHES,
-  allowHelp: `A workflow has other names: ${SAGA_MISHAPS.join(', ')}.
-Its errors and bounces are searched only if they are named. Its messages may be late, repeated or lost in any case.`,
+  allowHelp: `A workflow has other names: ${ALLOWED_NAMES.join(', ')}.
+Its errors, bounces and lapses are searched only if they are named. Its messages may be late, repeated or lost in any case.`,
 };

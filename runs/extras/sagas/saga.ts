@@ -4,32 +4,38 @@ import { packaged } from '../../../conformance/io/package-files.ts';
 import { lintWorkflow } from '../../../extras/sagas/lint/index.ts';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { WorkflowExample } from '../../../extras/sagas/model/mutations.ts';
-import { type SagaPlan, sagaPlanOf } from '../../../extras/sagas/model/plan.ts';
+import { type PlanOptions, type SagaPlan, sagaPlanOf } from '../../../extras/sagas/model/plan.ts';
+import { fitsTheEngines } from '../../../extras/sagas/system/assembly.ts';
 import { type SagaBounds, sagaBoundsFrom } from '../../../extras/sagas/system/bounds.ts';
 import { SagaSystem } from '../../../extras/sagas/system/system.ts';
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
-import { orThrow } from '../../input-error.ts';
+import { InputError, orThrow } from '../../input-error.ts';
 import { holdToLint, type ReadingOptions } from '../../inputs/composite-file.ts';
 import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { isDraftFile } from '../../inputs/drafts/draft-file.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
 
-export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions): SagaPlan {
+export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions & PlanOptions): SagaPlan {
   const document = workflowDocumentFrom(file, options.inline?.document);
   holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
-  return orThrow(file, sagaPlanOf(document));
+  const plan = orThrow(file, sagaPlanOf(document, options));
+  if (fitsTheEngines(plan)) return plan;
+  const reason = `the model cannot follow so many dependencies among ${plan.steps.length} steps with an effect`;
+  throw new InputError(file, [{ pointer: '/steps', reason, remedy: 'run a part of the workflow' }]);
 }
 
 /** The workflow of a command that names a draft. */
-export function sagaUnder(file: string, options: ReadingOptions & { readonly draft: string }): SagaPlan {
+export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & { readonly draft: string }): SagaPlan {
   const draft = isDraftFile(options.draft) ? { name: options.draft } : familyDraftFrom(SAGA_FAMILY, options.draft, []);
   return sagaFrom(file, draft, options);
 }
 
-/** A workflow of `examples/workflows`, as a saga. */
-export const sagaExample = (name: WorkflowExample): SagaPlan =>
-  sagaFrom(packaged(`examples/workflows/${name}.workflow.json`), { name: 'saga-reference' }, {});
+/** A workflow of `examples/workflows`, as a saga. The example with a hold exists to let that hold expire. */
+export function sagaExample(name: WorkflowExample): SagaPlan {
+  const file = packaged(`examples/workflows/${name}.workflow.json`);
+  return sagaFrom(file, { name: 'saga-reference' }, { holdsExpire: name === 'seat-booking' });
+}
 
 /** The machines of a draft file are made for `plans` at once, and for any other workflow when that is run. */
 export function sagaSystemFrom(draft: string, plans: readonly SagaPlan[], definition?: object): SagaSystem {

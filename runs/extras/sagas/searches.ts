@@ -2,7 +2,9 @@
 
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
+import { letsHoldsExpire } from '../../../extras/sagas/system/bounds.ts';
 import { verifyingSaga } from '../../../extras/sagas/system/verification.ts';
+import type { SagaRules } from '../../../model/saga/rules.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { Limits } from '../../../sims/model-checker/verification-result.ts';
@@ -18,7 +20,9 @@ import { sagaBoundsOf, sagaFrom, sagaSystemFrom, sagaUnder } from './saga.ts';
 import {
   closureAfterFaults,
   EVERY_KIND_OF_STEP,
+  HOLD_AND_STEP,
   type SagaSetting,
+  SETTINGS_OF_HOLDS,
   sagaSettingsWithin,
   settingsOfWorkflow,
   usualSagaSettings,
@@ -36,7 +40,7 @@ export const SAGA_SEARCHES: Searches = {
 function sagaSearch(options: VerifySettings, limits: Limits): Search {
   const settings = { ...limits, closure: options.closure };
   const bounds = sagaBoundsOf(options.allow);
-  const plan = sagaUnder(options.file, options);
+  const plan = sagaUnder(options.file, { ...options, holdsExpire: letsHoldsExpire(bounds) });
   const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
   return {
     plan: classified('verification', { draft: draft.name, plan, bounds, settings }),
@@ -47,7 +51,17 @@ function sagaSearch(options: VerifySettings, limits: Limits): Search {
   };
 }
 
-function sagaComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {
+/** Holds expire if `--allow` says so, and without `--allow` if the drafts differ in their rule for holds. */
+function sagaComparison(asked: AskedComparison): ComparedFamily {
+  if (asked.allow !== undefined) return comparisonOfSagas(asked, letsHoldsExpire(sagaBoundsOf(asked.allow)));
+  const withoutLapses = comparisonOfSagas(asked, false);
+  const changesRuleForHolds = withoutLapses.change.rules.some(({ name }) => name === RULE_FOR_HOLDS);
+  return changesRuleForHolds ? comparisonOfSagas(asked, true) : withoutLapses;
+}
+
+const RULE_FOR_HOLDS: keyof SagaRules = 'holdsAtSuccess';
+
+function comparisonOfSagas({ a, b, on, allow }: AskedComparison, holdsExpire: boolean): ComparedFamily {
   const readFor = (plans: readonly SagaPlan[]) => {
     const drafts = [familyDraftFrom(SAGA_FAMILY, a, plans), familyDraftFrom(SAGA_FAMILY, b, plans)] as const;
     return { drafts, change: familyChange(SAGA_FAMILY, drafts, plans) };
@@ -57,9 +71,11 @@ function sagaComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {
       sagas: 'sagas of one or two steps',
       usualFaults: 'no fault more than once, and at most two kinds in a saga of two steps',
     };
-    return { ...readFor([EVERY_KIND_OF_STEP]), ...sagaSearches(usualSagaSettings(), allow, words) };
+    const plans = [EVERY_KIND_OF_STEP, ...(holdsExpire ? [HOLD_AND_STEP] : [])];
+    const settings = [...usualSagaSettings(), ...(holdsExpire ? SETTINGS_OF_HOLDS : [])];
+    return { ...readFor(plans), ...sagaSearches(settings, allow, words) };
   }
-  const plan = sagaFrom(on, { name: b }, {});
+  const plan = sagaFrom(on, { name: b }, { holdsExpire });
   const words = { sagas: 'this workflow', usualFaults: 'one fault at a time' };
   return { ...readFor([plan]), ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
 }

@@ -1,7 +1,7 @@
 /** The settings in which two drafts of sagas are compared. */
 
-import type { PlannedStep, SagaPlan } from '../../../extras/sagas/model/plan.ts';
-import { NO_MISHAPS, SAGA_MISHAPS, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
+import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../../../extras/sagas/model/plan.ts';
+import { ALLOWED_NAMES, NO_MISHAPS, SAGA_MISHAPS, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
 
 export interface SagaSetting {
   readonly name: string;
@@ -21,7 +21,7 @@ const closureOf = (plan: SagaPlan): SagaSetting => ({
 
 /** One kind of mishap at a time. */
 export const settingsOfWorkflow = (plan: SagaPlan): readonly SagaSetting[] => [
-  ...SAGA_MISHAPS.map(
+  ...(expiringHoldsOf(plan).length > 0 ? ALLOWED_NAMES : SAGA_MISHAPS).map(
     (mishap): SagaSetting => ({
       name: `${stepsOf(plan)}; ${mishap}`,
       judgedBy: 'steps',
@@ -58,6 +58,22 @@ export const EVERY_KIND_OF_STEP: SagaPlan = {
     step('irreversible', { hasInverse: false, remembersKeys: false, notFound: 'none' }),
   ],
 };
+
+/** A hold that may expire, and a step that relies on the hold. */
+export const HOLD_AND_STEP: SagaPlan = {
+  ...EVERY_KIND_OF_STEP,
+  steps: [step('hold', { holdExpires: true }), step('use', { after: ['hold'] })],
+};
+
+export const SETTINGS_OF_HOLDS: readonly SagaSetting[] = [
+  {
+    name: `${stepsOf(HOLD_AND_STEP)}; a lapse and a restart`,
+    judgedBy: 'steps',
+    plan: HOLD_AND_STEP,
+    bounds: { ...NO_MISHAPS, lapses: 1, restarts: 1 },
+  },
+  closureOf(HOLD_AND_STEP),
+];
 
 const EVERY_MISHAP = Object.fromEntries(SAGA_MISHAPS.map((mishap) => [mishap, 1])) as unknown as SagaBounds;
 

@@ -17,7 +17,7 @@ const FOLDER = new URL('../../../../examples/workflows/', import.meta.url);
 export function planOf(example: WorkflowExample): SagaPlan {
   const read = readWorkflowDocument(readFileSync(new URL(`${example}.workflow.json`, FOLDER)));
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  const plan = sagaPlanOf(read.value);
+  const plan = sagaPlanOf(read.value, { holdsExpire: example === 'seat-booking' });
   if (!plan.ok) throw new Error(JSON.stringify(plan.problems));
   return plan.value;
 }

@@ -8,7 +8,12 @@ import { runWithChoices } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import { planOf, ran, sagaDraft } from './fixture.ts';
 
-const EXAMPLES: readonly WorkflowExample[] = ['order-payment-shipment', 'access-revocation', 'procurement'];
+const EXAMPLES: readonly WorkflowExample[] = [
+  'order-payment-shipment',
+  'access-revocation',
+  'procurement',
+  'seat-booking',
+];
 const RUNS = 2_000;
 
 describe('the reference', () => {

@@ -22,6 +22,7 @@ const NEEDED: Readonly<Record<string, Partial<SagaBounds>>> = {
   'PR-04': { errors: 1 },
   'PR-05': { expiries: 1 },
   'PR-06': { bounces: 1 },
+  'PR-07': { lapses: 1 },
 };
 
 /** Every schedule of the first two steps of an example, or of the second one alone. */
