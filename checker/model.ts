@@ -1,0 +1,142 @@
+// Decides whether the checker covers the tables, and finds out how each message can arrive.
+import { isDeepStrictEqual } from 'node:util';
+import { minimize } from './minimize.ts';
+import { isAboutPhase } from './monitors.ts';
+import { DamagedFile, type Machine, type Output, type State, type Table, type Tables, type Typed } from './tables.ts';
+
+/** The checker has no proof, for the reason in the message. */
+export class NoProof extends Error {}
+
+/** Returns a counter that gives up the proof as soon as its sum exceeds `most`. */
+export function budget(most: number, things: string): (amount: number) => void {
+  let spent = 0;
+  return (amount) => {
+    spent += amount;
+    if (spent > most) throw new NoProof(`The search has reached its limit of ${most} ${things}.`);
+  };
+}
+
+/** The features that the checker covers, each with what it assumes. */
+export const FEATURES = {
+  'dishonest coordinator': 'The head and its legs may get any ROGUE event, which counts as a fault.',
+  sweeper: 'An operator that never crashes is asked to abort again and again.',
+  'mitigation profile': 'The draft claims neither NoSplit nor closure.',
+  'no A7': "Fairness never owes the head's start or restart.",
+  'no A6 for children': 'In a fair run, a child may go without an answer of the log infinitely often.',
+} as const;
+
+type Feature = keyof typeof FEATURES;
+
+/** A set of messages, with one bit for each. */
+export type Messages = bigint;
+
+export interface Model extends Tables {
+  readonly features: readonly Feature[];
+  /** The bit of the message of each `send`. */
+  readonly bits: ReadonlyMap<Output, Messages>;
+  /** The events of the receiver as which each message may arrive. */
+  readonly arrivals: Readonly<Record<'child' | 'leg', ReadonlyMap<Messages, readonly Typed[]>>>;
+}
+
+const ALLOWED_OUTPUTS: Readonly<Record<Machine, readonly Output['type'][]>> = {
+  head: ['call', 'arm', 'disarm', 'tell', 'observe'],
+  leg: ['send', 'observe'],
+  child: ['send', 'call', 'arm', 'disarm', 'observe'],
+  log: ['answer', 'observe'],
+  operator: ['call', 'observe'],
+};
+
+export function stateOf(table: Table, index: number): State {
+  const state = table.states[index];
+  if (!state) throw new RangeError(`The table has no state ${index}.`);
+  return state;
+}
+
+/** The events that have the type of `pattern`, and the same value in every field that both have. */
+export function eventsLike(table: Table, pattern: Typed): Typed[] {
+  const fields = Object.keys(pattern);
+  return table.events.filter((event) =>
+    fields.every((field) => !Object.hasOwn(event, field) || isDeepStrictEqual(event[field], pattern[field])),
+  );
+}
+
+/** Says why an output has no meaning, if it has none. */
+function flawOf(tables: Tables, machine: Machine, event: Typed, output: Output): string | undefined {
+  if (output.type === 'unknown') return `the output "${output.name}"`;
+  if (!ALLOWED_OUTPUTS[machine].includes(output.type)) return `the output "${output.type}" in this machine`;
+  if (event.type === 'CRASH' && ['arm', 'call'].includes(output.type)) return `"${output.type}" in a crash`;
+  if (output.type === 'tell' && eventsLike(tables.machines.leg, { type: output.order }).length > 1) {
+    return `the order "${output.order}", for which the leg has several events`;
+  }
+  if (output.type !== 'observe') return undefined;
+
+  const { observation } = output;
+  const isAboutAnother = ['handle', 'child', 'foreign'].some((field) => field in observation);
+  if (isAboutPhase(observation) && (machine !== 'child' || isAboutAnother)) {
+    return `an observation "${observation.type}" that is not a child's own`;
+  }
+  const isCertificate = observation.type === 'certificate.accepted';
+  if (isCertificate && (machine === 'leg' || machine === 'log')) return `a certificate that the ${machine} accepts`;
+  const hasValue = observation.value === 'COMMIT' || observation.value === 'ABORT';
+  return isCertificate && !hasValue ? 'a certificate whose value is neither COMMIT nor ABORT' : undefined;
+}
+
+function demandMeaning(tables: Tables, machine: Machine): void {
+  for (const state of tables.machines[machine].states) {
+    for (const [event, { where, outputs }] of state.on) {
+      const flaws = outputs.flatMap((output) => flawOf(tables, machine, event, output) ?? []);
+      if (outputs.filter((output) => output.type === 'call').length > 1) flaws.push('two calls in one reaction');
+      if (flaws.length > 0) throw new NoProof(`Not covered: ${where} has ${flaws[0]}. The model does not define that.`);
+    }
+  }
+}
+
+/** Gives each message of `sender` a bit, from `firstBit` on, enters it in `bits`, and returns how it can arrive. */
+function route(sender: Table, receiver: Table, firstBit: number, bits: Map<Output, Messages>): Map<Messages, Typed[]> {
+  const countMessage = budget(200, 'different messages');
+  const known = new Map<string, Messages>();
+  const arrivals = new Map<Messages, Typed[]>();
+  for (const { where, outputs } of sender.states.flatMap((state) => [...state.on.values()])) {
+    for (const output of outputs) {
+      if (output.type !== 'send') continue;
+      const { message } = output;
+      const key = JSON.stringify(message);
+      const bit = known.get(key) ?? 1n << BigInt(firstBit + known.size);
+      bits.set(output, bit);
+      if (known.has(key)) continue;
+      countMessage(1);
+      // A vote may arrive with any further fields, which is the cautious reading of the network.
+      const events = eventsLike(receiver, message.type === 'VOTE' ? { type: `VOTE.${message.vote}` } : message);
+      if (events.length === 0) throw new DamagedFile(where, `sends ${key}, which no event can receive`);
+      known.set(key, bit);
+      arrivals.set(bit, events);
+    }
+  }
+  return arrivals;
+}
+
+function coveredFeature(feature: string): Feature {
+  if (Object.hasOwn(FEATURES, feature)) return feature as Feature;
+  throw new NoProof(`Not covered: the feature "${feature}".`);
+}
+
+export function modelOf(tables: Tables): Model {
+  const features = tables.features.map(coveredFeature);
+  if (tables.hasStarts) throw new NoProof('Not covered: the field "starts".');
+  for (const machine of ['head', 'leg', 'child', 'log'] as const) demandMeaning(tables, machine);
+  // Without a sweeper the operator never runs, so its table does not matter.
+  if (features.includes('sweeper')) demandMeaning(tables, 'operator');
+
+  const bits = new Map<Output, Messages>();
+  const toChild = route(tables.machines.leg, tables.machines.child, 0, bits);
+  const toLeg = route(tables.machines.child, tables.machines.leg, toChild.size, bits);
+  // Only the head has enough equivalent states to repay their merging.
+  const head = minimize(tables.machines.head, budget(10_000_000, 'comparisons of transitions'));
+  return {
+    ...tables,
+    machines: { ...tables.machines, head },
+    features,
+    bits,
+    arrivals: { child: toChild, leg: toLeg },
+  };
+}

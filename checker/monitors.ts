@@ -1,0 +1,105 @@
+// The claims, and what must be remembered of a run to judge them. See "The claims" in docs/reference/tables.md.
+import type { Typed, Value } from './tables.ts';
+
+export type SafetyClaim = 'T1' | 'NoSplit' | 'NO-TIMEOUT-RELEASE';
+type Phase = 'fresh' | 'refused' | 'promised' | 'read only' | 'posted' | 'unable' | 'lost';
+
+/** What is remembered of the whole composite. */
+export interface SharedMemory {
+  decision: Value | null;
+  someChildPosted: boolean;
+}
+
+/** What is remembered of one required child. */
+export interface ChildMemory {
+  phase: Phase;
+  everPromised: boolean;
+  /** An open promise is `timed out` once a timer has fired, and `excused` for good once the child has learned ABORT. */
+  promise: 'none' | 'open' | 'timed out' | 'excused';
+}
+
+/** A step in progress, as the monitors see and change it. Only a required child has a memory. */
+interface Watched {
+  readonly party: { readonly memory: ChildMemory | null };
+  readonly store: SharedMemory;
+  readonly violated: SafetyClaim[];
+}
+
+export function isAboutPhase({ type }: Typed): boolean {
+  const types = ['posted', 'dropped', 'cannot.post', 'prepared', 'rejected', 'tombstone', 'reserved', 'child.receipt'];
+  return types.includes(type);
+}
+
+/** An observation for which this is false has no effect on any monitor. */
+export function isWatched(observation: Typed): boolean {
+  return isAboutPhase(observation) || ['certificate.accepted', 'log.effective'].includes(observation.type);
+}
+
+function isDenial({ type, handleUsable, state }: Typed): boolean {
+  if (type === 'rejected') return handleUsable === false;
+  if (type === 'child.receipt') return state === 'NEVER_PREPARED' || state === 'REJECTED' || state === 'RELEASED';
+  return type === 'reserved' || type === 'tombstone';
+}
+
+function nextPhase(phase: Phase, observation: Typed): Phase {
+  const { type } = observation;
+  if (type === 'posted') return 'posted';
+  if (phase === 'posted' || phase === 'read only') return phase;
+  if (type === 'dropped' || phase === 'lost') return 'lost';
+  if (type === 'cannot.post') return 'unable';
+  if (phase === 'promised' && isDenial(observation)) return 'lost';
+  if (phase !== 'fresh' && phase !== 'refused') return phase;
+  if (type === 'prepared') return observation.readOnly === true ? 'read only' : 'promised';
+  if (type === 'rejected') return 'refused';
+  return type === 'tombstone' ? 'unable' : phase;
+}
+
+/** The claims that are violated at a moment, as far as the shared memory and one child show. */
+export function violations(shared: SharedMemory, child: ChildMemory | null): SafetyClaim[] {
+  if (!shared.someChildPosted) return [];
+  if (child?.phase === 'lost') return ['T1', 'NoSplit'];
+  const isSplit = shared.decision !== 'COMMIT' || child?.phase === 'refused' || child?.phase === 'unable';
+  return isSplit ? ['NoSplit'] : [];
+}
+
+/** A state is closed if and only if this holds for each required child. */
+export function isClosed({ decision }: SharedMemory, { phase }: ChildMemory): boolean {
+  if (decision === 'COMMIT') return phase === 'posted' || phase === 'read only';
+  return decision === 'ABORT' && phase !== 'posted' && phase !== 'promised';
+}
+
+export function noteDecision(step: Watched, value: Value): void {
+  step.store.decision = value;
+  step.violated.push(...violations(step.store, step.party.memory));
+}
+
+export function noteLearning(step: Watched, value: Value): void {
+  const { memory } = step.party;
+  if (memory && memory.promise !== 'none' && value === 'ABORT') memory.promise = 'excused';
+  noteDecision(step, value);
+}
+
+export function noteTimeout({ party: { memory } }: Watched): void {
+  if (memory?.promise === 'open') memory.promise = 'timed out';
+}
+
+/** Notes an observation of the party whose step it is. */
+export function noteObservation(step: Watched, observation: Typed): void {
+  const { type, value } = observation;
+  if (type === 'certificate.accepted' && (value === 'COMMIT' || value === 'ABORT')) noteLearning(step, value);
+  const { memory } = step.party;
+  if (!memory) return;
+
+  const breaksPromise = type === 'dropped' || isDenial(observation);
+  if (breaksPromise && memory.promise === 'timed out') step.violated.push('NO-TIMEOUT-RELEASE');
+  if (breaksPromise || type === 'posted' || type === 'cannot.post') memory.promise = 'none';
+  if (type === 'prepared' && observation.readOnly !== true && memory.promise === 'none') memory.promise = 'open';
+
+  // A child leaves the phase `lost` only by posting. With that case reported here, Theorem 1 needs no
+  // memory of children that were lost in the past.
+  if (type === 'posted' && memory.phase === 'lost') step.violated.push('T1');
+  memory.phase = nextPhase(memory.phase, observation);
+  if (memory.phase === 'promised') memory.everPromised = true;
+  if (memory.phase === 'posted') step.store.someChildPosted = true;
+  step.violated.push(...violations(step.store, memory));
+}

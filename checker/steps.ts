@@ -1,0 +1,260 @@
+// The steps and faults of one party or one leg. See "The parties" in docs/reference/tables.md.
+import { isDeepStrictEqual } from 'node:util';
+import { eventsLike, type Messages, type Model, NoProof, stateOf } from './model.ts';
+import type { ChildMemory, SafetyClaim, SharedMemory } from './monitors.ts';
+import { noteDecision, noteLearning, noteObservation, noteTimeout } from './monitors.ts';
+import type { Fold, Output, Typed, Value } from './tables.ts';
+
+interface Access {
+  readonly request: 'read' | Value;
+  /** There is no reply before the first step of the access. */
+  readonly reply: string | null;
+}
+
+export interface Party {
+  readonly machine: 'head' | 'child' | 'operator';
+  state: number;
+  up: boolean;
+  /** Only the head is ever started. */
+  started: boolean;
+  timers: readonly string[];
+  access: Access | null;
+  /** A child is required if and only if it has a memory. */
+  readonly memory: ChildMemory | null;
+}
+
+/** Everything that the step of one party can change for another party. */
+export interface Store extends SharedMemory {
+  log: number;
+  /**
+   * The log's events for all writes that were ever requested. Each may reach the log at any time and any
+   * number of times. That includes the late write of every access that was closed or replaced.
+   */
+  writes: readonly string[];
+}
+
+export interface Step {
+  /** The party and the store after the step. */
+  party: Party;
+  store: Store;
+  /** The step is possible only if this message has been sent, and only if this fold holds. */
+  readonly receives: Messages;
+  readonly fold: Fold | null;
+  readonly isFault: boolean;
+  sends: Messages;
+  readonly orders: string[];
+  readonly violated: SafetyClaim[];
+  /** The duties of fairness that the step fulfils or renews, as `duty` names them. */
+  readonly settles: string[];
+}
+
+/** Names a step that fairness may owe. */
+export function duty(party: Party, step: 'START' | 'RESTART' | 'INTERVENE' | 'access' | `TIMER.${string}`): string {
+  return `${party.machine} ${step}`;
+}
+
+const DISTURBANCES = ['IMPATIENT', 'UNDO', 'EFFECT.changed', 'COMPENSATE.unverified'];
+
+const union = (items: readonly string[], more: readonly string[]): string[] => [...new Set([...items, ...more])].sort();
+
+function logEvents(caller: Party, request: Access['request']): string[] {
+  if (request === 'read') return ['READ'];
+  if (request === 'ABORT') return ['CAS.ABORT'];
+  return caller.machine === 'child' ? ['CAS.COMMIT.participant'] : ['CAS.COMMIT', 'CAS.COMMIT.unproven'];
+}
+
+function learnedValue({ request, reply }: Access): Value | null {
+  if (reply === 'READ.COMMIT' || reply === 'CAS.refused.COMMIT') return 'COMMIT';
+  if (reply === 'READ.ABORT' || reply === 'CAS.refused.ABORT') return 'ABORT';
+  return reply === 'CAS.won' && request !== 'read' ? request : null;
+}
+
+function rogueEvents(model: Model, machine: 'head' | 'leg'): Typed[] {
+  if (!model.features.includes('dishonest coordinator')) return [];
+  return model.machines[machine].events.filter((event) => event.type.startsWith('ROGUE.'));
+}
+
+/** Copies a step, so that the copy can be continued in a way of its own. */
+function copy(step: Step, changes: Partial<Party> = {}): Step {
+  const party = { ...step.party, memory: step.party.memory && { ...step.party.memory }, ...changes };
+  const lists = { orders: [...step.orders], violated: [...step.violated], settles: [...step.settles] };
+  return { ...step, party, store: { ...step.store }, ...lists };
+}
+
+function perform(model: Model, step: Step, output: Output): void {
+  const { party, store } = step;
+  switch (output.type) {
+    case 'send':
+      step.sends |= model.bits.get(output) ?? 0n;
+      break;
+    case 'call':
+      party.access = { request: output.request, reply: null };
+      if (output.request !== 'read') store.writes = union(store.writes, logEvents(party, output.request));
+      // The cautious reading of fairness owes no step to an access that is replaced again and again.
+      step.settles.push(duty(party, 'access'));
+      break;
+    case 'arm':
+      party.timers = union(party.timers, [output.timer]);
+      if (output.mode === 'start') step.settles.push(duty(party, `TIMER.${output.timer}`));
+      break;
+    case 'disarm':
+      party.timers = party.timers.filter((timer) => timer !== output.timer);
+      // Likewise, nothing is owed to a timer that is disarmed again and again, even if it is armed at once.
+      step.settles.push(duty(party, `TIMER.${output.timer}`));
+      break;
+    case 'tell':
+      step.orders.push(output.order);
+      break;
+    case 'observe':
+      noteObservation(step, output.observation);
+  }
+}
+
+/** The ways to finish a step with the party's reaction to one of the events. Without any event, nothing reacts. */
+function react(model: Model, begun: Step, events: readonly Typed[]): Step[] {
+  if (events.length === 0) return [copy(begun)];
+  const state = stateOf(model.machines[begun.party.machine], begun.party.state);
+  return events.map((event) => {
+    const transition = state.on.get(event) ?? { to: state.index, outputs: [] };
+    const step = copy(begun, { state: transition.to });
+    for (const output of transition.outputs) perform(model, step, output);
+    return step;
+  });
+}
+
+function reactToType(model: Model, begun: Step, type: string): Step[] {
+  return react(model, begun, eventsLike(model.machines[begun.party.machine], { type }));
+}
+
+/** The ways in which the log reacts to an event of this type, each with its reply. */
+function askLog(model: Model, begun: Step, type: string): { step: Step; reply: string }[] {
+  const { log } = model.machines;
+  const undefinedReaction = (): never => {
+    throw new NoProof(`Not covered: the log's state ${begun.store.log} must have exactly one answer to ${type}.`);
+  };
+  const events = eventsLike(log, { type });
+  if (events.length === 0) undefinedReaction();
+  return events.map((event) => {
+    const { to, outputs } = stateOf(log, begun.store.log).on.get(event) ?? undefinedReaction();
+    const [answer, secondAnswer] = outputs.filter((output) => output.type === 'answer');
+    if (!answer || secondAnswer) return undefinedReaction();
+    const step = copy(begun);
+    step.store.log = to;
+    for (const { observation } of outputs.filter((output) => output.type === 'observe')) {
+      if (observation.type !== 'log.effective' || 'register' in observation) continue;
+      const { value } = observation;
+      if (value !== 'COMMIT' && value !== 'ABORT') throw new NoProof(`Not covered: the log makes ${value} effective.`);
+      noteDecision(step, value);
+    }
+    return { step, reply: answer.reply };
+  });
+}
+
+function accessSteps(model: Model, idle: Step, { request, reply }: Access): Step[] {
+  const begun = { ...idle, settles: [duty(idle.party, 'access')] };
+  const close = (finalReply: string, isFault: boolean): Step[] => {
+    const step = copy({ ...begun, isFault }, { access: null });
+    const value = learnedValue({ request, reply: finalReply });
+    if (value) noteLearning(step, value);
+    return reactToType(model, step, finalReply);
+  };
+  const silenceIsFair = idle.party.machine === 'child' && model.features.includes('no A6 for children');
+  const noAnswer = close(request === 'read' ? 'READ.unknown' : 'CAS.unknown', !silenceIsFair);
+  if (reply === null) {
+    const answers = logEvents(idle.party, request).flatMap((type) => askLog(model, begun, type));
+    return [...noAnswer, ...answers.map((answer) => copy(answer.step, { access: { request, reply: answer.reply } }))];
+  }
+  const mayLackValue = request !== 'read' && reply !== 'CAS.won';
+  return [...noAnswer, ...close(reply, false), ...(mayLackValue ? close('CAS.refused_no_value', false) : [])];
+}
+
+/** The steps of a party that is up. */
+function stepsWhileUp(model: Model, idle: Step): Step[] {
+  const { party } = idle;
+  const table = model.machines[party.machine];
+  const fault = { ...idle, isFault: true };
+  const choices: Step[][] = [];
+  // If nobody is owed an event and the party ignores it, then nothing changes, and the step is left out.
+  const offer = (begun: Step, events: readonly Typed[]): void => {
+    const heeded = events.filter((event) => stateOf(table, party.state).on.has(event));
+    if (heeded.length > 0) choices.push(react(model, begun, heeded));
+  };
+
+  if (party.access) choices.push(accessSteps(model, idle, party.access));
+  for (const timer of party.timers) {
+    const fired = copy(idle);
+    perform(model, fired, { type: 'disarm', timer });
+    noteTimeout(fired);
+    choices.push(reactToType(model, fired, `TIMER.${timer}`));
+  }
+  if (party.machine === 'operator') {
+    const events = table.events.filter((event) => isDeepStrictEqual(event, { type: 'INTERVENE', act: 'abort' }));
+    choices.push(react(model, { ...idle, settles: [duty(party, 'INTERVENE')] }, events));
+  } else {
+    choices.push(reactToType(model, copy(fault, { up: false, timers: [], access: null }), 'CRASH'));
+  }
+  if (party.machine === 'head') {
+    const starting = copy({ ...idle, settles: [duty(party, 'START')] }, { started: true });
+    if (!party.started) choices.push(reactToType(model, starting, 'START'));
+    for (const fold of model.folds) offer({ ...idle, fold }, eventsLike(table, fold.event));
+    offer(fault, rogueEvents(model, 'head'));
+  }
+  if (party.machine === 'child') {
+    for (const [receives, events] of model.arrivals.child) offer({ ...idle, receives }, events);
+    for (const type of DISTURBANCES) offer(fault, eventsLike(table, { type }));
+  }
+  return choices.flat();
+}
+
+/** All steps of a party. The late writes belong to no party, and are listed with the head, up or down. */
+export function partySteps(model: Model, party: Party, store: Store): Step[] {
+  if (party.machine === 'operator' && !model.features.includes('sweeper')) return [];
+  const noEffects = { sends: 0n, orders: [], violated: [], settles: [] };
+  const idle: Step = { party, store, receives: 0n, fold: null, isFault: false, ...noEffects };
+  const restarting = copy({ ...idle, settles: [duty(party, 'RESTART')] }, { up: true });
+  const ownSteps = party.up ? stepsWhileUp(model, idle) : reactToType(model, restarting, 'RESTART');
+  const lateWrites = party.machine === 'head' ? store.writes.flatMap((type) => askLog(model, idle, type)) : [];
+  return [...ownSteps, ...lateWrites.map(({ step }) => step)];
+}
+
+/** A leg's new state and its messages. A leg affects nothing else, since no claim speaks of its observations. */
+interface LegReaction {
+  readonly leg: number;
+  readonly sends: Messages;
+}
+
+export type LegStep = LegReaction & Pick<Step, 'receives' | 'isFault'>;
+
+function legReacts(model: Model, before: LegReaction, event: Typed): LegReaction {
+  const transition = stateOf(model.machines.leg, before.leg).on.get(event);
+  if (!transition) return before;
+  const sends = transition.outputs.reduce((sent, output) => sent | (model.bits.get(output) ?? 0n), before.sends);
+  return { leg: transition.to, sends };
+}
+
+/** The steps that a leg can take while the head is up. Events that the leg ignores are left out. */
+export function legSteps(model: Model, leg: number): LegStep[] {
+  const offer = (events: readonly Typed[], receives: Messages, isFault: boolean): LegStep[] =>
+    events
+      .filter((event) => stateOf(model.machines.leg, leg).on.has(event))
+      .map((event) => ({ ...legReacts(model, { leg, sends: 0n }, event), receives, isFault }));
+  const deliveries = [...model.arrivals.leg].flatMap(([message, events]) => offer(events, message, false));
+  return [...deliveries, ...offer(rogueEvents(model, 'leg'), 0n, true)];
+}
+
+function reachesLeg(order: string, isRequired: boolean): boolean {
+  if (order === 'RESEND' || order === 'CRASH') return true;
+  if (order === 'DRIVE.UNPREPARED') return false;
+  return order === 'DRIVE.OPTIONAL' ? !isRequired : isRequired;
+}
+
+/** What the orders of one step of the head make of one leg. */
+export function obey(model: Model, leg: number, isRequired: boolean, orders: readonly string[]): LegReaction {
+  let reaction: LegReaction = { leg, sends: 0n };
+  for (const order of orders) {
+    if (!reachesLeg(order, isRequired)) continue;
+    const event = model.machines.leg.events.find(({ type }) => type === order);
+    if (event) reaction = legReacts(model, reaction, event);
+  }
+  return reaction;
+}
