@@ -20,6 +20,19 @@ const IN_A_LIST = /(^|\.)\d+(\.|$)/;
 
 const lastNameOf = (name: string): string => wordsOfName(name.split('.').at(-1) ?? '');
 
+/**
+ * The field that has the id of this name. `reservation_id` is found as `reservationId`, `data.reservationId` or
+ * `reservation.id`. A name as plain as `id`, or that of a party, says too little about who makes the id.
+ */
+export function fieldNamed(name: string, fields: Leaves): string | undefined {
+  const words = wordsOfName(name);
+  const namesOneKindOfId = words.includes(' ') && NAMES_AN_ID.test(words) && !NAMES_ANOTHER.test(words);
+  if (!namesOneKindOfId) return undefined;
+  const endsWithTheWords = (field: string): boolean =>
+    [1, 2].some((parts) => wordsOfName(field.split('.').slice(-parts).join(' ')) === words);
+  return fields.map(([field]) => field).find((field) => !IN_A_LIST.test(field) && endsWithTheWords(field));
+}
+
 /** `later` has the fields of that request, `first` those of the order's first request, and `response` those of an earlier response. */
 export function idFieldsIn(later: Leaves, first: Leaves, response: Leaves): IdFields | undefined {
   /** A field of both requests is the client's own name for the order. */

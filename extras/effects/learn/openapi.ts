@@ -4,10 +4,21 @@ import { filledText, isObject, leavesOf, pointedAt, withField } from '../../../c
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { formOf } from '../drivers/client.ts';
 import { oneForEachAction } from './body-actions.ts';
+import { chosenOperations } from './chosen-operations.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
-import { type IdFields, idFieldsIn } from './id-fields.ts';
+import { fieldNamed, type IdFields, idFieldsIn } from './id-fields.ts';
 import { AMOUNT } from './leaves.ts';
-import { actionOf, has, isLater, type Node, type Operation, parentOf, shapeOf, stepsBefore } from './operations.ts';
+import {
+  actionOf,
+  has,
+  isLater,
+  type Node,
+  type Operation,
+  parametersInPath,
+  parentOf,
+  shapeOf,
+  stepsBefore,
+} from './operations.ts';
 import { listOf, Schemas } from './schemas.ts';
 import {
   ABORTS,
@@ -29,7 +40,11 @@ interface Link extends IdFields {
   readonly later: Operation;
 }
 
-const MAX_ACTIONS = 6;
+/** An operation that makes an id, and the field of its response that has the id. */
+interface IdSource {
+  readonly maker: Operation;
+  readonly field: string;
+}
 
 /** The servers of an operation replace those of its path, and those the document's. */
 function baseOf(document: Node, ...inner: readonly Node[]): string {
@@ -49,12 +64,7 @@ export function openApiRecording(document: Node): Parsed<Recording> {
       'It has no operation that writes.',
       'If its paths are in other files, bundle them into one.',
     );
-  const telling = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => open.filter(has(words)));
-  const posts = [...new Set(telling)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
-  const deletes = open.filter(
-    ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
-  );
-  const chosen = (posts.length > 0 ? [...posts, ...deletes] : open).slice(0, MAX_ACTIONS);
+  const chosen = chosenOperations(open, (later) => api.makerOfSubject(later));
   api.logIn();
   for (const operation of chosen) api.order(operation);
   const left = writes
@@ -82,7 +92,11 @@ class Api {
   /** The ids of the present order, by the operation that has made each. */
   private readonly ids = new Map<Operation, string>();
   private readonly pathValues = new Map<string, string>();
+  /** The made-up responses of the present order. */
+  private readonly responses = new Map<Operation, unknown>();
+  private readonly sources = new Map<string, IdSource | undefined>();
   private links: readonly Link[] = [];
+  private isLoggingIn = false;
   /** The last amount of the present order. */
   private amount: unknown = Infinity;
   private orderBegins = 0;
@@ -139,12 +153,22 @@ class Api {
     const posts = this.operations.filter(({ method, path }) => method === 'POST' && !path.includes('{'));
     const login = posts.filter((each) => !MAKES.test(each.path)).find((each) => this.logsIn(each));
     if (login === undefined) return;
+    this.isLoggingIn = true;
     for (const operation of [posts.find(has(REGISTERS)), login]) if (operation !== undefined) this.send(operation);
+    this.isLoggingIn = false;
+  }
+
+  /** The operation that makes the thing which `later` commits, aborts or deletes. */
+  makerOfSubject(later: Operation): Operation | undefined {
+    const [name, pathBefore] = parametersInPath(later.path).at(-1) ?? [];
+    if (name === undefined || pathBefore === undefined) return this.chainTo(later).find((each) => each !== later);
+    return this.makerAt(pathBefore) ?? this.sourceOf(name)?.maker;
   }
 
   /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
   order(operation: Operation): void {
     this.ids.clear();
+    this.responses.clear();
     this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
     const needsMaker = (has(UNDOES)(operation) || has(COMMITS)(operation)) && operation.path.includes('{');
@@ -219,6 +243,48 @@ class Api {
     return id;
   }
 
+  /**
+   * Finds the maker of an id by the fields of the responses, for an id whose maker no path shows. An operation that is given
+   * the id only repeats it.
+   */
+  private sourceOf(name: string): IdSource | undefined {
+    if (this.sources.has(name)) return this.sources.get(name);
+    const isGivenTheId = (each: Operation): boolean =>
+      each.path.includes(`{${name}}`) || fieldNamed(name, this.fieldsOf(each)) !== undefined;
+    const sources = this.operations
+      .filter((each) => each.method === 'POST' && !isLater(actionOf(each)) && !WEBHOOK.test(each.path))
+      .flatMap((maker) => {
+        const field = fieldNamed(name, leavesOf(this.successOf(maker)[1]));
+        return field === undefined || isGivenTheId(maker) || this.logsIn(maker) ? [] : [{ maker, field }];
+      });
+    const [source] = [HOLDS, MAKES, /./].flatMap((words) => sources.filter(({ maker }) => has(words)(maker)));
+    this.sources.set(name, source);
+    return source;
+  }
+
+  /** The id of that name in the present order. Its maker is sent first, unless the order has done so. */
+  private idFromResponse(name: string): string | undefined {
+    const { maker, field } = this.sourceOf(name) ?? {};
+    if (maker === undefined || field === undefined) return undefined;
+    if (!this.ids.has(maker)) this.send(maker);
+    const [, id] = leavesOf(this.responses.get(maker)).find(([each]) => each === field) ?? [];
+    return id === undefined ? undefined : String(id);
+  }
+
+  /** The fields of an operation's response from which the paths or the bodies of other operations take an id. */
+  private fieldsTakenFrom(maker: Operation): readonly string[] {
+    const response = leavesOf(this.successOf(maker)[1]);
+    const names = this.operations.flatMap((each) => [
+      ...parametersInPath(each.path).map(([name]) => name),
+      ...(each.method === 'GET' ? [] : this.fieldsOf(each).map(([name]) => name)),
+    ]);
+    return [...new Set(names)]
+      .filter((name) => fieldNamed(name, response) !== undefined)
+      .flatMap((name) => this.sourceOf(name) ?? [])
+      .filter((source) => source.maker === maker)
+      .map(({ field }) => field);
+  }
+
   /** Returns the id of what it makes. */
   private send(operation: Operation): string {
     const { method, base, path, node, parameters } = operation;
@@ -246,7 +312,9 @@ class Api {
         ]);
     const filledPath = path.replace(/\{([^}]*)\}/g, (_, name: string, at: number) => {
       const parameter = parameters.find((each) => each.name === name) ?? { name };
-      return this.idIn(path.slice(0, at)) ?? this.pathValueOf(name, path.slice(0, at), exampleOf(parameter));
+      const pathBefore = path.slice(0, at);
+      const madeId = this.idIn(pathBefore) ?? this.idFromResponse(name);
+      return madeId ?? this.pathValueOf(name, pathBefore, exampleOf(parameter));
     });
     const [type, media] = this.bodyOf(operation);
     const fields = given('formData');
@@ -265,9 +333,11 @@ class Api {
       'content-type': isForm ? 'application/x-www-form-urlencoded' : 'application/json',
     };
     const url = `${base}${filledPath}?${new URLSearchParams(Object.fromEntries(sentIn('query')))}`.replace(/\?$/, '');
+    const answer = this.answerOf(operation, id);
+    this.responses.set(operation, answer.json);
     this.exchanges.push({
       request: { method, url, headers, body: Buffer.from(body) },
-      answer: this.answerOf(operation, id),
+      answer,
       isFirst: this.exchanges.length === this.orderBegins,
     });
     return id;
@@ -306,20 +376,25 @@ class Api {
     return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
   }
 
-  /** A member such as `cartId` names a thing that another operation makes. */
+  /** A member such as `cartId` names a thing that another operation makes. Nothing can be made before the login. */
   private linked(json: unknown, operation: Operation): unknown {
-    if (!isObject(json) || Array.isArray(json)) return json;
+    if (!isObject(json) || Array.isArray(json) || this.isLoggingIn) return json;
+    const isLinkedToEarlierStep = this.links.some(({ later }) => later === operation);
     return Object.fromEntries(
       Object.entries(json).map(([name, value]) => {
-        const maker = isObject(value) ? undefined : this.makerOfField(name, operation);
-        return [name, (maker && this.idIn(maker.path)) ?? value];
+        if (isObject(value)) return [name, value];
+        const maker = this.makerOfField(name, operation);
+        if (maker !== undefined) return [name, this.idIn(maker.path) ?? value];
+        return [name, isLinkedToEarlierStep ? value : (this.idFromResponse(name) ?? value)];
       }),
     );
   }
 
   private makerOfField(name: string, operation: Operation): Operation | undefined {
     const posts = this.operations.filter((each) => each !== operation && each.method === 'POST');
-    return posts.find(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));
+    const namesakes = posts.filter(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));
+    /** A response without content gives no id. */
+    return namesakes.find((each) => this.successOf(each)[0] !== '204');
   }
 
   private successOf(operation: Operation): readonly [code: string, sample: unknown] {
@@ -347,7 +422,13 @@ class Api {
       wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ??
       (isLogin ? 'token' : 'id');
     if (isLogin) this.token = id;
-    const json = operation.method === 'GET' ? sample : withField({}, name.split('.'), id);
+    const furtherIds =
+      operation.method === 'GET' ? [] : this.fieldsTakenFrom(operation).filter((each) => each !== name);
+    const madeIds = furtherIds.reduce(
+      (json, field, index) => withField(json, field.split('.'), `made-up-further-${this.exchanges.length}-${index}`),
+      withField({}, name.split('.'), id),
+    );
+    const json = operation.method === 'GET' ? sample : madeIds;
     return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };
   }
 

@@ -27,6 +27,10 @@ export interface Choice {
 export const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
 export const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
 
+/** Each `{parameter}` of a path, with the part of the path before it. */
+export const parametersInPath = (path: string): readonly (readonly [name: string, pathBefore: string])[] =>
+  [...path.matchAll(/\{([^}]*)\}/g)].map((match) => [match[1] ?? '', path.slice(0, match.index)]);
+
 /** The word that says what an operation does. */
 export const actionOf = ({ choice, path }: Operation): string => choice?.word ?? lastWord(path);
 

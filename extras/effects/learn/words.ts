@@ -1,7 +1,7 @@
 /** What the words in a route or a field likely mean. */
 import { leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 
-export const COMMITS = /capture|commit|confirm|settle/i;
+export const COMMITS = /capture|commit|confirm|settle|consume(?!r)/i;
 export const ABORTS = /cancel|void|abort|release|roll.?back|unfreeze/i;
 export const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
 export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|login$|search$|completions$/i;
