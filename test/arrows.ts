@@ -32,6 +32,8 @@ export const OUTSIDE_THE_RULES: RegExp = /^(examples\/|starters\/|vitest\.config
 
 /** The layers, each with the layers that it may import besides itself. A file belongs to its innermost layer. */
 export const ARROWS: Readonly<Record<string, readonly string[]>> = {
+  /** It checks the proofs again, so it shares no code with them. */
+  checker: [],
   model: [],
   properties: ['model'],
   sims: ['model', 'properties'],
@@ -47,7 +49,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'index.ts': [...BELOW_RUNS, 'runs'],
   bin: PRODUCT,
   scripts: PRODUCT,
-  test: [...PRODUCT, 'scripts', 'examples'],
+  test: [...PRODUCT, 'checker', 'scripts', 'examples'],
   /** Generators and benchmarks run the programs and fixtures of the tests. No test imports them. */
   'scripts/generate': [...PRODUCT, 'scripts', 'examples', 'test'],
   bench: [...PRODUCT, 'scripts', 'examples', 'test'],
@@ -72,6 +74,7 @@ export const MACHINE_FOLDERS: readonly string[] = [
 
 /** The code that starts processes, opens files or uses the network. All other code of the product is pure. */
 const EDGES = [
+  'checker',
   'conformance',
   'extras/a2a',
   'extras/effects',
