@@ -21,7 +21,10 @@ function report(file: unknown): number {
 
 function main([path, ...surplus]: readonly string[]): number {
   if (path === undefined || path.startsWith('-') || surplus.length > 0) {
-    return fail(EXIT.usage, 'Usage: node checker.mjs TABLES.json\nWrite that file with "finality prove --tables FILE".');
+    return fail(
+      EXIT.usage,
+      'Usage: node checker.mjs TABLES.json\nWrite that file with "finality prove --tables FILE".',
+    );
   }
   let file: unknown;
   try {
