@@ -1,4 +1,14 @@
-/** The header fields of a message as they leave the relay. All other fields keep their spelling and their order. */
+/**
+ * The header fields of a message as they leave the relay. All other fields keep their spelling and their order.
+ *
+ * | Part | Change |
+ * | --- | --- |
+ * | `Host` | A service on a loopback address without TLS gets the `Host` that the hooks have sent, so links and signatures lead back through the relay. Any other service gets its own address, and so does a service that needs it (`host-choice.ts`). |
+ * | `Location` | The service's own address becomes the relay's. Other links stay, and a pass says if they lead past the relay. |
+ * | `Set-Cookie` | A cookie loses a `Domain` that would exclude the relay. If the service has TLS, the cookie also loses `Secure`, unless its name begins with `__Host-`, `__Secure-` or `__Http-`. |
+ * | The fields of one connection | `Connection` and the fields that it names, `Keep-Alive`, `Proxy-…`, `TE`, `Transfer-Encoding`, `Upgrade` and `Expect` end at the relay, and so do responses with 1xx. A short request in chunks gets a `Content-Length`. |
+ * | Size | A header may have 1 MiB. A request that the suite delivers late may have 64 MiB. |
+ */
 import type { IncomingMessage } from 'node:http';
 import { isHopByHop } from '../../harness/mocks/forwarding.ts';
 
