@@ -1,4 +1,5 @@
 // Reads a file of transition tables, and rejects a damaged one. The format is docs/tables.schema.json.
+import { isDeepStrictEqual } from 'node:util';
 
 /** The file is not a well-formed file of tables. */
 export class DamagedFile extends Error {
@@ -77,6 +78,9 @@ const text: Reader<string> = (value, where) => (typeof value === 'string' ? valu
 const texts: Reader<string[]> = (value, where) => list(value, where, text);
 const typed: Reader<Typed> = (value, where) => {
   const fields = object(value, where);
+  // The checker compares these objects both as JSON text and as values, which differ for -0 and for 1e999.
+  if (!isDeepStrictEqual(JSON.parse(JSON.stringify(fields)), fields))
+    throw new DamagedFile(where, 'has a number that is infinite or a negative zero');
   return { ...fields, type: text(fields.type, `${where}.type`) };
 };
 

@@ -47,6 +47,8 @@ test.each([
   [{ fold: [] }, /unknown field "fold"/],
   [{ machines: { ...SMALL.machines, leg: undefined } }, /machines\.leg must be an object/],
   [{ machines: { ...SMALL.machines, log: { ...SMALL.machines.log, events: [] } } }, /log\.transitions\[0\]\.event/],
+  [{ folds: [{ event: { type: 'FOLD', count: -0 } }] }, /folds\[0\]\.event has a number that is/],
+  [{ folds: [{ event: { type: 'FOLD', counts: [Infinity] } }] }, /folds\[0\]\.event has a number that is/],
 ])('a damaged file is refused with the place of the damage: %#', (change, message) => {
   expect(() => check({ ...SMALL, ...change })).toThrow(DamagedFile);
   expect(() => check({ ...SMALL, ...change })).toThrow(message);
