@@ -18,6 +18,7 @@ import {
   isWarning,
   type Remark,
   remark,
+  remarkKey,
   remarksField,
   textsOf,
 } from '../../../properties/results/remarks/index.ts';
@@ -261,7 +262,9 @@ function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {
   const isFirstOfItsId = (each: Remark): boolean => all.find(({ id }) => id === each.id) === each;
   const listed = all.filter((each, index) => index < MAX_LISTED || (isWarning(each) && isFirstOfItsId(each)));
   return listed.map((each) => {
-    const [first, ...others] = nodes.filter(({ run }) => run.warnings.some(({ text }) => text === each.text));
+    const [first, ...others] = nodes.filter(({ run }) =>
+      run.warnings.some((one) => remarkKey(one) === remarkKey(each)),
+    );
     const more = others.length === 0 ? '' : `, and in ${others.length} more`;
     return { ...each, text: `${each.text}: with ${scheduleText(first?.schedule ?? [])}${more}` };
   });

@@ -51,11 +51,14 @@ export const storedRemarkSchema: z.ZodType<Remark> = z.union([
 
 export const textsOf = (remarks: readonly Remark[]): readonly string[] => remarks.map((each) => each.text);
 
-/** Keeps the first remark of each text. */
+/** A gap and a warning may have the same text, so the id also tells two remarks apart. */
+export const remarkKey = ({ id, text }: Remark): string => `${id} ${text}`;
+
+/** Keeps the first of equal remarks. */
 export function distinctRemarks(remarks: readonly Remark[]): readonly Remark[] {
-  const byText = new Map<string, Remark>();
-  for (const each of remarks) if (!byText.has(each.text)) byText.set(each.text, each);
-  return [...byText.values()];
+  const byKey = new Map<string, Remark>();
+  for (const each of remarks) if (!byKey.has(remarkKey(each))) byKey.set(remarkKey(each), each);
+  return [...byKey.values()];
 }
 
 export const isWarning = ({ kind }: Remark): boolean => kind === 'warning';
