@@ -1,7 +1,9 @@
 /** One shard as text: what it did, and that it has no conclusion without the others. */
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import { oneLine } from '../characters.ts';
 import type { Check } from '../check.ts';
 import type { Paint } from '../paint.ts';
+import { howToAccept, warningText } from '../remarks.ts';
 import type { Shard } from '../run/record.ts';
 import { indented, labelled } from './layout.ts';
 
@@ -11,13 +13,20 @@ export interface Part {
   readonly did: string;
   /** Violations that already count for the whole run. */
   readonly violated: readonly Check[];
+  /** Absent if the shard has no warning. */
+  readonly warnings?: readonly Remark[];
   /** The path of its record. */
   readonly path: string;
 }
 
 const LABEL = 10;
 
-export function partText({ shard: { index, of }, did, violated, path }: Part, paint: Paint): string {
+/** `failing` are the warnings that keep the run from passing. */
+export function partText(part: Part, paint: Paint, failing: readonly Remark[] = []): string {
+  const { shard, did, violated, warnings = [], path } = part;
+  const { index, of } = shard;
+  const failingIds = [...new Set(failing.map(({ id }) => id))];
+  const remedy = failingIds.length === 0 ? [] : [howToAccept(failingIds)];
   return [
     `${paint.bold(`Part ${index} of ${of}`)}: ${oneLine(did)}`,
     ...indented([
@@ -26,6 +35,11 @@ export function partText({ shard: { index, of }, did, violated, path }: Part, pa
         LABEL,
         violated.map(({ name, why }) => paint.red(oneLine(`${name}: ${why}`))),
       ),
+      ...labelled(
+        'warning',
+        LABEL,
+        [...warnings.map(warningText), ...remedy].map((line) => oneLine(line)),
+      ),
       ...labelled('record', LABEL, [oneLine(path)]),
       ...labelled('next', LABEL, [paint.cyan(`finality runs merge, with the records of all ${of} parts`)]),
     ]),
@@ -33,8 +47,8 @@ export function partText({ shard: { index, of }, did, violated, path }: Part, pa
 }
 
 /** Ends with a line break. */
-export function partJson({ shard: { index, of }, did, violated, path }: Part): string {
+export function partJson({ shard: { index, of }, did, violated, warnings, path }: Part): string {
   const checks = violated.map(({ suite, subject, name, why }) => ({ suite, subject, name, why }));
   const document = { format: 'composite-finality/result', version: 1, kind: 'part', part: { index, of }, did };
-  return `${JSON.stringify({ ...document, violated: checks, record: path }, null, 2)}\n`;
+  return `${JSON.stringify({ ...document, violated: checks, warnings, record: path }, null, 2)}\n`;
 }

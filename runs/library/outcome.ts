@@ -1,4 +1,5 @@
 /** What all functions of the library share: how a run is watched, what it leaves on disk, and what it returns. */
+import { isWarning } from '../../properties/results/remarks/index.ts';
 import {
   formatted,
   oneLine,
@@ -9,6 +10,7 @@ import {
   type RunHeader,
   type RunRecord,
 } from '../../reports/index.ts';
+import { failingWarnings, remarksOf } from '../../reports/remarks.ts';
 import type { Part } from '../../reports/text/part.ts';
 import { clausesOf, clauseText, meaningOf } from '../clause-text.ts';
 import { EXIT, type ExitCode, exitCode, notWritten } from '../exit-code.ts';
@@ -91,7 +93,7 @@ export function finish<R extends Finished>(
   };
 }
 
-/** A shard exits as a whole run does, except that it is never inconclusive: what it has not judged may be in another shard. */
+/** A shard exits as a whole run does, except that only a warning makes it inconclusive: what it has not judged may be in another shard. */
 export function finishPart<R extends Finished>(
   run: OpenRun,
   report: R,
@@ -101,13 +103,15 @@ export function finishPart<R extends Finished>(
   const { shard } = run.header;
   if (shard === null) throw new Error('the whole is no part');
   const codeOfWhole = exitCode(report);
-  const code = codeOfWhole === EXIT.inconclusive ? EXIT.held : codeOfWhole;
+  const failing = failingWarnings(report);
+  const code = codeOfWhole === EXIT.inconclusive && failing.length === 0 ? EXIT.held : codeOfWhole;
   const failed = report.interrupted === true ? [] : run.endPart(report, code);
   const violated = failed.filter(({ verdict }) => verdict === 'violated');
   const error = failed.find(({ errorOf }) => errorOf !== undefined);
   if (error !== undefined) notice(oneLine(`${error.name}: ${error.why}`));
-  const part = { shard, did, violated, path: run.path };
-  const text = partText(part, options.paint ?? PLAIN);
+  const warnings = remarksOf(report).filter(isWarning);
+  const part = { shard, did, violated, path: run.path, ...(warnings.length > 0 && { warnings }) };
+  const text = partText(part, options.paint ?? PLAIN, failing);
   return { ...summary(report, run.isKept ? code : notWritten(code)), text, record: null, part };
 }
 

@@ -2,6 +2,7 @@
  * A RUN while it goes on. Its file gets a line for every piece of work that is done, at once, so that a kill costs at most the line that
  * was being written. Once the run has ended, the file is replaced by the whole record.
  */
+
 import { closeSync, existsSync, ftruncateSync, lstatSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
@@ -24,6 +25,7 @@ import {
   unitLine,
 } from '../../reports/index.ts';
 import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
+import { isWarningCheck } from '../../reports/remarks.ts';
 import type { Journal } from '../../sims/run/campaign/journal.ts';
 import { makeFolder, readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
 import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
@@ -187,7 +189,8 @@ export class OpenRun implements Journal {
     const units = [...this.units].map(([key, value]) => ({ key, value }));
     const record = recordOf({ ...this.header, build: this.buildNow() }, report, exitCode);
     const checks = record.checks.filter(
-      ({ required, verdict, errorOf }) => required && (verdict === 'violated' || errorOf !== undefined),
+      (check) =>
+        check.required && (check.verdict === 'violated' || check.errorOf !== undefined || isWarningCheck(check)),
     );
     this.write({ ...record, units, checks, end: { conclusion: 'part', exitCode } });
     return checks;

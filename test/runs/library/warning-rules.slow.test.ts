@@ -53,14 +53,18 @@ function testNoisySink(...flags: readonly string[]) {
   return project.finality(['test', 'sink', 'stdio:sh noisy.sh', ...cases, ...flags]);
 }
 
-test('the command exits with 2 for a warning, also after a merge of shards', () => {
+test('the command exits with 2 for a warning, also in a shard and after a merge of shards', () => {
   expect(testNoisySink()).toMatchObject({ code: 0, out: expect.stringMatching(/held: .*; 1 warning\n$/) });
   expect(testNoisySink('--fail-on-warnings')).toMatchObject({
     code: 2,
     out: expect.stringMatching(/--accept-warnings\s+outside-contract/),
   });
-  for (const part of [1, 2])
-    testNoisySink('--fail-on-warnings', '--shard', `${part}/2`, '--events', `${part}.events.ndjson`);
+  const shown = expect.stringContaining('[outside-contract]');
+  expect(testNoisySink('--shard', '1/2')).toMatchObject({ code: 0, out: shown });
+  for (const part of [1, 2]) {
+    const shard = testNoisySink('--fail-on-warnings', '--shard', `${part}/2`, '--events', `${part}.events.ndjson`);
+    expect(shard).toMatchObject({ code: 2, out: shown });
+  }
   const merged = project.finality(['runs', 'merge', '1.events.ndjson', '2.events.ndjson']);
   expect(merged).toMatchObject({ code: 2, out: expect.stringContaining('[outside-contract]') });
 });
