@@ -50,7 +50,7 @@ export const OPTIONS_OF = {
   prove: [...RUN, ...WARNINGS, ...MODEL, 'document', 'allow', 'logAccess', 'maxViews', 'runs', 'tables'],
   replay: [...REPORT, 'draft', 'full'],
   check: [...REPORT, 'draft', 'trust', 'require', 'rogueCoordinator', 'name'],
-  checkPartyLog: [...REPORT, 'name', 'system', 'set', 'complete'],
+  checkPartyLog: [...WARNINGS, ...REPORT, 'name', 'system', 'set', 'complete'],
   testParty: [
     ...WARNINGS,
     ...REPORT,

@@ -5,7 +5,7 @@ import { SWITCHES } from '../../../model/composite/switches.ts';
 import { type CheckOptions, check } from '../../../runs/extras/incidents/check.ts';
 import { usageError } from '../../../runs/input-error.ts';
 import { refuseIdle } from '../../../runs/library/given.ts';
-import { type Reporting, setOption, withReporting } from '../../options/shared-options.ts';
+import { type Reporting, setOption, withReporting, withWarningRules } from '../../options/shared-options.ts';
 import { asCommand, show } from '../../output/conclude.ts';
 
 export function checkCommand(): Command {
@@ -29,7 +29,7 @@ export function checkCommand(): Command {
     )
     .option('--complete', 'with --system: the run is over, and each log has all that its party has done')
     .addOption(setOption());
-  return withReporting(command)
+  return withReporting(withWarningRules(command))
     .addHelpText(
       'after',
       `
@@ -43,7 +43,7 @@ not count.
 
 With --system, the lines are the events of a party and its responses (docs/extras/own-models/party-contract.md). The first line that differs
 from the party's machine is a violation, and a gap in the log is not judged. The logs of one run are then ordered by their
-messages, and judged by the observers and the "always" properties.
+messages, and judged by the observers and the "always" properties. Only such logs can have warnings.
 
 Exit codes: 0 everything that counts passed; 1 violated; 2 inconclusive: nothing was exercised, something could not be
 judged (the report says which line would allow it), a name is unknown, or a property named by --require was not exercised;
@@ -67,7 +67,7 @@ Examples:
         if (options.system === undefined && more.length > 0)
           throw usageError('too many arguments: check takes one trace, or several logs with --system');
         if (options.system === undefined)
-          refuseIdle(options, 'a trace', (name) => name === 'set' || name === 'complete');
+          refuseIdle(options, 'a trace', (name) => /^(set|complete|failOnWarnings|acceptWarnings)$/.test(name));
         if (options.system === undefined) return void show(await check(inputOf(trace), all), options);
         refuseIdle(options, 'the log of a party', (name) => /^(trust|draft|require|rogueCoordinator)$/.test(name));
         const { checkPartyLog } = await import('../../../runs/extras/own-models/party-log.ts');

@@ -14,6 +14,7 @@ import { isPath, pathOf } from '../../library/given.ts';
 import { refuseMisspeltOptions } from '../../library/option-names.ts';
 import { type Outcome, openRun } from '../../library/outcome.ts';
 import { finishTest } from '../../library/test-run.ts';
+import { type WarningOptions, warningRulesFrom, withWarningRules } from '../../library/warning-rules.ts';
 import { PARTY } from '../../roles.ts';
 import { concealing, LoggedValues } from '../../secrets.ts';
 import { headerOf } from '../../store/open-run.ts';
@@ -25,6 +26,7 @@ type OfTraces = 'draft' | 'trust' | 'require' | 'rogueCoordinator';
 
 export interface PartyLogOptions
   extends Omit<CheckOptions, OfTraces>,
+    WarningOptions,
     Required<Pick<SystemOptions, 'system'>>,
     Pick<SystemOptions, 'set'> {
   /** The run is over, and each log has all that its party has done. */
@@ -46,6 +48,7 @@ export async function checkPartyLog(
   const paths = all.flatMap((each) => (isPath(each) ? pathOf(each) : []));
   if (all.length === 0 || new Set(all).size < all.length) throw usageError('give at least one log, and each only once');
   for (const path of [undefined, ...paths]) refuseOverwriting(path, options);
+  const warningRules = warningRulesFrom(options);
   const system = systemGiven(options);
   const nameOf = (index: number): string => (all.length === 1 ? (options.name ?? 'the log') : `log ${index + 1}`);
   const logs = all.map((each, index) => ({ log: each, name: isPath(each) ? pathOf(each) : nameOf(index) }));
@@ -69,7 +72,8 @@ export async function checkPartyLog(
     null,
     paths.length < all.length ? 'unknown' : 'files',
   );
-  const run = openRun({ ...header, test: formOfDefinition(system.definition, system.name) }, options);
+  const test = formOfDefinition(system.definition, system.name);
+  const run = openRun(withWarningRules({ ...header, test }, warningRules), options);
   return finishTest(run, { result, schedules: [] }, options);
 }
 

@@ -51,6 +51,19 @@ test('a copy that the network of the model rules out gets a warning, and what fo
   expect(verdictsOn({ ...TOKEN_GAME, network: { repeats: true } }, logs, true).messages).toBe('held');
 });
 
+test('the warning about such a copy keeps the logs from passing under `failOnWarnings`, unless it is accepted', async () => {
+  const logs = [left, renumbered([...right, right[1]])];
+  const system = {
+    ...UNOBSERVED,
+    properties: { anything: always((world: World) => Object.keys(world).length > 0) },
+  } as never;
+  const codeWith = async (options: object) =>
+    (await checkPartyLog({ logs }, { system, complete: true, ...options })).exitCode;
+  expect(await codeWith({})).toBe(0);
+  expect(await codeWith({ failOnWarnings: true })).toBe(2);
+  expect(await codeWith({ failOnWarnings: true, acceptWarnings: ['misdelivered'] })).toBe(0);
+});
+
 test('a response that is taken before its request was sent fails', () => {
   const early = { ...left[2], result: Object(left[0]).result };
   expect(verdictsOn(TOKEN_GAME, { left: renumbered([left[0], early, left[1]]), right }, false).messages).toBe(
