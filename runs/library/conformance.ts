@@ -38,7 +38,7 @@ import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, wi
 import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
 import { TestProgress } from './test-progress.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from './test-run.ts';
-import type { SuitePlace } from './test-runner.ts';
+import { runningTestFile, type SuitePlace } from './test-runner.ts';
 import { underWarningRules } from './warning-rules.ts';
 
 /** Of a case that did not pass: the target's own log, and all messages to and from it. */
@@ -87,7 +87,8 @@ export async function runConformance(
   checkOptionNames('runConformance', options);
   /** A name tells its target from others, and a function does not. The shards of one run may be in several files. */
   const isAnonymous = typeof input !== 'string' && options.shard === undefined;
-  const file = isAnonymous ? fileOfCaller(runConformance) : undefined;
+  /** The caller may be a helper that the test files of several services share. */
+  const file = isAnonymous ? (runningTestFile() ?? fileOfCaller(runConformance)) : undefined;
   const testSuite = file && nameOfSuite({ file, title: `${options.name ?? roleName} conformance`, namesakes: 0 });
   return testRole(roleName, input, options, testSuite);
 }

@@ -1,5 +1,5 @@
 /** What differs between vitest, Jest, node:test and Mocha: how a test is skipped, keeps its turn, and knows its file. */
-import { relative, resolve } from 'node:path';
+import { relative, resolve, sep } from 'node:path';
 import { nameOfSuite, namesakesInMocha, namesakesInVitest, type SuiteNode, type TaskNode } from './suite-name.ts';
 
 /** What every test runner has: `import { describe, it } from 'vitest'`, or from `@jest/globals` or `node:test`. */
@@ -86,6 +86,25 @@ function testFileOfJest(): string | undefined {
   const expect: { getState?(): StateOfExpect } | undefined = Reflect.get(globalThis, 'expect');
   const state = expect?.getState?.() ?? jestGlobal<{ readonly state?: StateOfExpect }>('$$jest-matchers-object')?.state;
   return state?.testPath;
+}
+
+/**
+ * The test file that runs now, for code that has no context of a test. node:test runs each file as a program, and so a user's own
+ * program counts as a test file too. Mocha does not tell its file.
+ */
+export function runningTestFile(): string | undefined {
+  const expectOfVitest: { getState?(): StateOfExpect } | undefined = Reflect.get(
+    globalThis,
+    Symbol.for('expect-global'),
+  );
+  const ofRunner = expectOfVitest?.getState?.().testPath ?? testFileOfJest();
+  const [, program] = process.argv;
+  if (ofRunner !== undefined || program === undefined) return ofRunner;
+  const isOwnProgram = relative('', program)
+    .split(sep)
+    .every((name) => name !== '..' && name !== 'node_modules');
+  const hasAllTestFiles = process.execArgv.includes('--test');
+  return isOwnProgram && !hasAllTestFiles ? program : undefined;
 }
 
 /** The titles of the suites so far. Jest and node:test load this module anew for each test file. */

@@ -16,6 +16,7 @@ import { folder } from '../../bin/folder.ts';
 import { byLevel } from '../../level.ts';
 import { memoryWallet } from './memory-wallet.mjs';
 import { OPTION_ROWS } from './option-rows.ts';
+import { checkCards } from './shared-check.ts';
 
 /** `npm run types` fails if one of these tables is accepted. */
 const row = { harmlessBecause: 'it is an example' };
@@ -273,9 +274,16 @@ test('the gate says yes to higher numbers, and to a lower pastOrders if no case 
   expect(decisionOn(await recordOf('hooks', { cases }), fewer)).toMatchObject({ answer: 'yes' });
 });
 
-test('a function that is given to runConformance is known by the calling file and its name', async () => {
+test('a function that is given to runConformance is known by the test file and its name', async () => {
   const { plan } = (await recordOf('hooks', { cases: ['hooks-plain'], name: 'cards' })).header;
   expect(plan).toMatchObject({
     testSuite: expect.stringMatching(/^\.\..*\/suite-options\.slow\.test\.ts > cards conformance$/),
+  });
+});
+
+test('a call of runConformance in a shared helper is known by the test file, and not by the helper', async () => {
+  const { record } = await checkCards();
+  expect(record?.header.plan).toMatchObject({
+    testSuite: expect.stringMatching(/suite-options\.slow\.test\.ts > hooks conformance$/),
   });
 });
