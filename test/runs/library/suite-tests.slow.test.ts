@@ -32,21 +32,36 @@ afterEach(() => {
   project.remove();
 });
 
+/** The ids of the suites that a test file has, in their order, if it has two with the same title. */
+const NAMESAKES = ['pay', 'stock'];
+
+/** What vitest tells a test of its suite and of its file. Each call of `shown` stands for a new run of that file. */
+function tasksOf(id: string) {
+  const suites = (NAMESAKES.includes(id) ? NAMESAKES : [id]).map((each) => ({ id: each, name: 'a suite', tasks: [] }));
+  const suite = suites.find((each) => each.id === id);
+  return { ofSuite: { suite, file: { tasks: suites } }, ofGroup: { suite: { suite }, file: { tasks: suites } } };
+}
+
 async function shown(hooks: CreateHooks, options: Partial<DescribeOptions>, filter = /./, id = 'a', filePath?: string) {
-  const bodies: ((context: object) => Promise<void>)[] = [];
+  const tests: { readonly body: (context: object) => Promise<void>; readonly task: object }[] = [];
+  const { ofSuite, ofGroup } = tasksOf(id);
+  let depth = 0;
   const [failed, skipped, notes] = [[], [], []] as [Error[], string[], string[]];
   describeConformance('hooks', hooks, {
     ...options,
-    describe: (_, body) => body(),
-    it: (name, body) => filter.test(name) && bodies.push(body),
+    describe(_, body) {
+      depth++;
+      body();
+      depth--;
+    },
+    it: (name, body) => filter.test(name) && tests.push({ body, task: depth > 1 ? ofGroup : ofSuite }),
   });
   const context = {
-    task: { suite: { id } },
     filePath,
     skip: (why: string) => skipped.push(why),
     diagnostic: (text: string) => notes.push(text),
   };
-  for (const body of bodies) await body(context).catch((error: Error) => failed.push(error));
+  for (const { body, task } of tests) await body({ ...context, task }).catch((error: Error) => failed.push(error));
   return { failed: failed.map(({ message }) => message), skipped, notes };
 }
 
@@ -222,12 +237,12 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
 });
 
 test('one suite does not stand in for another that has the same options', async () => {
-  for (const id of ['pay', 'stock']) await shown(cards(), { ...FEW, ...STORED }, /./, id);
+  for (const id of NAMESAKES) await shown(cards(), { ...FEW, ...STORED }, /./, id);
   gate('--write-policy', 'policy.json');
   expect(judged().code).toBe(0);
   rmSync('.finality', { recursive: true });
   await shown(cards(), { ...FEW, ...STORED }, /./, 'pay');
-  expect(judged()).toMatchObject({ code: 2, out: expect.stringContaining('1 of 2 runs') });
+  expect(judged()).toMatchObject({ code: 2, out: expect.stringMatching(/^missing .*hooks conformance #2 /m) });
 });
 
 test('a baseline accepts neither another service, nor another bug in the same checks', async () => {
@@ -240,7 +255,9 @@ test('a baseline accepts neither another service, nor another bug in the same ch
   await shown(cards(refusesARepeat), { ...options, name: 'refunds' });
   expect(withBaseline()).toMatchObject({
     code: 1,
-    out: expect.stringContaining('the refunds: the baseline does not know'),
+    out: expect.stringMatching(
+      /hooks-repeats is violated \(the baseline accepts it only in the suite ".* hooks conformance"/,
+    ),
   });
 
   rmSync('.finality', { recursive: true });
