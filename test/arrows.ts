@@ -133,6 +133,27 @@ export const ARROWS_OF_ENGINES: Readonly<Record<string, readonly string[]>> = {
 export const engineOf = (path: string): string | undefined =>
   isPure(path) ? innermostOf(Object.keys(ARROWS_OF_ENGINES), path) : undefined;
 
+/**
+ * The subfolders of `conformance/hooks/`, from the lowest floor to the highest. Each may import those before it. The files at the top
+ * of that folder stand above all of them.
+ */
+export const FLOORS_OF_HOOKS: readonly string[] = [
+  'record',
+  'pause-points',
+  'money',
+  'stores',
+  'provider',
+  'time',
+  'file',
+  'setup',
+  'fixture',
+  'trial',
+  'interruptions',
+  'causes',
+  'cases',
+  'schedules',
+].map((name) => `conformance/hooks/${name}`);
+
 /** The only files of the product outside the folders named `extras` that may import from those folders. */
 export const LISTS: readonly string[] = [
   'index.ts',

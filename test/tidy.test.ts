@@ -8,6 +8,7 @@ import {
   ARROWS,
   ARROWS_OF_ENGINES,
   engineOf,
+  FLOORS_OF_HOOKS,
   innermostOf,
   isOfExtra,
   isPure,
@@ -83,6 +84,21 @@ interface Rule {
 }
 
 const file = (path: string, text: string): Source => ({ path, text });
+
+const HOOKS = 'conformance/hooks';
+
+/** The number of the floor of a file of the suite for hooks. It is -1 in a subfolder that has no floor. */
+function floorOf(path: string): number {
+  const folder = path.slice(0, path.indexOf('/', HOOKS.length + 1) + 1).replace(/\/$/, '');
+  return folder === '' ? FLOORS_OF_HOOKS.length : FLOORS_OF_HOOKS.indexOf(folder);
+}
+
+const importsWithinHooks = (source: Source): readonly string[] =>
+  source.path.startsWith(`${HOOKS}/`)
+    ? imports(source)
+        .flatMap((each) => target(source, each) ?? [])
+        .filter((to) => to.startsWith(`${HOOKS}/`))
+    : [];
 
 const RULES: readonly Rule[] = [
   {
@@ -194,6 +210,38 @@ const RULES: readonly Rule[] = [
       file('extras/sagas/simulator/a.ts', `import { SAGA } from '../system/system.ts';`),
     ],
     fine: [file('sims/systems/delegation/a.ts', `import { runTape } from '../../run/run.ts';`)],
+  },
+  {
+    name: 'the subfolders of the suite for hooks import only lower floors',
+    because: 'a reader can then begin at the lowest floor, and never needs a higher one',
+    offences(source) {
+      if (source.path.startsWith(`${HOOKS}/`) && floorOf(source.path) < 0) return ['is on no floor'];
+      return importsWithinHooks(source)
+        .filter((to) => floorOf(to) > floorOf(source.path))
+        .map((to) => `imports ${to}`);
+    },
+    offenders: [
+      file('conformance/hooks/record/a.ts', `import type { HooksTrial } from '../trial/trial.ts';`),
+      file('conformance/hooks/stores/sql/a.ts', `import { Fixture } from '../../fixture/fixture.ts';`),
+      file('conformance/hooks/cases/a.ts', `import { notTested } from '../not-tested.ts';`),
+      file('conformance/hooks/new/a.ts', ''),
+    ],
+    fine: [
+      file('conformance/hooks/cases/a.ts', `import type { HooksTrial } from '../trial/trial.ts';`),
+      file('conformance/hooks/a.ts', `import { HOOKS_CASES } from './cases/cases.ts';`),
+    ],
+  },
+  {
+    name: 'only the set-up of hooks reads their effects file',
+    because: 'a case must work alike for a setting from an option and from a file',
+    offences: (source) =>
+      /^conformance\/hooks\/(file|setup)\//.test(source.path)
+        ? []
+        : importsWithinHooks(source)
+            .filter((to) => to.startsWith(`${HOOKS}/file/`))
+            .map((to) => `imports ${to}`),
+    offenders: [file('conformance/hooks/cases/a.ts', `import type { HooksFile } from '../file/file.ts';`)],
+    fine: [file('conformance/hooks/setup/a.ts', `import type { HooksFile } from '../file/file.ts';`)],
   },
   {
     name: 'pure code imports only pure code',
@@ -384,7 +432,13 @@ describe.each(RULES)('$name', ({ offences, offenders, fine, because }) => {
 describe('what the rules look at', () => {
   test('is the whole repository', () => {
     expect(all.length).toBeGreaterThan(100);
-    const named = [...Object.keys(ARROWS), ...Object.keys(ARROWS_OF_ENGINES), ...MACHINE_FOLDERS, ...ROLE_FOLDERS];
+    const named = [
+      ...Object.keys(ARROWS),
+      ...Object.keys(ARROWS_OF_ENGINES),
+      ...MACHINE_FOLDERS,
+      ...ROLE_FOLDERS,
+      ...FLOORS_OF_HOOKS,
+    ];
     const hasSource = (folder: string) => all.some(({ path }) => innermostOf([folder], path) !== undefined);
     expect(named.filter((folder) => !hasSource(folder))).toEqual([]);
   });

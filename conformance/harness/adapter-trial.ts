@@ -10,6 +10,7 @@ import { CouldNotRun } from '../io/could-not-run.ts';
 import type { Contract, Methods, ResultOf } from '../kit/contract/contract.ts';
 import { ERROR_CODES } from '../kit/contract/errors.ts';
 import { Incarnations, type Surroundings } from './process/incarnations.ts';
+import type { Target } from './process/targets/target.ts';
 import { Recorder } from './runner/recorder.ts';
 import { scheduleLines, type Telling } from './runner/schedule-lines.ts';
 import { trialTimeline } from './runner/trial-timeline.ts';
@@ -26,7 +27,7 @@ export interface Monitors {
   readonly telling: Telling;
 }
 
-export abstract class AdapterTrial<M extends Methods> extends Trial {
+export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
   /** The implementation over all its starts in this trial's folder; a role makes it with `connect`. */
   abstract readonly incarnations: Incarnations<M>;
   readonly recorder: Recorder;

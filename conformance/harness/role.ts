@@ -11,7 +11,7 @@ import type { HooksOptions } from './hooks-options.ts';
 import type { MutantRow } from './mutant.ts';
 import type { HttpCommands } from './process/targets/http.ts';
 import type { CreateTarget } from './process/targets/in-process.ts';
-import type { Target } from './process/targets/target.ts';
+import type { Target, TargetBase } from './process/targets/target.ts';
 import type { Checkup, ExamineOptions, NoteStep } from './runner/doctor.ts';
 import type { RoleOptions } from './runner/role-options.ts';
 import type { ScheduleGenerator } from './search/generator.ts';
@@ -25,8 +25,18 @@ export interface CaseGroup {
   readonly isOneTest?: boolean;
 }
 
-/** `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. */
-export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt extends object, Scenario = unknown> {
+/**
+ * `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. `Named`: the target that
+ * a name, a file or a value stands for. `Tested`: the target that a trial gets, which differs only if the role has `withExtras`.
+ */
+export interface RoleDefinition<
+  Case extends CaseRow,
+  T extends Trial,
+  Learnt extends object,
+  Scenario = unknown,
+  Named extends TargetBase = Target,
+  Tested extends TargetBase = Named,
+> {
   /** As on the command line, and as `initialize` calls the role. */
   readonly name: string;
   /** Version of the suite: it rises with every change of what is judged. */
@@ -48,13 +58,13 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   /** They keep files, and call over HTTP. */
   readonly builtinUsesFiles?: true;
   /** Targets of kinds that only this role has, such as a store by its URL; undefined if the name is none of them. */
-  own?(name: string, commands: HttpCommands): Parsed<Target> | Promise<Parsed<Target>> | undefined;
+  own?(name: string, commands: HttpCommands): Parsed<Named> | Promise<Parsed<Named>> | undefined;
   /** Of a role whose targets are documents: the file that a name stands for, if any, and the schema of such files. */
-  readonly file?: { of(name: string): TargetFile | undefined; jsonSchema?(): object };
+  readonly file?: { of(name: string): TargetFile<Named> | undefined; jsonSchema?(): object };
   /** Of a role that speaks no JSON-RPC: the target for a value that the library is given. */
-  given?(name: string, value: object): Parsed<Target>;
+  given?(name: string, value: object): Parsed<Named>;
   /** Of a role that obeys these options: the target that has them. */
-  withExtras?(target: Target, extras: TargetExtras): Parsed<Target>;
+  withExtras?(target: Named, extras: TargetExtras): Parsed<Tested>;
   /** Whether a module runs this case in a process of its own, so that a kill takes its variables. */
   isolates?(each: Case): boolean;
   /** The group of a case that is only for some targets. */
@@ -69,7 +79,7 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   readonly starters: Readonly<Record<string, Starter>>;
 
   /** A trial that has not started. `learnt` is one object for the whole run; a checkup has no case. */
-  open(options: TrialOptions, learnt: Learnt, each?: Case): T;
+  open(options: TrialOptions<Tested>, learnt: Learnt, each?: Case): T;
   /** Why the case does not apply, from what the target declared or its kind cannot do; null if it applies. */
   notApplicable(each: Case, trial: T): string | null;
   /** Reports through `trial.check` alone. */
@@ -86,14 +96,19 @@ export interface RoleDefinition<Case extends CaseRow, T extends Trial, Learnt ex
   summary?(learnt: Learnt, question: SummaryQuestion): Summary;
 }
 
-export interface Role extends RoleDefinition<CaseRow, Trial, object> {
+export interface Role extends RoleDefinition<CaseRow, Trial, object, unknown, TargetBase> {
   readonly learnt: z.ZodType<object>;
   checkup(options: ExamineOptions): Checkup;
 }
 
-export function defineRole<Case extends CaseRow, T extends Trial, Learnt extends object, Scenario>(
-  definition: RoleDefinition<Case, T, Learnt, Scenario>,
-): Role {
+export function defineRole<
+  Case extends CaseRow,
+  T extends Trial,
+  Learnt extends object,
+  Scenario,
+  Named extends TargetBase = Target,
+  Tested extends TargetBase = Named,
+>(definition: RoleDefinition<Case, T, Learnt, Scenario, Named, Tested>): Role {
   const role: Role = {
     ...definition,
     learnt: definition.learnt ?? z.object({}),
@@ -113,9 +128,9 @@ export type TargetExtras = HooksOptions & {
   readonly timeout?: number | string;
 };
 
-export interface TargetFile {
+export interface TargetFile<Named extends TargetBase = Target> {
   readonly path: string;
-  readonly kind: DocumentKind<Target>;
+  readonly kind: DocumentKind<Named>;
 }
 
 /** A file in `starters/`, and the target that runs it; FILE stands for the name of the copy. */

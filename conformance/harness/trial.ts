@@ -7,13 +7,13 @@ import type { ConformanceResult, ScheduleStep } from '../../properties/results/r
 import type { Timeline } from '../../properties/results/timeline.ts';
 import type { KnownComposites } from './played/issuer.ts';
 import type { PowerLoss, PowerSupply } from './power/supply.ts';
-import type { Target } from './process/targets/target.ts';
+import type { Target, TargetBase } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
 import type { Spare } from './search/spare.ts';
 
 /** What all trials of a run have in common. */
-export interface TrialSettings {
-  readonly target: Target;
+export interface TrialSettings<Tested extends TargetBase = TargetBase> {
+  readonly target: Tested;
   /** Of the harness. */
   readonly version: string;
   /** Real ms to wait for an answer. */
@@ -36,7 +36,7 @@ export interface TrialSettings {
   readonly heard?: (id: string, transcript: Transcript) => void;
 }
 
-export interface TrialOptions extends TrialSettings {
+export interface TrialOptions<Tested extends TargetBase = Target> extends TrialSettings<Tested> {
   /** Begins the ids that the harness chooses in this trial, after the nonce. */
   readonly name: string;
   readonly transcript?: Transcript;
@@ -78,8 +78,8 @@ export type Identity = NonNullable<ConformanceResult['sink']>;
 
 const MAX_REMARKS = 100;
 
-export abstract class Trial {
-  readonly options: TrialOptions;
+export abstract class Trial<Tested extends TargetBase = TargetBase> {
+  readonly options: TrialOptions<Tested>;
   /** Begins every id that the harness chooses. */
   readonly name: string;
   readonly slower: number;
@@ -93,7 +93,7 @@ export abstract class Trial {
   /** Why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */
   hopeless: string | null = null;
 
-  constructor(options: TrialOptions) {
+  constructor(options: TrialOptions<Tested>) {
     this.options = options;
     this.name = options.nonce === undefined ? options.name : `${options.nonce}.${options.name}`;
     this.slower = options.slower ?? 1;

@@ -7,12 +7,10 @@ import type { Contact } from '../io/socket-watch.ts';
 import { gapOfService, insideGap, mayEnterService, ONE_PROCESS_OF_SERVICE } from './cases/inside-service.ts';
 import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
-import { ignoredFields } from './file/fields.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
 import { addressOf } from './provider/vendor-service.ts';
 import type { Records } from './record/history.ts';
 import type { Learnt } from './record/learnt.ts';
-import type { HooksTarget } from './setup/target.ts';
 import type { HooksTrial } from './trial/trial.ts';
 
 const ERRORS_OF_FILES = 'an error when the hooks read from the data folder: check that lookup throws then';
@@ -45,21 +43,13 @@ const NO_MONEY = 'the balances, so a double debit would pass: give a `ledger`';
 const withoutFree = (canReverse: boolean): string =>
   `${FREE_NOT_TESTED}, and so ${canReverse ? 'what reverse pays back, and ' : ''}two orders that compete for the last funds: if accounts have a limit, let \`ledger.balance\` return \`free\` too`;
 
-function wayToRelay({ isElsewhere, runsInHarness, vendorService }: HooksTarget): string {
-  if (vendorService !== undefined) return 'let the hooks call `providerUrl`';
-  if (isElsewhere === true) return 'name it in an effects file, with the command of the hooks';
-  return runsInHarness === true
-    ? 'give it as `provider` or `database`'
-    : 'name it by "upstream" or "kind" in an effects file, or give it to a test as `provider` or `database`';
-}
-
 function isAddressOf(url: string, { address }: Contact): boolean {
   const own = addressOf(new URL(url));
   return 'port' in address && address.port === own.port && remoteHostOf(address) === remoteHostOf(own);
 }
 
 /** An option that is set leads to one server already, so it is never the remedy for another address. */
-function remedyForBypass(contact: Contact, { driver: { fixture, hooked } }: HooksTrial): string {
+function remedyForBypass(contact: Contact, { driver: { fixture, setup } }: HooksTrial): string {
   const { service, stores } = fixture;
   if (service !== undefined && isAddressOf(service.directUrl, contact))
     return 'send every request for their service to `providerUrl`';
@@ -69,7 +59,7 @@ function remedyForBypass(contact: Contact, { driver: { fixture, hooked } }: Hook
     return service === undefined
       ? 'if that service keeps money, give its URL as the option `provider`, and call `providerUrl`'
       : 'if that second service keeps money too, run another suite with the relay before it';
-  return hooked.stores?.size
+  return setup.backends.stores.size > 0
     ? 'if that is a further store, name each store in `database`, and connect to its entry of `databaseUrls`'
     : 'if that is their store, give its URL as the option `database`, and connect to `databaseUrl`';
 }
@@ -78,21 +68,10 @@ function bypassLine(contact: Contact, trial: HooksTrial): string {
   return `${addressText(contact.address)}, which the hooks call directly, so no request there has met a fault: ${remedyForBypass(contact, trial)}`;
 }
 
-function leftOutOfFile({ source: { file } }: HooksTarget): readonly string[] {
-  const ignored = file === undefined ? [] : ignoredFields(file);
-  const hasWebhooks = file?.spec.services.some(({ webhook }) => webhook !== undefined) === true;
-  return [
-    ...(ignored.length > 0
-      ? [`what the file says at ${ignored.join(', ')}: only \`finality test effects\` obeys that`]
-      : []),
-    ...(hasWebhooks ? ['webhooks that come late, twice or out of order: `finality test effects` tries those'] : []),
-  ];
-}
-
 export function learntIn(trial: HooksTrial): Partial<Learnt> {
   const { records, accounts, fixture, hasSentRequests, canReverse } = trial.driver;
-  const target = trial.options.target as HooksTarget;
-  const isReplicated = (target.replicas ?? 1) > 1 || target.isElsewhere === true;
+  const { setup } = trial;
+  const isReplicated = setup.program.replicas > 1 || setup.program.runsAlready;
   const hasServer = fixture.stores.length > 0 || fixture.service !== undefined;
   const isOneOfPossiblyMany = !isReplicated && hasServer;
   const mayShareConnection = !isReplicated && fixture.relay?.asStore !== undefined;
@@ -100,24 +79,24 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     records,
     canReserve: trial.canReserve,
     canReverse,
-    needsOwnHost: target.vendorService?.host.needsOwnHost === true,
+    needsOwnHost: setup.backends.vendorService?.host.needsOwnHost === true,
     hasLedger: accounts !== undefined,
     lacksFree: accounts?.hasFree === false,
     holdsService: fixture.storesOfService.length > 0,
     whyServiceIsDirect: trial.whyServiceIsDirect,
-    gapOfService: gapOfService(target),
+    gapOfService: gapOfService(setup),
     callsOtherMachine: fixture.hasRemoteBypass,
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
-    wayToRelay: wayToRelay(target),
+    wayToRelay: setup.advice.howToUseRelay,
     ownLinks: fixture.relay?.http.ownLinks.wasSeen ? [OWN_LINKS] : [],
     bypasses: fixture.bypasses.map((contact) => bypassLine(contact, trial)),
-    ofFile: leftOutOfFile(target),
+    ofFile: setup.advice.ignoredSettings,
     unmovedClocks: [...trial.unmovedClocks],
     unseen: [
       ...trial.unseen,
       ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : []),
-      ...(mayEnterService(target) ? [ONE_PROCESS_OF_SERVICE] : []),
+      ...(mayEnterService(setup) ? [ONE_PROCESS_OF_SERVICE] : []),
       ...(mayShareConnection ? [ONE_CONNECTION] : []),
     ],
   };

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
-import type { Target } from '../../conformance/harness/process/targets/target.ts';
+import type { TargetBase } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
 import { searchIn } from '../../conformance/harness/runner/plan.ts';
 import { runSuite, type SuiteOptions, type SuiteQuestion } from '../../conformance/harness/runner/suite.ts';
@@ -221,7 +221,7 @@ export class ConformanceRun {
     return { ...finishTest(record, { result, schedules }, options), logs, schedules };
   }
 
-  private open(target?: Target): OpenRun {
+  private open(target?: TargetBase): OpenRun {
     if (this.record !== undefined) return this.record;
     const { role, name, shown, options, workflow, testSuite } = this;
     const written = target?.written ?? (workflow && { workflow });
@@ -246,7 +246,7 @@ export class ConformanceRun {
     return this.record;
   }
 
-  private suiteOptions(target: Target, scratch: Scratch, record: OpenRun, end: AbortController): SuiteOptions {
+  private suiteOptions(target: TargetBase, scratch: Scratch, record: OpenRun, end: AbortController): SuiteOptions {
     const { options, workflow, conceal } = this;
     const { budgetMs, shard, patienceMs, jobs } = this.limits;
     const progress = new TestProgress();

@@ -7,7 +7,7 @@ import {
   type TargetHost,
   type TargetObject,
 } from '../../conformance/harness/process/targets/in-process.ts';
-import { CannotStart, type Target } from '../../conformance/harness/process/targets/target.ts';
+import { CannotStart, type Target, type TargetBase } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
 import { targetNamed, withServer, withSharedState } from '../../conformance/harness/runner/named-target.ts';
 import { ignoredOptions } from '../../conformance/harness/runner/role-options.ts';
@@ -85,7 +85,7 @@ export async function withTarget<T>(
   role: Role,
   input: AnyTarget,
   options: TargetOptions & { readonly beforeLoading?: () => void },
-  work: (target: Target, scratch: Scratch, conceal: Conceal) => Promise<T>,
+  work: (target: TargetBase, scratch: Scratch, conceal: Conceal) => Promise<T>,
 ): Promise<T> {
   let { name, shown, conceal } = namingOf(role, input, options);
   const commands = commandsOf(options);
@@ -96,7 +96,7 @@ export async function withTarget<T>(
   });
   if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
   const scratch = new Scratch();
-  let target: Target | undefined;
+  let target: TargetBase | undefined;
   const strayErrors = new StrayErrorWatch(input);
   try {
     const isModule = name.startsWith('module:');
@@ -142,7 +142,7 @@ export function concealed(error: unknown, conceal: Conceal): Error {
   return Object.assign(new Error(), conceal({ name, message, stack }));
 }
 
-async function opened(role: Role, input: AnyTarget, name: string, commands: HttpCommands): Promise<Parsed<Target>> {
+async function opened(role: Role, input: AnyTarget, name: string, commands: HttpCommands): Promise<Parsed<TargetBase>> {
   const file = typeof input === 'string' ? role.file?.of(input) : undefined;
   if (file !== undefined) return parsed(fileFrom(file.path, file.kind));
   if (typeof input === 'string') return targetNamed(role, input, commands);

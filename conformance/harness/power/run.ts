@@ -2,11 +2,11 @@
 import { NotJudged } from '../../io/could-not-run.ts';
 import { Disk } from '../../io/power/disk.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
-import type { Target } from '../process/targets/target.ts';
+import type { TargetBase } from '../process/targets/target.ts';
 import type { PowerCoverage } from './coverage.ts';
 import type { PowerLoss } from './supply.ts';
 
-function whyNotFor({ cannotCrash, server, runsInHarness }: Target): string | null {
+function whyNotFor({ cannotCrash, server, runsInHarness }: TargetBase): string | null {
   if (server !== undefined) return server.cannotCrash ?? server.cannotLosePower;
   if (runsInHarness === true) return 'the target runs inside the harness: give it as a command';
   return cannotCrash;
@@ -24,7 +24,7 @@ export async function refuseDaemonOfSetup(folder: string): Promise<void> {
 }
 
 /** Undefined if it cannot. The coverage then says why, and the suite runs with plain kills. */
-export function powerLossFor(target: Target, coverage: PowerCoverage): PowerLoss | undefined {
+export function powerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | undefined {
   const whyNot = whyNotFor(target);
   const supervisor = whyNot === null ? supervisorProgram() : { whyNot };
   if ('path' in supervisor) return { program: supervisor.path, coverage, culprits: new Set() };

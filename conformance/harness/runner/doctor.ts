@@ -9,10 +9,11 @@ import type { Fault } from '../../../properties/results/verdict.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
 import type { Contract, Introduction } from '../../kit/contract/contract.ts';
 import type { LivesOptions } from '../process/incarnations.ts';
-import { CannotStart } from '../process/targets/target.ts';
+import { CannotStart, type TargetBase } from '../process/targets/target.ts';
 import type { Trial } from '../trial.ts';
 
-export interface ExamineOptions extends LivesOptions {
+export interface ExamineOptions extends Omit<LivesOptions, 'target'> {
+  readonly target: TargetBase;
   readonly probe?: string;
   /** Aborted if it must end before its time; the reason says why. */
   readonly signal?: AbortSignal;

@@ -7,13 +7,13 @@ import { CommandedServer } from '../process/targets/commanded-server.ts';
 import { type HttpCommands, httpTarget } from '../process/targets/http.ts';
 import { type CreateTarget, inProcessTarget } from '../process/targets/in-process.ts';
 import { stdioTarget } from '../process/targets/stdio.ts';
-import type { Target } from '../process/targets/target.ts';
+import type { Target, TargetBase } from '../process/targets/target.ts';
 import type { Role } from '../role.ts';
 
 const remedy = (role: string): string =>
   `give stdio:"COMMAND", http://HOST:PORT/PATH, module:./${role}.mjs, or builtin:reference`;
 
-export async function targetNamed(role: Role, name: string, commands: HttpCommands = {}): Promise<Parsed<Target>> {
+export async function targetNamed(role: Role, name: string, commands: HttpCommands = {}): Promise<Parsed<TargetBase>> {
   const own = await role.own?.(name, commands);
   if (own !== undefined) return own;
   const fix = remedy(role.name);
@@ -45,7 +45,7 @@ export const withServer = (target: Target, commands: HttpCommands): Target =>
     : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
 
 /** Of a user's code that stays in this process. `isolatedAs`: the kind of target that does not. */
-export const withSharedState = (target: Target, isolatedAs: string): Target => ({
+export const withSharedState = <Tested extends TargetBase>(target: Tested, isolatedAs: string): Tested => ({
   ...target,
   survivesKill: () => `state outside the instance survives a kill: use ${isolatedAs}`,
 });

@@ -11,7 +11,7 @@ import { SLOWER, TOO_LATE_MS, watchLateness } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
 import { blamed, unlessInDoubt } from '../power/blame.ts';
 import { type Control, PowerSupply } from '../power/supply.ts';
-import { CannotStart } from '../process/targets/target.ts';
+import { CannotStart, type TargetBase } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
 import type { Injector } from '../search/injector.ts';
@@ -179,7 +179,7 @@ export async function runOnce(
 }
 
 /** A process that has served another schedule would bring its unsynced writes along, so none is reused. */
-function withPower(settings: CaseSettings, power: PowerSupply | undefined): Omit<TrialOptions, 'name'> {
+function withPower(settings: CaseSettings, power: PowerSupply | undefined): Omit<TrialOptions<TargetBase>, 'name'> {
   if (power === undefined) return settings;
   const { spare: _, ...fresh } = settings;
   const { needsFolder } = settings.target;

@@ -18,7 +18,7 @@ import { ruleNamed } from '../contract/rules.ts';
 import { PowerCoverage, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
 import { withPowerFaults } from '../power/faults.ts';
 import { powerLossFor } from '../power/run.ts';
-import type { Target } from '../process/targets/target.ts';
+import type { TargetBase } from '../process/targets/target.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
@@ -285,7 +285,7 @@ async function runIsolated(
   { role, notes, turns }: Progress,
 ): Promise<CaseResult> {
   const { target } = options;
-  const runOn = (chosen: Target) => runCase(() => each, role, { ...options, target: chosen }, notes, turns);
+  const runOn = (chosen: TargetBase) => runCase(() => each, role, { ...options, target: chosen }, notes, turns);
   const isolated = role.isolates?.(each) === true ? target.isolated?.() : undefined;
   const result = await runOn(isolated ?? target);
   return isolated !== undefined && target.isolated?.() === undefined ? runOn(target) : result;

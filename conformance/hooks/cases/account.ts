@@ -35,7 +35,7 @@ export class Account {
   }
 
   order(amount = this.amount): Order {
-    const act = this.trial.source.file?.sample ?? { amount, currency: CURRENCY, account: NAME };
+    const act = this.trial.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: NAME };
     const charge = this.trial.driver.accounts?.chargeOf(amount, this.inLedger);
     this.inLedger = charge?.account;
     return this.trial.driver.order({ act }, charge);

@@ -7,7 +7,6 @@ import { applicable, atRequest } from '../interruptions/table.ts';
 import { untilIdle } from '../pause-points/idle.ts';
 import type { Order } from '../record/history.ts';
 import { RULE_OF } from '../record/judge.ts';
-import type { HooksTarget } from '../setup/target.ts';
 import { ended, expectReleased, held, posted } from '../trial/steps.ts';
 import type { Demands, HooksTrial } from '../trial/trial.ts';
 import { balances } from './balances.ts';
@@ -25,8 +24,6 @@ import { letTimePass } from './time.ts';
 
 type Need = (trial: HooksTrial) => string | null;
 
-const targetOf = ({ options }: HooksTrial): HooksTarget => options.target as HooksTarget;
-
 /** Each says why a case that needs this does not apply. These are known before the hooks start. */
 const NEEDS_OF_TARGET = {
   requests: ({ driver }) =>
@@ -34,16 +31,15 @@ const NEEDS_OF_TARGET = {
   'provider records': ({ driver }) =>
     driver.hasProviderRecords ? null : 'only for hooks that call the test provider or a mock',
   database(trial) {
-    const { stores, vendorService } = targetOf(trial);
+    const { stores, vendorService } = trial.setup.backends;
     const mayWriteToService = vendorService !== undefined && !trial.speaksOnlyHttp;
-    return stores?.size || mayWriteToService ? null : NO_STORE;
+    return stores.size > 0 || mayWriteToService ? null : NO_STORE;
   },
   server(trial) {
-    const { stores, vendorService } = targetOf(trial);
-    return stores?.size || vendorService !== undefined ? null : 'only for hooks with a `provider` or a `database`';
+    const { stores, vendorService } = trial.setup.backends;
+    return stores.size > 0 || vendorService !== undefined ? null : 'only for hooks with a `provider` or a `database`';
   },
-  ledger: (trial) =>
-    (targetOf(trial).ledger ?? trial.source.file?.spec.ledger) ? null : 'only for hooks with a `ledger`',
+  ledger: (trial) => (trial.setup.books.hasLedger ? null : 'only for hooks with a `ledger`'),
 } as const satisfies Record<string, Need>;
 
 const NEEDS = {
@@ -57,8 +53,8 @@ const NEEDS = {
     !canReverse ? 'only for hooks with reverse' : records === 'mock' ? 'reverse is not tested at a mock' : null,
   refusals: (trial) =>
     applicable([atRequest('refused')], trial, 'post').length > 0 ? null : 'the file leaves out "refused"',
-  balance: ({ driver, seesBalances, canReserve, source }) =>
-    seesBalances || (canReserve && !driver.sendsRequests && source.file?.sample === undefined)
+  balance: ({ driver, seesBalances, canReserve, setup }) =>
+    seesBalances || (canReserve && !driver.sendsRequests && setup.books.sampleAct === undefined)
       ? null
       : 'only for hooks whose balances the test can read; a `ledger` shows them, as an option of a test or in an effects file',
   kills: (trial) => trial.options.target.cannotCrash,

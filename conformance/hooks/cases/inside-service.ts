@@ -4,10 +4,11 @@
  * Only `hooks-last-funds` and the cases `hooks-…-statements` use these points. No call is held at a statement that a job sends while no
  * call is open.
  */
+
 import { preciseTime } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
-import type { Hooked } from '../fixture/fixture.ts';
 import type { Order } from '../record/history.ts';
+import type { HooksSetup } from '../setup/setup.ts';
 import { answered, held, posted } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -30,24 +31,19 @@ export const ONE_PROCESS_OF_SERVICE =
 
 export const insideGap = (whyDirect: string): string => `${INSIDE}, since ${whyDirect}`;
 
-const hasLedger = ({ ledger, source }: Hooked): boolean => (ledger ?? source.file?.spec.ledger) !== undefined;
-
 /** Without a ledger, the further orders would come out of the vendor's stock. */
-export const mayEnterService = (hooked: Hooked): boolean =>
-  hooked.vendorService?.isStarted === true && Boolean(hooked.stores?.size) && hasLedger(hooked);
+export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
+  backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
 
 /** The line under `Not tested` for a run that has not tried to hold the statements of this service. */
-export function gapOfService(hooked: Hooked): string | null {
-  const { vendorService, stores, source } = hooked;
+export function gapOfService(setup: HooksSetup): string | null {
+  const { vendorService, stores } = setup.backends;
   if (vendorService === undefined) return null;
-  if (mayEnterService(hooked)) return `${INSIDE}: run the cases hooks-…-statements`;
-  const isFile = source.file !== undefined;
+  if (mayEnterService(setup)) return `${INSIDE}: run the cases hooks-…-statements`;
   const steps = [
-    ...(vendorService.isStarted
-      ? []
-      : [`let the test start the service, by ${isFile ? '"run"' : '`provider: { run }`'}`]),
-    ...(stores?.size ? [] : [isFile ? 'add its store to the file' : 'give its store as `database`']),
-    ...(hasLedger(hooked) ? [] : ['give a `ledger`']),
+    ...(vendorService.isStarted ? [] : [setup.advice.howToStartService]),
+    ...(stores.size > 0 ? [] : [setup.advice.howToAddStore]),
+    ...(setup.books.hasLedger ? [] : ['give a `ledger`']),
   ];
   return `${INSIDE}: if the service is yours and has a database server, ${steps.join(', and ')}`;
 }
@@ -110,8 +106,8 @@ async function tryRelays(trial: HooksTrial): Promise<void> {
 
 /** Call this first in a case with `holdsService`. Afterwards the pause points of the service are among those of the stores. */
 export async function enterService(trial: HooksTrial): Promise<void> {
-  const { fixture, hooked } = trial.driver;
-  if (!mayEnterService(hooked) || trial.whyServiceIsDirect !== null) return;
+  const { fixture, setup } = trial.driver;
+  if (!mayEnterService(setup) || trial.whyServiceIsDirect !== null) return;
   if (fixture.storesOfService.length === 0) await tryRelays(trial);
   for (const store of fixture.storesOfService) await store.learnJobs?.();
 }

@@ -17,9 +17,8 @@ const untested = (why: string): string =>
   `a prepare that arrives after its abort, since ${why}: use these routes only behind the kit, or run \`finality test effects\` on the same file`;
 
 export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
-  const binding = trial.source.file?.binding;
-  /** The routes of a preset are those of a provider, and not the vendor's. */
-  if (binding === undefined || trial.source.file?.own === undefined) return;
+  const binding = trial.setup.program.ownRoutes;
+  if (binding === undefined) return;
   await trial.driver
     .aside(() => abortThenPrepare(trial, binding))
     .catch((error: Error) => {

@@ -25,7 +25,7 @@ async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
 }
 
 export async function reversals(trial: HooksTrial): Promise<void> {
-  if (trial.driver.hasProviderRecords && !trial.source.isReversible && (await reversesElsewhere(trial)))
+  if (trial.driver.hasProviderRecords && !trial.setup.program.isReversible && (await reversesElsewhere(trial)))
     throw new NotApplicable('reverse does not use the refunds of the test provider; "reversible:" demands that');
   const parent = await posted(trial);
   const twin = await ended(

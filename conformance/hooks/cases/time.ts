@@ -33,7 +33,7 @@ const CLOCKS_DISAGREE =
 export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | string> {
   const { driver } = trial;
   const { clock } = driver.fixture;
-  if (clock === undefined) return whyTimeStands(trial.options, trial.source) ?? 'no clock was asked for';
+  if (clock === undefined) return whyTimeStands(trial.options) ?? 'no clock was asked for';
   const payment = posted(trial);
   const whyNot = await whyJobsMustNotRunEarly(driver, payment);
   if (whyNot !== undefined) return whyNot;

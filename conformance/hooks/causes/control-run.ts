@@ -39,7 +39,7 @@ export class Twins {
   }
 
   private onFreshAccount(original: Order): Order {
-    const { driver, freeFunds, source } = this.trial;
+    const { driver, freeFunds, setup } = this.trial;
     const { act, holdMs } = original.call;
     const charge = driver.accounts?.of(original);
     if (charge !== undefined) {
@@ -48,7 +48,7 @@ export class Twins {
       return driver.order({ holdMs }, { ...charge, account });
     }
     /** The sample of a file has only one account, and so has the measurement of the free funds. */
-    if (freeFunds !== undefined || source.file?.sample !== undefined) return driver.order({ act, holdMs });
+    if (freeFunds !== undefined || setup.books.sampleAct !== undefined) return driver.order({ act, holdMs });
     const twin = driver.order({ holdMs });
     const account = this.accountNames.get(act.account) ?? twin.call.act.account;
     this.accountNames.set(act.account, account);

@@ -32,7 +32,7 @@ async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<bool
 
 /** Places an order with the `Host` of the hooks, and if that fails, with the service's own. Returns whether the relay has changed its `Host`. */
 export async function learnHost(trial: HooksTrial): Promise<boolean> {
-  const { fixture, hooked } = trial.driver;
+  const { fixture, setup } = trial.driver;
   const { relay, provider } = fixture;
   if (relay?.http.keepsHost !== true || !trial.canKill) return false;
   const works = (): Promise<boolean> => servesOrder(trial, relay.url);
@@ -41,7 +41,7 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
   const worksWithHostOfHooks = await works();
   provider.problem = problem;
   if (!worksWithHostOfHooks) return triesOwnHost(trial.driver, works);
-  hooked.vendorService?.host.keepHostOfHooks();
+  setup.backends.vendorService?.host.keepHostOfHooks();
   return false;
 }
 
@@ -54,8 +54,8 @@ export function playAgain(trial: HooksTrial): never {
 
 /** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */
 export async function ruleOutHost(trial: HooksTrial): Promise<void> {
-  const { hooked, history, hasSentRequests } = trial.driver;
-  const host = hooked.vendorService?.host;
+  const { setup, history, hasSentRequests } = trial.driver;
+  const host = setup.backends.vendorService?.host;
   if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
   if (history.calls.some(isServed)) host.keepHostOfHooks();
   else if (await learnHost(trial)) playAgain(trial);

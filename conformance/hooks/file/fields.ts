@@ -2,10 +2,11 @@
  * The fields of an effects file that the suite for hooks obeys. One file may serve `test effects` too, so any other field that
  * `file.ts` lets pass is named under `Not tested`. A field that is added to the format is therefore named until it is listed here.
  */
+
 import { VERBS } from '../../harness/effects-file/spec.ts';
 import { isInstalled, isOwn } from '../../harness/effects-file/system-schema.ts';
-import type { Quirk } from '../../harness/search/faults.ts';
 import { isObject } from '../../io/values.ts';
+import { OBEYED_QUIRKS } from '../provider/quirks.ts';
 import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names
@@ -21,18 +22,6 @@ export const OBEYED_FIELDS = {
   'own effect': ['do', 'prepare', 'commit', 'abort', 'list', 'through'],
   'own route': ['call', 'body', 'form', 'bind', 'id', 'absent', 'run', 'sql', 'each', 'where', 'count', 'state', 'held', 'stands', 'gone', 'at'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
-
-/** The others of `has` concern refunds or agents. */
-export const OBEYED_QUIRKS = [
-  'pending',
-  'pending-fails',
-  'needs-action',
-  'hold-expired',
-  'error-stored',
-  'key-busy',
-  'key-forgotten',
-  'search-lags',
-] as const satisfies readonly Quirk[];
 
 const fieldsBeyond = (obeyed: readonly string[], place: string, written: unknown): readonly string[] =>
   Object.keys(isObject(written) ? written : {}).flatMap((field) => (obeyed.includes(field) ? [] : `${place}/${field}`));

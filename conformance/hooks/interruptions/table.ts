@@ -4,11 +4,10 @@
  * the names are permanent.
  */
 
-import { allowed } from '../../harness/effects-file/spec.ts';
 import { CALL_FAULTS, type CallFaultName } from '../../harness/search/faults.ts';
 import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
-import { OBEYED_QUIRKS } from '../file/fields.ts';
 import { type Fate, IN_STORES, type PausePoints, POINT_KINDS, type PointKind } from '../pause-points/pause-points.ts';
+import { OBEYED_QUIRKS } from '../provider/quirks.ts';
 import { type Call, type Fault, type InterruptionKind, kindOfFault, type Order } from '../record/history.ts';
 import { competitorOf, takingHook } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -268,7 +267,7 @@ export const WRITE_ERROR: Interruption = {
 /** `without` of an effects file leaves the row out by this name. */
 export const atRequest = (name: CallFaultName, instead: Partial<Fault> = {}): FaultRow => ({
   ...faultRow(name, ['request'], { ...CALL_FAULTS[name], ...instead }),
-  applies: ({ source: { file } }) => file === undefined || allowed([name], file.spec, file.provided).length > 0,
+  applies: ({ setup }) => setup.limits.allowsFault(name),
 });
 
 export const REPLY_LOST = atRequest('reply-lost');
@@ -312,8 +311,7 @@ export const PROVIDER_QUIRKS: readonly Interruption[] = OBEYED_QUIRKS.map((quirk
   return {
     ...atRequest(quirk, { quirk, declines }),
     before: 'each write',
-    applies: ({ source: { file } }) =>
-      file?.provided !== undefined && file.spec.services.some(({ has }) => has?.includes(quirk)),
+    applies: ({ setup }) => setup.limits.providerHas(quirk),
   };
 });
 

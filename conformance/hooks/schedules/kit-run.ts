@@ -84,7 +84,7 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
   };
   /** One call at a time, so that a schedule repeats. The kit would take a breach for `unknown`, so it is kept here. */
   let turn: Promise<unknown> = Promise.resolve();
-  const hooks = hooksOf({ ...trial.source, isPostOnly: !trial.canReserve }, (hook, call) => {
+  const hooks = hooksOf({ where: trial.setup.program.where, isPostOnly: !trial.canReserve }, (hook, call) => {
     const heard = turn.then(() => carry(hook, call));
     turn = heard;
     return heard;

@@ -6,12 +6,11 @@ import { MAX_REPLICAS } from '../../harness/effects-file/system-schema.ts';
 import { type HooksOptions, type Ledger, storesIn, UNNAMED } from '../../harness/hooks-options.ts';
 import { isLiveHost } from '../../harness/mocks/presets/index.ts';
 import type { TargetExtras } from '../../harness/role.ts';
-import { variableOfStore } from '../fixture/backends.ts';
 import { LEAST_FUNDS } from '../money/scale.ts';
 import { runningService, type ServiceSource, serviceForEachCase, sharedService } from '../provider/vendor-service.ts';
-import { sourceOfOption, sourceOfService } from '../stores/sources.ts';
+import { sourceOfOption, sourceOfService, variableOfStore } from '../stores/sources.ts';
 import type { StoreSource } from '../stores/store.ts';
-import type { HooksTarget } from './target.ts';
+import type { NamedHooks } from './target.ts';
 
 const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;
 const PROVIDER_FORMS =
@@ -47,7 +46,7 @@ function mistakeInNames(names: readonly string[]): string | undefined {
 }
 
 function storesOf(
-  { source, isElsewhere }: HooksTarget,
+  { source, isElsewhere }: NamedHooks,
   option: HooksOptions['database'],
 ): Parsed<Map<string, StoreSource>> {
   const ofFile = source.file?.spec.installed ?? [];
@@ -80,7 +79,7 @@ function serviceAt(url: string, title: string): Parsed<ServiceSource> {
 }
 
 function serviceOf(
-  { source: { file }, isElsewhere }: HooksTarget,
+  { source: { file }, isElsewhere }: NamedHooks,
   options: HooksOptions,
 ): Parsed<ServiceSource | undefined> {
   const { provider } = options;
@@ -100,10 +99,7 @@ function serviceOf(
     : refused('', '`provider` is neither a URL nor has a command', PROVIDER_FORMS);
 }
 
-function replicasOf(
-  { source: { file }, create, isElsewhere }: HooksTarget,
-  option: number | undefined,
-): Parsed<number> {
+function replicasOf({ source: { file }, create, isElsewhere }: NamedHooks, option: number | undefined): Parsed<number> {
   const ofFile = file?.spec.ownServices[0].replicas ?? 1;
   const replicas = option ?? ofFile;
   if (option !== undefined && ofFile > 1)
@@ -132,54 +128,67 @@ function refusalOfRemote(what: string, host: string): Parsed<never> {
   );
 }
 
-export function withOptions(target: HooksTarget, options: TargetExtras): Parsed<HooksTarget> {
-  const { ledger, always, yesSandbox, powerLoss } = options;
+/** The backends and the replicas, from the options or from the file. */
+export interface CheckedOptions {
+  readonly stores: ReadonlyMap<string, StoreSource>;
+  readonly vendorService: ServiceSource | undefined;
+  readonly replicas: number;
+}
+
+/** Refuses an `always` or a `ledger` that has the wrong form, or that the file has too. */
+function refusalOfBooks({ source }: NamedHooks, { ledger, always }: HooksOptions): Parsed<never> | undefined {
   if (always !== undefined && typeof always !== 'function')
     return refused('', '`always` is no function', 'give one that throws if the books are wrong');
-  const mistake = ledger === undefined ? undefined : mistakeIn(ledger);
+  if (ledger === undefined) return undefined;
+  const mistake = mistakeIn(ledger);
   if (mistake !== undefined) return refused('', mistake, 'give the functions open and balance, and act if you need it');
-  if (ledger !== undefined && target.source.file?.spec.ledger !== undefined)
+  if (source.file?.spec.ledger !== undefined)
     return refused('', 'the file has a ledger already', 'leave out the option `ledger`');
-  const stores = storesOf(target, options.database);
-  if (!stores.ok) return stores;
-  const service = serviceOf(target, options);
-  if (!service.ok) return service;
-  const replicas = replicasOf(target, options.replicas);
-  if (!replicas.ok) return replicas;
-  const allStores = [...stores.value.values()];
-  if (powerLoss === true && target.source.file?.service !== undefined)
+  return undefined;
+}
+
+/** A simulated loss of power rolls the data folder back. So it is refused if others than the hooks write to that folder. */
+function refusalOfPowerLoss(
+  { source }: NamedHooks,
+  { ledger }: HooksOptions,
+  { stores, vendorService }: CheckedOptions,
+): Parsed<never> | undefined {
+  if (source.file?.service !== undefined)
     return refused(
       '',
       'a loss of power would also hit the files of the service',
       'start the service yourself, and give it as "upstream"',
     );
-  if (ledger !== undefined && powerLoss === true && allStores.length === 0 && service.value === undefined)
+  const isLedgerInDataFolder = ledger !== undefined && stores.size === 0 && vendorService === undefined;
+  if (isLedgerInDataFolder)
     return refused(
       '',
       'a loss of power would also take back the accounts that `ledger` opens in the data folder',
       'leave one of them out, or give the ledger as commands in an effects file',
     );
-  const remoteStore = allStores.find(({ remoteHost }) => remoteHost !== undefined)?.remoteHost;
-  if (remoteStore !== undefined && yesSandbox !== true) return refusalOfRemote('database', remoteStore);
-  const remoteService = service.value?.remoteHost;
-  if (remoteService !== undefined && yesSandbox !== true) return refusalOfRemote('service', remoteService);
-  const hasFixedPort = target.source.file?.service?.port !== undefined;
-  /** An invariant sees all books, so a case beside it would show as a violation. */
-  const hasInvariantOnSharedBooks =
-    always !== undefined || (service.value !== undefined && Boolean(target.source.file?.spec.always.length));
-  const takesTurns = allStores.some(({ isShared }) => isShared) || hasFixedPort || hasInvariantOnSharedBooks;
-  return parsed({
-    ...target,
-    ledger,
-    always,
-    stores: stores.value,
-    vendorService: service.value,
-    replicas: replicas.value,
-    timeoutMs: 1000 * Number(options.timeout) || undefined,
-    isOnSandbox: yesSandbox === true,
-    severalAtOnce: target.severalAtOnce && !takesTurns,
-    async end() {
-      for (const store of allStores) await store.end?.();
-    },
-  });
+  return undefined;
+}
+
+/** Refuses a store or a service on another machine, which may be a production system. */
+function refusalOfRemoteBackend({ stores, vendorService }: CheckedOptions): Parsed<never> | undefined {
+  const remoteStore = [...stores.values()].find(({ remoteHost }) => remoteHost !== undefined)?.remoteHost;
+  if (remoteStore !== undefined) return refusalOfRemote('database', remoteStore);
+  const remoteService = vendorService?.remoteHost;
+  return remoteService === undefined ? undefined : refusalOfRemote('service', remoteService);
+}
+
+/** Returns the first mistake in the options, or else the backends that the options and the file ask for. */
+export function checkOptions(hooks: NamedHooks, options: TargetExtras): Parsed<CheckedOptions> {
+  const wrongBooks = refusalOfBooks(hooks, options);
+  if (wrongBooks !== undefined) return wrongBooks;
+  const stores = storesOf(hooks, options.database);
+  if (!stores.ok) return stores;
+  const service = serviceOf(hooks, options);
+  if (!service.ok) return service;
+  const replicas = replicasOf(hooks, options.replicas);
+  if (!replicas.ok) return replicas;
+  const checked = { stores: stores.value, vendorService: service.value, replicas: replicas.value };
+  const ofPowerLoss = options.powerLoss === true ? refusalOfPowerLoss(hooks, options, checked) : undefined;
+  const ofRemote = options.yesSandbox === true ? undefined : refusalOfRemoteBackend(checked);
+  return ofPowerLoss ?? ofRemote ?? parsed(checked);
 }

@@ -13,6 +13,9 @@ const FORMS =
   "give a URL with one host and a port, such as postgres://localhost:5432/shop or redis://localhost:6379, or { kind: 'postgres', setup } to have a server started";
 const USUAL_PORTS: Readonly<Record<string, number>> = { 'redis:': 6379, 'rediss:': 6379, 'mongodb:': 27017 };
 
+/** The variable in which a process gets the URL of this store of the option `database`. */
+export const variableOfStore = (name: string): string => `${name === UNNAMED ? 'DATABASE' : name.toUpperCase()}_URL`;
+
 /** `title` names the URL in an error, since the URL itself may have a password. */
 function sqlAt(url: string, title: string, ignore?: string[]): Parsed<StoreSource> {
   const kind = kindOfUrl(url);

@@ -7,7 +7,7 @@ import { Unanswered } from '../../io/could-not-run.ts';
 import { formOf, type Heard, hear, type Transport } from '../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
-import { Fixture, type FixtureNeeds, type Hooked } from '../fixture/fixture.ts';
+import { Fixture, type FixtureNeeds } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
 import { Accounts, type Charge, CURRENCY } from '../money/accounts.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
@@ -22,6 +22,7 @@ import {
   type Records,
 } from '../record/history.ts';
 import { isMute, TIMEOUT_MS } from '../record/retries.ts';
+import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
 
 const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
 
@@ -57,7 +58,7 @@ const namesOf = ({ call }: Order): readonly string[] =>
 
 export class HooksDriver {
   readonly history: History = { orders: [], calls: [], events: [], kills: 0 };
-  readonly hooked: Hooked;
+  readonly setup: HooksSetup;
   readonly fixture: Fixture;
   readonly provider: ProviderServer;
   /** Null until the first start of a run. */
@@ -70,16 +71,16 @@ export class HooksDriver {
   private readonly unanswered = new Set<Called>();
   /** A function goes on after an uncaught error or `process.exit`. A process would not, so nobody hears what these calls return. */
   private readonly openAtDeath = new WeakSet<Called>();
-  private readonly options: TrialOptions;
+  private readonly options: TrialOptions<HooksTarget>;
   /** Nothing may start the hooks again before their folder is rolled back. */
   private killing: Promise<void> | undefined;
 
   /** `options.name` begins the ids of its orders. */
-  constructor(hooked: Hooked, options: TrialOptions, records: Records | null, needs: FixtureNeeds) {
-    this.hooked = hooked;
+  constructor(setup: HooksSetup, options: TrialOptions<HooksTarget>, records: Records | null, needs: FixtureNeeds) {
+    this.setup = setup;
     this.options = options;
     this.records = records;
-    this.fixture = (needs.skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(hooked, options, needs);
+    this.fixture = (needs.skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(setup, options, needs);
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
     this.fixture.onDriverError = () => {
       for (const called of this.unanswered) this.openAtDeath.add(called);
@@ -136,7 +137,7 @@ export class HooksDriver {
 
   /** The requests of the hooks are expected to pass the harness. */
   get sendsRequests(): boolean {
-    return this.hasProviderRecords || this.hooked.vendorService !== undefined;
+    return this.hasProviderRecords || this.setup.backends.vendorService !== undefined;
   }
 
   get hasSentRequests(): boolean {
@@ -190,7 +191,7 @@ export class HooksDriver {
       reservationId: createHash('sha256').update(`${name} ${number}`).digest('hex').slice(0, 32),
       reservationReference: '',
       holdMs: 3_660_000,
-      act: { ...(this.hooked.source.file?.sample ?? { amount, currency: CURRENCY, account: `account-${number}` }) },
+      act: { ...(this.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: `account-${number}` }) },
       compositeId: idOf('composite'),
       childId: idOf('child'),
       handleId: idOf('handle'),
@@ -255,8 +256,7 @@ export class HooksDriver {
     history.events.push({ type: 'response', called: answered });
     if (fixture.problem !== undefined) throw fixture.problem;
     this.onResponse(answered);
-    const { file, where } = this.hooked.source;
-    if ((file?.spec.run ?? where).startsWith('stdio:') && isMute(history)) throw new Unanswered(MUTE);
+    if (this.setup.program.speaksStdio && isMute(history)) throw new Unanswered(MUTE);
     return answered;
   }
 

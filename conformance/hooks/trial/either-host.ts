@@ -2,12 +2,12 @@
 import type { HooksDriver } from './driver.ts';
 
 /** A service may hang up on a wrong `Host`. That is a problem of the set-up only if the experiment does not help. */
-export async function triesOwnHost({ fixture, hooked }: HooksDriver, works: () => Promise<boolean>): Promise<boolean> {
+export async function triesOwnHost({ fixture, setup }: HooksDriver, works: () => Promise<boolean>): Promise<boolean> {
   const { relay, provider } = fixture;
   const { problem } = provider;
-  if (relay === undefined || hooked.vendorService === undefined) return false;
+  if (relay === undefined || setup.backends.vendorService === undefined) return false;
   provider.problem = undefined;
-  const helps = await hooked.vendorService.host.triesOwnHost(relay.http, works);
+  const helps = await setup.backends.vendorService.host.triesOwnHost(relay.http, works);
   if (!helps) provider.problem = problem;
   return helps;
 }

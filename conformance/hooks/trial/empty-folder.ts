@@ -35,10 +35,10 @@ async function withAccountIn(fixture: Fixture, driver: HooksDriver, order: Order
 
 /** What such hooks say of this payment. It ends the hooks of the trial, which may have a fixed port. */
 export async function lookUpInEmptyFolder(driver: HooksDriver, posted: Order): Promise<Outcome> {
-  const { fixture, hooked } = driver;
+  const { fixture, setup } = driver;
   if (fixture.sharesStore || fixture.service !== undefined) return 'done';
   await fixture.connection.kill();
-  return inOtherFixture(hooked, fixture.dataDir, async (other) => {
+  return inOtherFixture(setup, fixture.dataDir, async (other) => {
     const outcome = await lookUpIn(other, posted.call);
     /** A lookup may throw for an account that does not exist. */
     return isClear(outcome) ? outcome : lookUpIn(other, await withAccountIn(other, driver, posted));

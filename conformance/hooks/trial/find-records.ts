@@ -2,7 +2,6 @@
 
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { Source } from '../file/file.ts';
 import { NO_SUCH_ROUTE } from '../provider/test-provider.ts';
 import { isClear, type Order, type Records, type Sent } from '../record/history.ts';
 import { MAX_TRYING_MS, PAUSES_MS } from '../record/retries.ts';
@@ -18,14 +17,9 @@ const meantForOtherProvider = ([first]: readonly Sent[]): CouldNotRun =>
  * What shows the reservations and the effects of each key. Balances are shown apart from that, by a `ledger` or an invariant. Hooks
  * with neither a file nor a service may call the test provider or keep their own books, and one order shows which they do.
  */
-export async function findRecords(
-  driver: HooksDriver,
-  { file }: Source,
-  afterCall: (order: Order) => Promise<void>,
-): Promise<Records> {
-  if (file?.provided !== undefined) return 'mock';
-  if (file?.own !== undefined) return 'list';
-  if (file !== undefined || driver.fixture.service !== undefined) return 'answers';
+export async function findRecords(driver: HooksDriver, afterCall: (order: Order) => Promise<void>): Promise<Records> {
+  const { records } = driver.setup.books;
+  if (records !== undefined) return records;
   const order = driver.order();
   const deadline = preciseTime() + MAX_TRYING_MS;
   for (const hook of driver.fixture.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))

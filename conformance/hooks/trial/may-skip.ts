@@ -1,15 +1,15 @@
 /** Whether the suite may skip time for these hooks. Each function returns the reason if it may not. */
 
 import type { TrialOptions } from '../../harness/trial.ts';
-import type { Source } from '../file/file.ts';
 import type { Order } from '../record/history.ts';
+import type { HooksTarget } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 import { lookUpInEmptyFolder } from './empty-folder.ts';
 
 /** Why these hooks get no clock. */
-export function whyTimeStands({ target, power }: TrialOptions, { file }: Source): string | undefined {
-  if (file?.urlIn !== undefined) return 'the file has no program';
-  if (target.isElsewhere === true) return 'the hooks run already';
+export function whyTimeStands({ target, power }: TrialOptions<HooksTarget>): string | undefined {
+  const { whyNoClock } = target.setup.limits;
+  if (whyNoClock !== undefined) return whyNoClock;
   return power === undefined ? undefined : 'the run has --power-loss';
 }
 

@@ -13,7 +13,7 @@ import { type Balance, type Due, differenceOf, dueOf, movedBy, type Position, po
 import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Order } from '../record/history.ts';
 import type { Breach } from '../record/judge.ts';
 import { SETTLING_MS } from '../record/retries.ts';
-import type { Audit } from '../setup/file-books.ts';
+import type { Audit } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 
 export const BROKEN_BEFORE =

@@ -37,7 +37,7 @@ import type { Learnt } from '../record/learnt.ts';
 import { eventsShowing, scheduleOf, timelineOf } from '../record/narration.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, PAUSES_MS } from '../record/retries.ts';
 import { checkOf, type FailedCall, snapshotOf, type Violation, withStop } from '../record/violation.ts';
-import type { HooksTarget } from '../setup/target.ts';
+import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
 import { HooksDriver } from './driver.ts';
 import { startWithEitherHost } from './either-host.ts';
 import { findRecords } from './find-records.ts';
@@ -68,10 +68,10 @@ type Call = readonly [HookName, Order, (Plan | undefined)?];
 const SERVICE_MAY_NOT_RECONNECT =
   'Earlier, the test has disturbed a connection of your service to its store. Check that the service connects again, or exits, after such a fault.';
 
-export class HooksTrial extends Trial {
+export class HooksTrial extends Trial<HooksTarget> {
   /** Baselines know hooks by this name. */
   readonly identity: Identity = { name: "the sink kit on the vendor's hooks", version: this.options.version };
-  readonly source = (this.options.target as HooksTarget).source;
+  readonly setup: HooksSetup = this.options.target.setup;
   readonly driver: HooksDriver;
   /** See `Learnt.unseen`. */
   readonly unseen = new Set<string>();
@@ -103,20 +103,20 @@ export class HooksTrial extends Trial {
   private violationsOfControl: Violation[] | undefined;
   private isOver = false;
 
-  constructor(options: TrialOptions, learnt: Learnt, demands: Demands = {}) {
+  constructor(options: TrialOptions<HooksTarget>, learnt: Learnt, demands: Demands = {}) {
     super(options);
     const { records, needsOwnHost, relayed } = learnt;
-    const { vendorService, isElsewhere, isOnSandbox } = options.target as HooksTarget;
+    const { vendorService } = this.setup.backends;
     if (needsOwnHost) vendorService?.host.noteOwnHost();
-    const hasClock = demands.skipsTime === true && whyTimeStands(options, this.source) === undefined;
+    const hasClock = demands.skipsTime === true && whyTimeStands(options) === undefined;
     /** The case that has learnt of `Host` has ended before it could see every connection. */
     const watchesSockets = records === null || vendorService?.host.needsOwnHost === true;
     const relaysService = demands.holdsService === true && learnt.holdsService && learnt.whyServiceIsDirect === null;
     const needs = { skipsTime: hasClock, watchesSockets, relaysService };
-    this.driver = new HooksDriver(options.target as HooksTarget, { ...options, name: this.name }, records, needs);
+    this.driver = new HooksDriver(this.setup, { ...options, name: this.name }, records, needs);
     this.whyServiceIsDirect = learnt.whyServiceIsDirect;
-    const isDeclaredRemote = vendorService?.remoteHost !== undefined || isElsewhere === true || isOnSandbox === true;
-    this.isKnownAsRemote = learnt.callsOtherMachine || isDeclaredRemote;
+
+    this.isKnownAsRemote = learnt.callsOtherMachine || this.setup.limits.mayBeRemote;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.money = new MoneyComparison(this.driver, (breach, order) => this.reportBalance(breach, order));
     this.pausePoints = new PausePointChoice(this.driver, this.canKill, this.unseen);
@@ -141,12 +141,12 @@ export class HooksTrial extends Trial {
       throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;
     });
     await this.money.begin();
-    driver.records ??= await findRecords(driver, this.source, (order) => this.afterFirstCall(order));
+    driver.records ??= await findRecords(driver, (order) => this.afterFirstCall(order));
     if (this.money.wasBrokenBefore) this.unseen.add(BROKEN_BEFORE);
   }
 
   private async takeTurns(): Promise<void> {
-    for (const [name, isAlone] of turnsNeeded(this.options.target as HooksTarget, this.demands.skipsTime === true)) {
+    for (const [name, isAlone] of turnsNeeded(this.setup.backends, this.demands.skipsTime === true)) {
       const turn = takeTurn(name, isAlone);
       this.turns.push(turn);
       await turn;
@@ -190,7 +190,7 @@ export class HooksTrial extends Trial {
 
   /** For work that a case may cut short. It may take `mostMs`, or else its share of the option `timeout`. */
   hasTimeLeft({ mostMs, shareOfTimeout }: { readonly mostMs: number; readonly shareOfTimeout: number }): boolean {
-    const { timeoutMs } = this.options.target as HooksTarget;
+    const { timeoutMs } = this.setup.limits;
     return this.now() < (timeoutMs === undefined ? mostMs : shareOfTimeout * timeoutMs);
   }
 
@@ -370,9 +370,8 @@ export class HooksTrial extends Trial {
 
   private judge(called: Answered, before: Count, after: Count): void {
     const { history, provider } = this.driver;
-    const { binding, own } = this.source.file ?? {};
     this.report(judgeChanges(called, provider.books.compared), called);
-    this.report(judgeAnswer(called, before, after, binding !== undefined && own !== undefined), called);
+    this.report(judgeAnswer(called, before, after, this.setup.books.mayLookUpLag), called);
     const clause = RULE_OF[hookFor(called.hook, called.order.call)];
     this.check({ clause, ok: true, saw: `${nameOf(called)} answers ${called.outcome}` });
     noteAnswer(called);

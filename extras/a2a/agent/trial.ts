@@ -1,7 +1,7 @@
 /** One case against an agent: its card, its probe, its restarts, and the trace of all tasks. */
 import { setMaxListeners } from 'node:events';
 import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
-import type { Server, Service } from '../../../conformance/harness/process/targets/target.ts';
+import type { Server, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
 import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../../conformance/harness/trial.ts';
 import { sleep, WallClock } from '../../../conformance/io/clock.ts';
@@ -34,7 +34,7 @@ interface Follower {
   end(): Promise<void>;
 }
 
-export class AgentTrial extends Trial {
+export class AgentTrial extends Trial<Target> {
   readonly recorder = new Recorder(TESTED_PROPERTIES.agent, JUDGEMENT);
   readonly lanes: Follower[] = [];
   readonly story = new Story(() => this.now());

@@ -2,6 +2,7 @@
 
 import { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
 import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
+import type { Target } from '../../../conformance/harness/process/targets/target.ts';
 import { Transcript } from '../../../conformance/harness/process/transcript.ts';
 import type { Trial } from '../../../conformance/harness/trial.ts';
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
@@ -17,14 +18,14 @@ export class Session {
   readonly incarnations: Incarnations<DelegatorMethods>;
   probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
   /** The trial that it serves now. */
-  trial: Trial;
+  trial: Trial<Target>;
   now = 0;
   isTrusted = true;
   /** They keep their ports until the end, because a delegator remembers the serial of a card by its URL. */
   readonly agents: PlayedAgent[] = [];
   delegations = 0;
 
-  constructor(trial: Trial, dataDir: string) {
+  constructor(trial: Trial<Target>, dataDir: string) {
     this.trial = trial;
     const transcript = trial.options.transcript ?? new Transcript();
     const oddity = (what: string) => this.trial.remark('outside-contract', what);

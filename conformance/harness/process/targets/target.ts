@@ -23,7 +23,8 @@ export interface Life {
   readonly exception?: Exception | undefined;
 }
 
-export interface Target {
+/** What the runner knows of any implementation under test, however its role starts and calls it. */
+export interface TargetBase {
   /** As on the command line. */
   readonly name: string;
   /** Commands that its file names. Secrets in them are hidden like those in its name. */
@@ -48,11 +49,6 @@ export interface Target {
   readonly severalAtOnce: boolean;
   /** Whether `dataDir` must be there; else any name will do that no other has. */
   readonly needsFolder: boolean;
-  /**
-   * `dataDir`: empty before the first start, and the only thing that outlives a crash. `isGivenUp`: it will be killed as
-   * soon as this resolves, so that waiting for it is of no use.
-   */
-  start(dataDir: string, isGivenUp?: () => boolean): Promise<Life>;
   /** What an object in this process has written to `host.disk`. */
   diskOf?(dataDir: string): ReadonlyMap<string, unknown> | undefined;
   /** It is not started there again. */
@@ -65,6 +61,15 @@ export interface Target {
   end?(): Promise<void>;
   /** Told of an error of its run that nothing in this process has caught. Returns whether it has dealt with the error. */
   threw?(error: unknown): boolean;
+}
+
+/** An implementation that the harness starts, and calls over JSON-RPC. */
+export interface Target extends TargetBase {
+  /**
+   * `dataDir`: empty before the first start, and the only thing that outlives a crash. `isGivenUp`: it will be killed as
+   * soon as this resolves, so that waiting for it is of no use.
+   */
+  start(dataDir: string, isGivenUp?: () => boolean): Promise<Life>;
 }
 
 /** Where such a target is, and what the harness needs to be its client. */

@@ -1,6 +1,7 @@
 /** One trial of a system: its processes, and the composite monitors that judge what is seen of them. */
 
 import { setTimeout as pause } from 'node:timers/promises';
+import type { Target } from '../../../../conformance/harness/process/targets/target.ts';
 import { Recorder } from '../../../../conformance/harness/runner/recorder.ts';
 import { scheduleLines, type Telling } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
@@ -47,7 +48,7 @@ const TELLING: Telling = {
 /** Probes list every effect, and a restart reads every composite, so processes are not kept for ever. */
 const MAX_SCHEDULES = 50;
 
-export class SystemTrial extends Trial {
+export class SystemTrial extends Trial<Target> {
   readonly recorder = new Recorder([...JUDGED.keys()].map(property), judgementFor(REFERENCE_SWITCHES, 'harness'));
   readonly identity: Identity = { name: 'system', version: '1' };
   /** Begins the ids of composites. A store may outlive the run, and a checkup has no nonce. */

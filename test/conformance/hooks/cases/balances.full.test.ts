@@ -58,7 +58,7 @@ test('a reverse that does not refill the funds gets a warning', async () => {
   expect(text).toContain('one reverse does not add its amount');
 });
 
-const PROGRAM = `python3 -S '${fileURLToPath(new URL('programs/wallet.py', import.meta.url))}'`;
+const PROGRAM = `python3 -S '${fileURLToPath(new URL('../programs/wallet.py', import.meta.url))}'`;
 const fileWith = (adds: Record<string, string>, fault = '') => ({
   format: 'composite-finality/effects',
   version: 2,

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { HOOKS_FILE } from '../../../../conformance/hooks/file/file.ts';
 import { HOOKS } from '../../../../conformance/hooks/role.ts';
-import { withOptions } from '../../../../conformance/hooks/setup/options.ts';
+import { checkOptions } from '../../../../conformance/hooks/setup/options.ts';
 import { describeConformance, runConformance } from '../../../../index.ts';
 import { weaknesses } from '../../../../reports/policy/effort.ts';
 import { ledger, wallet } from '../file-wallet.ts';
@@ -40,7 +40,7 @@ test('an option that resembles none is named', () => {
   expect(warning.mock.calls).toEqual([[expect.stringContaining('no option "invariant"')]]);
 });
 
-/** `withOptions` only reads the URL. */
+/** `checkOptions` only reads the URL. */
 test.each([
   'postgres://db.invalid/shop',
   'postgres://localhost/shop?host=db.invalid',
@@ -48,7 +48,7 @@ test.each([
   'redis://cache.invalid:6379',
   { books: 'redis://localhost', cache: 'redis://cache.invalid:6379' },
 ])('%j needs yesSandbox', (database) => {
-  const verdicts = [false, true].map((yesSandbox) => withOptions(Object({ source: {} }), { database, yesSandbox }).ok);
+  const verdicts = [false, true].map((yesSandbox) => checkOptions(Object({ source: {} }), { database, yesSandbox }).ok);
   expect(verdicts).toEqual([false, true]);
 });
 
@@ -57,7 +57,7 @@ test.each([
   ['https://api-m.paypal.com', [false, false]],
   ['http://[::1]:3000', [true, true]],
 ])('the provider %s is accepted without and with yesSandbox: %j', (provider, verdicts) => {
-  expect([false, true].map((yesSandbox) => withOptions(Object({ source: {} }), { provider, yesSandbox }).ok)).toEqual(
+  expect([false, true].map((yesSandbox) => checkOptions(Object({ source: {} }), { provider, yesSandbox }).ok)).toEqual(
     verdicts,
   );
 });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mutator } from '../../../../conformance/harness/mutant.ts';
 import { inProcessTarget } from '../../../../conformance/harness/process/targets/in-process.ts';
-import type { Target } from '../../../../conformance/harness/process/targets/target.ts';
+import type { TargetBase } from '../../../../conformance/harness/process/targets/target.ts';
 import { targetNamed } from '../../../../conformance/harness/runner/named-target.ts';
 import { runSuite, type SuiteOptions } from '../../../../conformance/harness/runner/suite.ts';
 import { Adapter } from '../../../../examples/a2a/delegator/adapter.ts';
@@ -15,7 +15,7 @@ import { type DelegatorMutant, MUTANTS } from './mutants.ts';
 
 type Named = string | readonly DelegatorMutant[];
 
-async function targetOf(named: Named): Promise<Target> {
+async function targetOf(named: Named): Promise<TargetBase> {
   if (typeof named !== 'string') {
     const mutate = mutator<Adapter, DelegatorMutant>(MUTANTS, named);
     return inProcessTarget(named.join('+'), () => mutate(new Adapter()), true);

@@ -1,0 +1,24 @@
+/** Gives the functions of a vendor's `ledger` the data folder and the URLs of one fixture, so that their callers pass only an account. */
+import type { BooksSetting, Ledger } from '../../harness/hooks-options.ts';
+import { type AccountId, type BoundLedger, CURRENCY } from './accounts.ts';
+
+/** `run` runs the vendor's functions. `sample` has the further fields that the act of a file needs. */
+export function boundLedger(
+  ledger: Ledger,
+  setting: BooksSetting,
+  run: (work: () => unknown) => Promise<unknown>,
+  sample?: object,
+): BoundLedger {
+  /** An id that `open` has returned as a number is given back as it was. */
+  const fieldsOf = (account: AccountId) => ({ currency: CURRENCY, account: account as string });
+  return {
+    maxFunds: ledger.maxFunds,
+    pastOrders: ledger.pastOrders,
+    open: (account, funds) => run(() => ledger.open({ ...setting, ...fieldsOf(account), funds })),
+    balance: (account) => run(() => ledger.balance({ ...setting, ...fieldsOf(account) })),
+    act(account, amount) {
+      const fields = { amount, ...fieldsOf(account) };
+      return ledger.act === undefined ? { ...sample, ...fields } : ledger.act(fields);
+    },
+  };
+}

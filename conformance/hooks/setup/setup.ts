@@ -1,0 +1,122 @@
+/**
+ * The *set-up* is all that a user has said about the hooks under test, as one value. A user can say the same thing in two places: the
+ * option `database: { kind: 'postgres' }` of a test and a service with `"kind": "postgres"` in an effects file both become an entry of
+ * `stores`. `resolve.ts` builds the value once for each run, so no code above this folder asks where a setting came from.
+ */
+import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
+import type { TargetBase } from '../../harness/process/targets/target.ts';
+import type { CallFaultName, Quirk } from '../../harness/search/faults.ts';
+import type { Binding } from '../../kit/hooks/binding.ts';
+import type { CreateHooks } from '../../kit/hooks/instance.ts';
+import type { Connection, Setting, Source } from '../../kit/hooks/open.ts';
+import type { HookCall } from '../../kit/sink/hooks.ts';
+import type { ServiceSource } from '../provider/vendor-service.ts';
+import type { Webhooks } from '../provider/webhooks.ts';
+import type { Count, Records } from '../record/history.ts';
+import type { Books } from '../record/provider-books.ts';
+import type { Store, StoreSource } from '../stores/store.ts';
+
+/** The hooks under test, as the runner hands them to each trial. */
+export interface HooksTarget extends TargetBase {
+  readonly setup: HooksSetup;
+}
+
+export interface HooksSetup {
+  readonly program: ProgramSetup;
+  readonly backends: BackendsSetup;
+  readonly books: BooksSetup;
+  readonly limits: RunLimits;
+  readonly advice: Advice;
+}
+
+/** How the hooks themselves are started and called. */
+export interface ProgramSetup extends Pick<Source, 'where' | 'isPostOnly' | 'isReversible'> {
+  /** The function `createHooks`, if the test has passed one. Otherwise `where` names a module, a command, a URL or a file. */
+  readonly create: CreateHooks | undefined;
+  /** Returns a connection to the hooks, which starts their process at the first call. */
+  connect(setting: Setting): Connection;
+  /** Returns the variables with the secrets by which the hooks check the signature of a webhook. */
+  webhookSecrets(): Readonly<Record<string, string>>;
+  /** The command that prepares the data folder before the hooks start. */
+  readonly setupCommand: string | undefined;
+  /** How many processes of the hooks run at once. */
+  readonly replicas: number;
+  /** False for post-only hooks. A function may still turn out to lack `reserve` when it starts. */
+  readonly mayReserve: boolean;
+  /** The hooks are a command that takes its calls on stdin. */
+  readonly speaksStdio: boolean;
+  /** The hooks run already at a URL, so the suite can neither kill them nor give them the URL of a relay. */
+  readonly runsAlready: boolean;
+  /** The routes of the vendor's existing API, if those routes are the hooks. */
+  readonly ownRoutes: Binding | undefined;
+}
+
+/** What the hooks talk to: stores, and either a simulated provider or a service of the vendor. */
+export interface BackendsSetup {
+  /** The stores by their names, in the order in which they start. */
+  readonly stores: ReadonlyMap<string, StoreSource>;
+  /** True if a process gets the URLs of the stores in variables such as DATABASE_URL. Otherwise it gets them by placeholders. */
+  readonly areStoresInVariables: boolean;
+  /** The commands that create the tables, by the name of their store. */
+  readonly storeSetupCommands: ReadonlyMap<string, string | undefined>;
+  /** The vendor's own service, if the hooks call one. */
+  readonly vendorService: ServiceSource | undefined;
+  /** Present if the command of that service has placeholders: its name in `{NAME.url}`, and how its command is filled in. */
+  readonly namedService: { readonly name: string; connect(setting: Setting): Connection } | undefined;
+  /** The URL that the `setupCommand` gets as its provider, in place of the simulated provider's. */
+  readonly upstreamUrl: string | undefined;
+  /** Creates the simulated provider of one fixture. `nonce` makes its ids unique to the run. */
+  createProvider(nonce: string): { readonly books: Books; readonly webhooks: Webhooks | undefined };
+}
+
+/** How the suite sees the reservations, payments and balances of the hooks. */
+export interface BooksSetup extends Pick<HooksOptions, 'always'> {
+  /** What shows the holds and effects of each key. It is undefined if only a first order can tell (`trial/find-records.ts`). */
+  readonly records: Records | undefined;
+  readonly hasLedger: boolean;
+  /** The act that every order uses, if the routes of the hooks have an example of one. */
+  readonly sampleAct: Readonly<Record<string, unknown>> | undefined;
+  /** The hooks are the routes of a service, whose `lookup` is not blamed for what the service's own provider has not told it yet. */
+  readonly mayLookUpLag: boolean;
+  /** Returns the functions that read the books of one fixture. */
+  readers(connection: Connection, stores: ReadonlyMap<string, Store>): BookReaders;
+}
+
+export interface BookReaders {
+  readonly ledger: Ledger | undefined;
+  readonly list: Listing | undefined;
+  /** Checks the invariants that are commands or queries. Those are too slow to follow every call. */
+  readonly slowInvariants: Audit | undefined;
+}
+
+/** Counts the holds and effects that exist for the key of a call. */
+export type Listing = (call: HookCall) => Promise<Count>;
+
+/** Checks invariants. Resolves with what the first broken one has found, or with undefined if all hold. */
+export type Audit = () => Promise<string | undefined>;
+
+/** What a run may and may not do. */
+export interface RunLimits {
+  /** False for a fault that the user has left out. */
+  allowsFault(name: CallFaultName): boolean;
+  /** True if the user has said that the provider can behave in this unusual way, such as leaving a capture pending. */
+  providerHas(quirk: Quirk): boolean;
+  /** Why the hooks cannot get a clock that the suite moves. It is undefined if they can. */
+  readonly whyNoClock: string | undefined;
+  /** The option `timeout`. */
+  readonly timeoutMs: number | undefined;
+  /** The user has said that the hooks reach another machine, or may do so. The suite then makes few payments. */
+  readonly mayBeRemote: boolean;
+}
+
+/** The parts of reports that depend on how the user has written the set-up. */
+export interface Advice {
+  /** For `doctor`: each route by its verb, with the source of each value in its request. */
+  readonly bindings: readonly (readonly [verb: string, text: string])[];
+  /** Lines under `Not tested` for settings that this suite does not obey. */
+  readonly ignoredSettings: readonly string[];
+  /** Each of these three is the remedy in a line under `Not tested`. */
+  readonly howToUseRelay: string;
+  readonly howToStartService: string;
+  readonly howToAddStore: string;
+}
