@@ -5,7 +5,7 @@ import { defineRole } from '../harness/role.ts';
 import { ANY_TARGET } from '../harness/runner/role-options.ts';
 import type { Check, TrialOptions } from '../harness/trial.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
-import { HOOKS_CASES, unmet } from './cases/cases.ts';
+import { HOOKS_CASES, whyNotApplicable } from './cases/cases.ts';
 import { explainViolation } from './causes/control-run.ts';
 import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
@@ -66,9 +66,9 @@ export const HOOKS = defineRole({
   },
   learnt: learntSchema,
   open: (options: TrialOptions<HooksTarget>, learnt, each) => new HooksTrial(options, learnt, each),
-  notApplicable: ({ needs }, trial) => unmet(needs, trial),
+  notApplicable: ({ needs }, trial) => whyNotApplicable(needs, trial),
   async play(each, trial) {
-    await trial.unlessHopeless(each.run(trial).then(() => trial.money.compareAll())).finally(async () => {
+    await trial.watchForFatalError(each.run(trial).then(() => trial.money.compareAll())).finally(async () => {
       await explainViolation(trial);
       await ruleOutRelay(trial);
       /** A baseline may accept what `always` finds, and then needs the verdicts of the other cases. */

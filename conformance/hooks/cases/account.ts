@@ -3,7 +3,7 @@ import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { CURRENCY, type TestAccount } from '../money/accounts.ts';
 import { kitHookOf, type Order } from '../record/history.ts';
-import { answered, expectPromiseKept, reversalOf } from '../trial/steps.ts';
+import { callUnchecked, expectPromiseKept, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 export type Write = 'reserve' | 'post' | 'release' | 'reverse';
@@ -38,7 +38,7 @@ export class Account {
     const act = this.trial.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: NAME };
     const charge = this.trial.driver.accounts?.chargeOf(amount, this.inLedger);
     this.inLedger = charge?.account;
-    return this.trial.driver.order({ act }, charge);
+    return this.trial.driver.newOrder({ act }, charge);
   }
 
   async readyFor(write: Write): Promise<Order> {
@@ -53,10 +53,10 @@ export class Account {
   }
 
   async finish(hook: HookName, order: Order): Promise<Order> {
-    const outcome = await answered(this.trial, hook, order);
+    const outcome = await callUnchecked(this.trial, hook, order);
     if (outcome === 'done') return order;
     await this.judgeRefusal(hook, order, outcome);
-    this.trial.noteNotDone(hook, order, outcome);
+    this.trial.verdict.noteNotDone(hook, order, outcome);
     const { audit, ledger } = this.trial.driver.fixture;
     const Unjudged = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
     throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);

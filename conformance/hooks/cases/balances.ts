@@ -9,9 +9,9 @@ import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE } from '../interruptions/table.ts';
 import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
-import { kitHookOf, noteAnswer, type Order } from '../record/history.ts';
+import { applyResponse, kitHookOf, type Order } from '../record/history.ts';
 import { RULE_OF } from '../record/judge.ts';
-import { SETTLING_MS } from '../record/retries.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { Account, type Write } from './account.ts';
 import { Funds } from './funds.ts';
@@ -20,10 +20,10 @@ import { Funds } from './funds.ts';
 const MOST_POINTS = { kills: 7, races: 12, racesThatPay: 2 } as const;
 
 /** What is wrong with the balance, if that is still so after the time that a balance may lag. */
-async function lasting<Wrong>(look: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> {
-  if ((await look()) === undefined) return undefined;
-  await sleep(SETTLING_MS);
-  return look();
+async function ifItLasts<Wrong>(check: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> {
+  if ((await check()) === undefined) return undefined;
+  await sleep(MAX_LAG_MS);
+  return check();
 }
 
 class BalanceCase {
@@ -46,7 +46,7 @@ class BalanceCase {
     if (!trial.driver.canReverse || trial.driver.hasProviderRecords) return;
     /** A refund need not go back to the free funds. */
     await account.plain('reverse');
-    if (funds === undefined || (await funds.areDue())) await this.meetAll(['reverse']);
+    if (funds === undefined || (await funds.areAsExpected())) await this.meetAll(['reverse']);
     else
       trial.remark(
         'reverse-not-tested',
@@ -58,11 +58,11 @@ class BalanceCase {
     const { trial, account, funds } = this;
     const { audit } = trial.driver.fixture;
     /** Hooks that have answered have made their tables. */
-    await (funds?.calibrate() ?? trial.finish('lookUp', account.order()));
+    await (funds?.calibrate() ?? trial.calls.untilDefinite('lookUp', account.order()));
     trial.freeFunds = funds;
     if (funds !== undefined)
-      trial.unseen.add('balances other than the available amount of one account: give a `ledger`');
-    const before = audit && (await lasting(audit));
+      trial.findings.gaps.add('balances other than the available amount of one account: give a `ledger`');
+    const before = audit && (await ifItLasts(audit));
     if (before !== undefined) throw new NotReached(`before any call of this case, ${before}`);
   }
 
@@ -99,7 +99,7 @@ class BalanceCase {
       hook: write,
       checks: 'no call',
       ready: async () => {
-        const order = await this.newStory(write);
+        const order = await this.newTrace(write);
         if (write === 'post' || write === 'release') await this.reserveForBystander();
         return order;
       },
@@ -113,7 +113,7 @@ class BalanceCase {
     for (const answered of [called, ...rivals])
       await account.judgeRefusal(answered.hook, answered.order, answered.outcome);
     /** The kit repeats a call that was killed, also if a function has gone on with that call. */
-    if (row !== KILL) for (const answered of [called, ...rivals]) noteAnswer(answered);
+    if (row !== KILL) for (const answered of [called, ...rivals]) applyResponse(answered);
     const isOvertaken = row === OVERTAKING_RELEASE;
     if (!isOvertaken) await account.finish(called.hook, called.order);
     for (const rival of plannedRivals) await account.finish(...rival);
@@ -127,17 +127,17 @@ class BalanceCase {
     const { trial, account } = this;
     for (const restarts of trial.canKill ? [false, true] : [false]) {
       account.amount += 2;
-      const order = await account.finish(kitHookOf(write), await this.newStory(write));
+      const order = await account.finish(kitHookOf(write), await this.newTrace(write));
       await this.reserveForBystander();
       if (restarts) await trial.driver.kill();
-      await trial.driver.ask(kitHookOf(write), order);
+      await trial.driver.call(kitHookOf(write), order);
       await this.check(write, restarts ? `a ${write} that was repeated after a restart` : `a repeated ${write}`, order);
     }
   }
 
   private async meetCallsOutOfOrder(): Promise<void> {
     const { trial, account } = this;
-    const unreserved = await this.newStory('reserve');
+    const unreserved = await this.newTrace('reserve');
     await this.reserveForBystander();
     await account.finish('release', unreserved);
     await this.check('release', 'a release without a hold', unreserved);
@@ -148,14 +148,14 @@ class BalanceCase {
     ];
     for (const [blamed, what, readyFor, end] of lateReserves) {
       account.amount += 2;
-      const order = await account.finish(end, await this.newStory(readyFor));
-      await trial.driver.ask('reserve', order);
+      const order = await account.finish(end, await this.newTrace(readyFor));
+      await trial.driver.call('reserve', order);
       await this.check(blamed, what, order);
     }
   }
 
-  private newStory(write: Write): Promise<Order> {
-    this.trial.driver.beginStory();
+  private newTrace(write: Write): Promise<Order> {
+    this.trial.driver.beginTrace();
     this.account.inLedger = undefined;
     return this.account.readyFor(write);
   }
@@ -178,15 +178,18 @@ class BalanceCase {
   private async expectRightBalance(hook: Write, what: string, order: Order): Promise<void> {
     const { trial, funds } = this;
     const { audit } = trial.driver.fixture;
-    const broken = audit && (await lasting(audit));
+    const broken = audit && (await ifItLasts(audit));
     const wrong =
       broken === undefined
-        ? funds && (await lasting(() => funds.mismatch(hook)))
+        ? funds && (await ifItLasts(() => funds.mismatch(hook)))
         : { saw: broken, isOfInvariant: true as const };
     if (wrong !== undefined)
-      trial.reportBalance({ ...wrong, hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong.saw}` }, order);
+      trial.verdict.reportBalance(
+        { ...wrong, hook, code: 'hooks/wrong-balance', saw: `after ${what}, ${wrong.saw}` },
+        order,
+      );
     await trial.money.afterCalls();
-    trial.check({ clause: RULE_OF[hook], ok: true, saw: `the balance is right after ${what}` });
+    trial.verdict.pass(RULE_OF[hook], `the balance is right after ${what}`);
   }
 }
 

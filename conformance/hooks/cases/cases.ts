@@ -7,19 +7,19 @@ import { applicable, atRequest } from '../interruptions/table.ts';
 import { untilIdle } from '../pause-points/idle.ts';
 import type { Order } from '../record/history.ts';
 import { RULE_OF } from '../record/judge.ts';
-import { ended, expectReleased, held, posted } from '../trial/steps.ts';
-import type { Demands, HooksTrial } from '../trial/trial.ts';
+import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
+import type { CaseDemands, HooksTrial } from '../trial/trial.ts';
 import { balances } from './balances.ts';
 import { enterService } from './inside-service.ts';
 import { killAtWork } from './kills.ts';
 import { competeForLastFunds } from './last-funds.ts';
 import { manyOrders } from './many-orders.ts';
 import { otherActs } from './other-acts.ts';
-import { lookUpMeetsPost, releaseMeetsReserve, SLOW } from './races.ts';
-import { expectServiceInUse, meetFaults, meetOutage, meetSilence, unconfirmed } from './request-faults.ts';
+import { DELAYED_WRITES, lookUpMeetsPost, releaseMeetsReserve } from './races.ts';
+import { expectServiceInUse, tryOutage, tryRequestFaults, trySilence, withLostReply } from './request-faults.ts';
 import { reversals } from './reversals.ts';
 import { slowCalls } from './slow-call.ts';
-import { meetStoreFaults, NO_STORE } from './store-faults.ts';
+import { NO_STORE, tryStoreFaults } from './store-faults.ts';
 import { letTimePass } from './time.ts';
 
 type Need = (trial: HooksTrial) => string | null;
@@ -32,7 +32,7 @@ const NEEDS_OF_TARGET = {
     driver.hasProviderRecords ? null : 'only for hooks that call the test provider or a mock',
   database(trial) {
     const { stores, vendorService } = trial.setup.backends;
-    const mayWriteToService = vendorService !== undefined && !trial.speaksOnlyHttp;
+    const mayWriteToService = vendorService !== undefined && !trial.findings.speaksOnlyHttp;
     return stores.size > 0 || mayWriteToService ? null : NO_STORE;
   },
   server(trial) {
@@ -61,22 +61,22 @@ const NEEDS = {
 } as const satisfies Record<string, Need>;
 
 /** Why a case with these needs does not apply, or null if it does. */
-export const unmet = (needs: HooksCase['needs'], trial: HooksTrial): string | null =>
+export const whyNotApplicable = (needs: HooksCase['needs'], trial: HooksTrial): string | null =>
   needs.map((need) => NEEDS[need](trial)).find((why) => why !== null) ?? null;
 
-export interface HooksCase extends CaseRow, Demands {
+export interface HooksCase extends CaseRow, CaseDemands {
   readonly needs: readonly (keyof typeof NEEDS)[];
   run(trial: HooksTrial): Promise<unknown>;
 }
 
-export const define = (id: string, title: string, needs: HooksCase['needs'], run: HooksCase['run']): HooksCase => ({
+export const defineCase = (id: string, title: string, needs: HooksCase['needs'], run: HooksCase['run']): HooksCase => ({
   id: `hooks-${id}`,
   title,
   clauses: Object.values(RULE_OF).filter((rule) => rule !== RULE_OF.reverse || needs.includes('reverse')),
   hint: 'see the duties in docs/hooks.md',
   needs,
   whyNotStarted: (trial) =>
-    unmet(
+    whyNotApplicable(
       needs.filter((need) => need in NEEDS_OF_TARGET),
       trial,
     ),
@@ -86,7 +86,7 @@ export const define = (id: string, title: string, needs: HooksCase['needs'], run
 const DAY_MS = 24 * 3_600_000;
 const WAIT_MS = 4_000;
 /** Hooks have tidied up once they were found asleep so often. */
-const TIDYING_LOOKS = 6;
+const POLLS_UNTIL_TIDY = 6;
 const ROUNDS = 4;
 const ACTS = [
   { amount: 1, currency: 'JPY', account: 'M\u00fcller & S\u00f6hne + Co=1 %41/\u{1f600}?#' },
@@ -97,36 +97,39 @@ const ACTS = [
 ];
 
 const repeated = async (trial: HooksTrial, hook: HookName, order: Order, between: () => unknown): Promise<void> => {
-  await trial.finish(hook, order);
+  await trial.calls.untilDefinite(hook, order);
   await between();
-  await (hook === 'release' ? trial.finish(hook, order) : trial.call(hook, order));
+  await (hook === 'release' ? trial.calls.untilDefinite(hook, order) : trial.calls.once(hook, order));
 };
 
 async function repeats(trial: HooksTrial, between: () => unknown): Promise<void> {
-  const order = trial.driver.order();
+  const order = trial.driver.newOrder();
   if (trial.canReserve) await repeated(trial, 'reserve', order, between);
   await repeated(trial, 'post', order, between);
   await between();
-  await trial.finish('lookUp', order);
+  await trial.calls.untilDefinite('lookUp', order);
   if (!trial.canReserve) return;
-  await trial.call('reserve', order);
-  await trial.blaming({ hook: 'reserve', code: 'hooks/reopened' }, () => trial.finish('lookUp', order));
-  const [other, third] = [await held(trial), await held(trial, {})];
+  await trial.calls.once('reserve', order);
+  await trial.verdict.blaming({ hook: 'reserve', code: 'hooks/reopened' }, () =>
+    trial.calls.untilDefinite('lookUp', order),
+  );
+  const [other, third] = [await heldOrder(trial), await heldOrder(trial, {})];
   await between();
-  await ended(trial, third, 'post');
+  await endOrder(trial, third, 'post');
   await repeated(trial, 'release', other, between);
   await expectReleased(trial, other, 'hooks/hold-left');
 }
 
-const tidiedUp = ({ driver }: HooksTrial): Promise<void> => untilIdle(TIDYING_LOOKS, driver.fixture.watchProcesses());
+const tidiedUp = ({ driver }: HooksTrial): Promise<void> =>
+  untilIdle(POLLS_UNTIL_TIDY, driver.fixture.watchProcesses());
 
 /** The mark of a release must outlast whatever comes after it, also if the hooks tidy up behind an answer. */
 async function overtake(trial: HooksTrial, between: () => unknown): Promise<void> {
   for (const earlier of [undefined, 'reserve', 'release'] as const) {
-    const order = await ended(trial, trial.driver.order(), 'release');
-    if (earlier !== undefined) await trial.call(earlier, order).then(() => tidiedUp(trial));
+    const order = await endOrder(trial, trial.driver.newOrder(), 'release');
+    if (earlier !== undefined) await trial.calls.once(earlier, order).then(() => tidiedUp(trial));
     await between();
-    await trial.call('reserve', order);
+    await trial.calls.once('reserve', order);
     await expectReleased(trial, order, 'hooks/overtaken');
   }
 }
@@ -141,23 +144,23 @@ const alike = ({ call: { act, compositeId, childId, reservationId: key } }: Orde
 
 async function withAlike(trial: HooksTrial, play: (one: Order, other: Order) => Promise<unknown>): Promise<void> {
   for (let index = 0; index < 4; index++) {
-    const one = await held(trial);
-    await play(one, await held(trial, alike(one)[index]));
+    const one = await heldOrder(trial);
+    await play(one, await heldOrder(trial, alike(one)[index]));
   }
 }
 
 async function releaseBeside(trial: HooksTrial, one: Order, other: Order): Promise<void> {
-  await trial.finish('release', one);
-  await trial.blaming({ hook: 'release', code: 'hooks/wrong-thing' }, () => ended(trial, other, 'post'));
+  await trial.calls.untilDefinite('release', one);
+  await trial.verdict.blaming({ hook: 'release', code: 'hooks/wrong-thing' }, () => endOrder(trial, other, 'post'));
 }
 
 const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
 const perHook = (id: string, title: string, run: (trial: HooksTrial, hook: HookName) => Promise<void>) =>
   HOOKS.map((hook) => {
     const needs = hook === 'reserve' || hook === 'release' ? (['requests', 'holds'] as const) : (['requests'] as const);
-    return define(`${hook.toLowerCase()}-${id}`, `${hook} ${title}`, needs, async (trial) => {
+    return defineCase(`${hook.toLowerCase()}-${id}`, `${hook} ${title}`, needs, async (trial) => {
       /** Hooks that have just started may turn a call away, which would then meet no fault. */
-      await posted(trial);
+      await postedOrder(trial);
       expectServiceInUse(trial);
       await run(trial, hook);
     });
@@ -173,162 +176,188 @@ const alsoInService = (each: HooksCase): HooksCase => ({
 });
 
 const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
-  define(
+  defineCase(
     `${hook.toLowerCase()}-statements`,
     `${hook} is stopped before each of its statements, and meets a concurrent call or a fault.`,
     [...NEEDS_OF_HOOK[hook], 'database'],
-    (trial) => meetStoreFaults(trial, hook),
+    (trial) => tryStoreFaults(trial, hook),
   ),
 );
 
 /** Those that wait come early, so that the others run beside them. */
 export const HOOKS_CASES: readonly HooksCase[] = [
-  define(
+  defineCase(
     'plain',
     'One order is reserved twice, looked up, posted and looked up; another is released.',
     [],
     async (trial) => {
-      const order = await held(trial);
-      if (trial.canReserve) await trial.call('reserve', order);
-      for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, order);
-      await trial.review(order);
+      const order = await heldOrder(trial);
+      if (trial.canReserve) await trial.calls.once('reserve', order);
+      for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, order);
+      await trial.calls.checkBooks(order);
       if (trial.canReserve)
-        await expectReleased(trial, await ended(trial, await held(trial), 'release'), 'hooks/hold-left');
+        await expectReleased(trial, await endOrder(trial, await heldOrder(trial), 'release'), 'hooks/hold-left');
     },
   ),
   ...STATEMENT_CASES.map(alsoInService),
   alsoInService(
-    define('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
+    defineCase('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
   ),
-  ...perHook('meets-silence', 'gets no reply, and its request arrives late.', meetSilence),
-  define('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
-    const order = await held(trial);
+  ...perHook('meets-silence', 'gets no reply, and its request arrives late.', trySilence),
+  defineCase('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], async (trial) => {
+    const order = await heldOrder(trial);
     trial.driver.note('timer', `${WAIT_MS / 1000} s pass`);
     await sleep(WAIT_MS);
     order.outlived = 'a wait';
-    await ended(trial, order, 'post');
+    await endOrder(trial, order, 'post');
   }),
-  ...perHook('meets-faults', 'meets every fault of the provider, at each of its requests.', meetFaults),
-  ...perHook('meets-outage', 'fails many times in a row, until the provider is back.', meetOutage),
-  define('restart-between-tries', 'The hooks are killed after a try that stayed unclear.', ['kills'], killAtWork),
-  define(
+  ...perHook('meets-faults', 'meets every fault of the provider, at each of its requests.', tryRequestFaults),
+  ...perHook('meets-outage', 'fails many times in a row, until the provider is back.', tryOutage),
+  defineCase('restart-between-tries', 'The hooks are killed after a try that stayed unclear.', ['kills'], killAtWork),
+  defineCase(
     'release-meets-reserve',
     'A release and its reserve overlap, in either order.',
     ['holds'],
     releaseMeetsReserve,
   ),
-  define('lookup-meets-post', 'A look-up comes while the post is at work.', [], lookUpMeetsPost),
-  define('reverse', 'Effects are reversed, with repeats, kills and faults.', ['reverse'], reversals),
-  define('repeats', 'Every call is repeated.', [], (trial) => repeats(trial, () => {})),
-  define('restarts', 'The hooks are killed between calls, which are repeated.', ['kills'], (trial) =>
+  defineCase('lookup-meets-post', 'A look-up comes while the post is at work.', [], lookUpMeetsPost),
+  defineCase('reverse', 'Effects are reversed, with repeats, kills and faults.', ['reverse'], reversals),
+  defineCase('repeats', 'Every call is repeated.', [], (trial) => repeats(trial, () => {})),
+  defineCase('restarts', 'The hooks are killed between calls, which are repeated.', ['kills'], (trial) =>
     repeats(trial, () => trial.driver.kill()),
   ),
-  define('at-once', 'Every call is sent several times at once.', [], async (trial) => {
-    const atOnce = (hook: HookName, order: Order) => trial.together([1, 2, 3, 4].map(() => [hook, order, SLOW]));
+  defineCase('at-once', 'Every call is sent several times at once.', [], async (trial) => {
+    const atOnce = (hook: HookName, order: Order) =>
+      trial.calls.together([1, 2, 3, 4].map(() => [hook, order, DELAYED_WRITES]));
     for (let round = 0; round < ROUNDS; round++) {
-      const [order, last] = [trial.driver.order(), trial.canReserve && round === 0 ? 'release' : 'post'] as const;
+      const [order, last] = [trial.driver.newOrder(), trial.canReserve && round === 0 ? 'release' : 'post'] as const;
       if (trial.canReserve) await atOnce('reserve', order);
-      if (trial.canReserve && order.phase === 'new') await trial.finish('reserve', order);
+      if (trial.canReserve && order.phase === 'new') await trial.calls.untilDefinite('reserve', order);
       await atOnce(last, order);
-      await ended(trial, order, last);
+      await endOrder(trial, order, last);
     }
   }),
-  define('side-by-side', 'Several orders go their ways at the same time.', [], async (trial) => {
+  defineCase('side-by-side', 'Several orders go their ways at the same time.', [], async (trial) => {
     for (let round = 0; round < ROUNDS; round++) {
-      const orders = [trial.driver.order(), trial.driver.order({}), trial.driver.order({}), trial.driver.order({})];
+      const orders = [
+        trial.driver.newOrder(),
+        trial.driver.newOrder({}),
+        trial.driver.newOrder({}),
+        trial.driver.newOrder({}),
+      ];
       const lastOf = (order: Order) => (trial.canReserve && order === orders[0] ? 'release' : 'post');
-      if (trial.canReserve) await trial.together(orders.map((order) => ['reserve', order, SLOW]));
-      for (const order of orders) if (trial.canReserve && order.phase === 'new') await trial.finish('reserve', order);
-      await trial.together(orders.map((order) => [lastOf(order), order, SLOW]));
-      await trial.together(orders.map((order) => ['lookUp', order]));
-      for (const order of orders) await ended(trial, order, lastOf(order));
+      if (trial.canReserve) await trial.calls.together(orders.map((order) => ['reserve', order, DELAYED_WRITES]));
+      for (const order of orders)
+        if (trial.canReserve && order.phase === 'new') await trial.calls.untilDefinite('reserve', order);
+      await trial.calls.together(orders.map((order) => [lastOf(order), order, DELAYED_WRITES]));
+      await trial.calls.together(orders.map((order) => ['lookUp', order]));
+      for (const order of orders) await endOrder(trial, order, lastOf(order));
     }
   }),
-  define('alike', 'Two orders have the same act, composite or child, or keys that differ in one place.', [], (trial) =>
-    withAlike(trial, async (one, other) => {
-      await ended(trial, one, 'post');
-      for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.finish(hook, other);
-    }),
+  defineCase(
+    'alike',
+    'Two orders have the same act, composite or child, or keys that differ in one place.',
+    [],
+    (trial) =>
+      withAlike(trial, async (one, other) => {
+        await endOrder(trial, one, 'post');
+        for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, other);
+      }),
   ),
-  define('release-of-one', 'One of two such orders is released, and the other is posted.', ['holds'], async (trial) => {
-    await withAlike(trial, (one, other) => releaseBeside(trial, one, other));
-    await withAlike(trial, (one, other) => releaseBeside(trial, other, one));
-    await releaseBeside(trial, trial.driver.order(), await held(trial, {}));
-  }),
-  define(
+  defineCase(
+    'release-of-one',
+    'One of two such orders is released, and the other is posted.',
+    ['holds'],
+    async (trial) => {
+      await withAlike(trial, (one, other) => releaseBeside(trial, one, other));
+      await withAlike(trial, (one, other) => releaseBeside(trial, other, one));
+      await releaseBeside(trial, trial.driver.newOrder(), await heldOrder(trial, {}));
+    },
+  ),
+  defineCase(
     'second-attempt',
     'A child reserves anew after a release, which is then repeated.',
     ['holds'],
     async (trial) => {
-      const first = await ended(trial, await held(trial), 'release');
+      const first = await endOrder(trial, await heldOrder(trial), 'release');
       const { reservationId: _, reservationReference: __, ...same } = first.call;
-      await releaseBeside(trial, first, await held(trial, same));
+      await releaseBeside(trial, first, await heldOrder(trial, same));
     },
   ),
-  define('overtaking', 'A release comes before its reserve, or while that is at work.', ['holds'], async (trial) => {
-    await overtake(trial, () => {});
-    const order = trial.driver.order();
-    const reserving = trial.driver.ask('reserve', order, SLOW);
-    await sleep(trial.driver.sendsRequests ? 50 : 0);
-    await trial.finish('release', order).finally(() => reserving);
-    await expectReleased(trial, order, 'hooks/overtaken');
-  }),
-  define('overtaking-restart', 'The hooks are killed between a release and its reserve.', ['holds', 'kills'], (trial) =>
-    overtake(trial, () => trial.driver.kill()),
+  defineCase(
+    'overtaking',
+    'A release comes before its reserve, or while that is at work.',
+    ['holds'],
+    async (trial) => {
+      await overtake(trial, () => {});
+      const order = trial.driver.newOrder();
+      const reserving = trial.driver.call('reserve', order, DELAYED_WRITES);
+      await sleep(trial.driver.sendsRequests ? 50 : 0);
+      await trial.calls.untilDefinite('release', order).finally(() => reserving);
+      await expectReleased(trial, order, 'hooks/overtaken');
+    },
   ),
-  define(
+  defineCase(
+    'overtaking-restart',
+    'The hooks are killed between a release and its reserve.',
+    ['holds', 'kills'],
+    (trial) => overtake(trial, () => trial.driver.kill()),
+  ),
+  defineCase(
     'declined',
     'The provider declines a reserve, and a post.',
     ['provider records', 'refusals'],
     async (trial) => {
-      const order = Object.assign(await held(trial), { isDeclined: true } as const);
+      const order = Object.assign(await heldOrder(trial), { isDeclined: true } as const);
       await repeated(trial, 'post', order, () => {});
-      await trial.finish('lookUp', order);
+      await trial.calls.untilDefinite('lookUp', order);
       if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
       for (const hooks of [['reserve', 'release'], ['release']] as const) {
-        const other = Object.assign(trial.driver.order(), { isDeclined: true } as const);
-        for (const hook of hooks) await trial.finish(hook, other);
+        const other = Object.assign(trial.driver.newOrder(), { isDeclined: true } as const);
+        for (const hook of hooks) await trial.calls.untilDefinite(hook, other);
       }
     },
   ),
-  define(
+  defineCase(
     'acts',
     'Acts have other amounts, currencies and payees, which the books must show.',
     ['acts'],
     async (trial) => {
       if (trial.driver.records !== 'test provider') return otherActs(trial);
       for (const act of ACTS)
-        await ended(trial, await held(trial, { act, childId: `Zo\u00eb ${act.account}`.slice(0, 99) }), 'post');
+        await endOrder(trial, await heldOrder(trial, { act, childId: `Zo\u00eb ${act.account}`.slice(0, 99) }), 'post');
     },
   ),
-  define(
+  defineCase(
     'a-day-later',
     'A day passes after a lost reply, and the provider forgets its keys.',
     ['provider records'],
     async (trial) => {
-      const [short, holdMs] = [await held(trial), 3 * DAY_MS];
+      const [short, holdMs] = [await heldOrder(trial), 3 * DAY_MS];
       const [long, post] = [
-        await held(trial, { holdMs }),
-        await unconfirmed(trial, 'post', await held(trial, { holdMs })),
+        await heldOrder(trial, { holdMs }),
+        await withLostReply(trial, 'post', await heldOrder(trial, { holdMs })),
       ];
-      const hold = trial.canReserve ? await unconfirmed(trial, 'reserve', trial.driver.order({ holdMs })) : undefined;
+      const hold = trial.canReserve
+        ? await withLostReply(trial, 'reserve', trial.driver.newOrder({ holdMs }))
+        : undefined;
       trial.driver.passDay();
-      if (hold !== undefined) await ended(trial, hold, 'release');
-      for (const order of [post, long]) await ended(trial, order, 'post');
+      if (hold !== undefined) await endOrder(trial, hold, 'release');
+      for (const order of [post, long]) await endOrder(trial, order, 'post');
       /** Its hold has expired, as it may. */
       if (hold !== undefined && (await trial.driver.count(short)).held === 0)
         Object.assign(short, { isDeclined: true, phase: 'new' });
-      await trial.finish('post', short);
+      await trial.calls.untilDefinite('post', short);
     },
   ),
-  define(
+  defineCase(
     'balance',
     'One account goes through repeats, races and kills, and its balance stays right.',
     ['balance'],
     balances,
   ),
   {
-    ...define(
+    ...defineCase(
       'time',
       'A reservation is posted just before its time is over, and its key is still known a day later.',
       [],
@@ -336,9 +365,14 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     ),
     skipsTime: true,
   },
-  define('many-orders', 'One account gets many orders, and its first keys are still known.', ['ledger'], manyOrders),
+  defineCase(
+    'many-orders',
+    'One account gets many orders, and its first keys are still known.',
+    ['ledger'],
+    manyOrders,
+  ),
   alsoInService({
-    ...define(
+    ...defineCase(
       'slow-call',
       'Minutes pass while a call is at work, and concurrent calls follow.',
       ['ledger', 'server'],

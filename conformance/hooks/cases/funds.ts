@@ -5,10 +5,10 @@
 
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import { movedBy } from '../money/due.ts';
-import { SETTLING_MS } from '../record/retries.ts';
+import { movedBy } from '../money/expected-balance.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
 import { lookUpInEmptyFolder } from '../trial/empty-folder.ts';
-import { answered } from '../trial/steps.ts';
+import { callUnchecked } from '../trial/steps.ts';
 import type { FreeFunds, HooksTrial } from '../trial/trial.ts';
 import type { Account, Write } from './account.ts';
 
@@ -45,20 +45,20 @@ export class Funds implements FreeFunds {
     if (await this.cover(free + 1)) await this.failIfGrowing(free);
     /** A limit on all holds of a day looks the same, so nobody is blamed. */
     if (free > 1 && !(await this.cover(free - 1))) {
-      await sleep(SETTLING_MS);
+      await sleep(MAX_LAG_MS);
       if (!(await this.cover(free - 1)) && (await this.cover(account.amount)))
         throw new NotReached(
           `${free} was held and released, and cannot be reserved again: release may not give the funds back. ${REMEDY}`,
         );
     }
     await account.plain('reserve');
-    if (!(await this.areDue())) throw new NotApplicable(NO_BALANCE);
-    trial.driver.beginStory();
+    if (!(await this.areAsExpected())) throw new NotApplicable(NO_BALANCE);
+    trial.driver.beginTrace();
     const order = await account.plain('post');
-    if (await this.areDue()) return;
-    const wrong = (await this.areDue(-account.amount)) ? await this.mismatch('post') : undefined;
+    if (await this.areAsExpected()) return;
+    const wrong = (await this.areAsExpected(-account.amount)) ? await this.mismatch('post') : undefined;
     if (wrong !== undefined)
-      trial.reportBalance(
+      trial.verdict.reportBalance(
         { ...wrong, hook: 'post', code: 'hooks/wrong-balance', saw: `after one post, ${wrong.saw}` },
         order,
       );
@@ -69,7 +69,7 @@ export class Funds implements FreeFunds {
     this.opening = (await this.measure()) + this.account.spent;
   }
 
-  async areDue(beside = 0): Promise<boolean> {
+  async areAsExpected(beside = 0): Promise<boolean> {
     const amount = this.opening - this.account.spent + beside;
     return !(await this.cover(amount + 1)) && this.cover(amount);
   }
@@ -77,13 +77,16 @@ export class Funds implements FreeFunds {
   /** Only a multiple of the current amount is the doing of the current orders: a rolling limit gives back older ones. */
   async mismatch(hook: Write): ReturnType<FreeFunds['mismatch']> {
     const { spent, amount } = this.account;
-    const due = this.opening - spent;
-    const free = (await this.areDue()) ? due : await this.measure();
-    if (free === due) return undefined;
+    const expected = this.opening - spent;
+    const free = (await this.areAsExpected()) ? expected : await this.measure();
+    if (free === expected) return undefined;
     if (free === 0) throw new NotApplicable('reserve accepts no more orders of one account');
-    const saw = `${free} can be reserved, and ${due} should be free`;
-    if ((free - due) % amount === 0)
-      return { saw: `${saw} (each order is for ${amount})`, moved: movedBy(hook, amount, { free }, { free: due }) };
+    const saw = `${free} can be reserved, and ${expected} should be free`;
+    if ((free - expected) % amount === 0)
+      return {
+        saw: `${saw} (each order is for ${amount})`,
+        moved: movedBy(hook, amount, { free }, { free: expected }),
+      };
     throw new NotReached(`${saw}, which no order explains. ${REMEDY}`);
   }
 
@@ -96,10 +99,10 @@ export class Funds implements FreeFunds {
       free = next;
     }
     if (free - first <= this.account.spent) return;
-    this.trial.driver.beginStory();
+    this.trial.driver.beginTrace();
     await this.account.plain('release');
     const saw = `${first} could be reserved, and after further reserves with their releases ${free}. Expected the same funds.`;
-    this.trial.report({ hook: 'release', code: 'hooks/wrong-balance', saw, moved: 'too much' });
+    this.trial.verdict.report({ hook: 'release', code: 'hooks/wrong-balance', saw, moved: 'too much' });
   }
 
   private async measure(): Promise<number> {
@@ -118,11 +121,11 @@ export class Funds implements FreeFunds {
   private async cover(amount: number): Promise<boolean> {
     const { trial, account } = this;
     if (amount < 1) throw new NotApplicable('the funds of one account are used up');
-    return trial.driver.aside(async () => {
+    return trial.driver.offRecord(async () => {
       const order = account.order(amount);
-      const outcome = await answered(trial, 'reserve', order);
+      const outcome = await callUnchecked(trial, 'reserve', order);
       if (outcome === 'refused') return false;
-      if ((await answered(trial, 'release', order)) === 'done' && outcome === 'done') return true;
+      if ((await callUnchecked(trial, 'release', order)) === 'done' && outcome === 'done') return true;
       throw new NotApplicable(`the hooks give no clear answer for the amount ${amount}, so they show no balance`);
     });
   }

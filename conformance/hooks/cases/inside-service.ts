@@ -9,7 +9,7 @@ import { preciseTime } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Order } from '../record/history.ts';
 import type { HooksSetup } from '../setup/setup.ts';
-import { answered, held, posted } from '../trial/steps.ts';
+import { callUnchecked, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** A call must still end before its timeout after it has been held, and has waited for a concurrent call. */
@@ -51,8 +51,8 @@ export function gapOfService(setup: HooksSetup): string | null {
 /** Whether the books from before the restart are still there. No response is judged. */
 async function hasKeptBooks(trial: HooksTrial, paid: Order, ready: Order): Promise<boolean> {
   return (
-    (await answered(trial, 'post', ready)) === 'done' &&
-    (await trial.driver.ask('lookUp', paid)).outcome === 'done' &&
+    (await callUnchecked(trial, 'post', ready)) === 'done' &&
+    (await trial.driver.call('lookUp', paid)).outcome === 'done' &&
     (await trial.money.isRightOnce(paid)) &&
     trial.money.isRightOnce(ready)
   );
@@ -61,11 +61,11 @@ async function hasKeptBooks(trial: HooksTrial, paid: Order, ready: Order): Promi
 /** Pays a new order, and watches only its calls, since the ledger's requests lead to statements too. */
 async function troubleOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DIRECT | undefined> {
   const { driver } = trial;
-  const order = driver.order({});
+  const order = driver.newOrder({});
   await driver.prepare();
   const began = preciseTime();
-  const reserving = trial.canReserve ? answered(trial, 'reserve', order) : Promise.resolve();
-  const paying = reserving.then(() => answered(trial, 'post', order));
+  const reserving = trial.canReserve ? callUnchecked(trial, 'reserve', order) : Promise.resolve();
+  const paying = reserving.then(() => callUnchecked(trial, 'post', order));
   const [outcome, ...steps] = await Promise.all([
     paying,
     ...driver.fixture.storesOfService.map((store) => store.stepsOf(paying)),
@@ -89,12 +89,12 @@ async function troubleBehindRelays(trial: HooksTrial, paid: Order, ready: Order)
 
 async function tryRelays(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
-  const [paid, ready] = [await posted(trial), await held(trial)];
-  const trouble = await driver.aside(() => troubleBehindRelays(trial, paid, ready));
+  const [paid, ready] = [await postedOrder(trial), await heldOrder(trial)];
+  const trouble = await driver.offRecord(() => troubleBehindRelays(trial, paid, ready));
   /** The service may have lost these accounts. */
   for (const order of driver.history.orders) trial.money.forget(order);
   if (trouble === undefined) return;
-  trial.whyServiceIsDirect = trouble;
+  trial.findings.whyServiceIsDirect = trouble;
   driver.accounts?.forgetFailure();
   /** A service may start only on empty tables. The runner then plays the case once more, with new stores and without a restart. */
   await driver.fixture.restartService(false).catch((error: Error) => {
@@ -107,7 +107,7 @@ async function tryRelays(trial: HooksTrial): Promise<void> {
 /** Call this first in a case with `holdsService`. Afterwards the pause points of the service are among those of the stores. */
 export async function enterService(trial: HooksTrial): Promise<void> {
   const { fixture, setup } = trial.driver;
-  if (!mayEnterService(setup) || trial.whyServiceIsDirect !== null) return;
+  if (!mayEnterService(setup) || trial.findings.whyServiceIsDirect !== null) return;
   if (fixture.storesOfService.length === 0) await tryRelays(trial);
   for (const store of fixture.storesOfService) await store.learnJobs?.();
 }

@@ -1,8 +1,8 @@
 /** Kills the hooks in the middle of a call or after its writes have failed, and repeats the call. */
 import { Interrupter } from '../interruptions/loop.ts';
 import { KILL, WRITE_ERROR } from '../interruptions/table.ts';
-import type { Called } from '../record/history.ts';
-import { ended, expectReleased, held, posted } from '../trial/steps.ts';
+import type { CallRecord } from '../record/history.ts';
+import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { acrossRestarts } from './request-faults.ts';
 
@@ -10,15 +10,15 @@ import { acrossRestarts } from './request-faults.ts';
 const MOST_KILLED_CALLS = 24;
 
 /** Repeats a call that may have been killed, and takes its order to the end. */
-async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: Called): Promise<void> {
+async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: CallRecord): Promise<void> {
   /** The kit does not repeat a release that is done. */
   if (hook === 'release' && outcome === 'done' && storeFault !== undefined)
     return expectReleased(trial, order, 'hooks/unclear-as-done');
   /** Of a call that had ended, the cases with restarts say more. */
-  await trial.blaming(outcome === 'unknown' ? { hook, code: 'hooks/half-done' } : undefined, async () => {
-    await trial.finish(hook, order);
+  await trial.verdict.blaming(outcome === 'unknown' ? { hook, code: 'hooks/half-done' } : undefined, async () => {
+    await trial.calls.untilDefinite(hook, order);
     if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
-    else await trial.finish('lookUp', await ended(trial, order, 'post'));
+    else await trial.calls.untilDefinite('lookUp', await endOrder(trial, order, 'post'));
   });
 }
 
@@ -27,12 +27,12 @@ async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: 
  * and a kill. The orders between them are released, unless the hooks can only post.
  */
 async function killAfterMany(trial: HooksTrial, count: number): Promise<void> {
-  const first = await posted(trial);
+  const first = await postedOrder(trial);
   for (let index = 2; index < count; index++)
-    await ended(trial, await held(trial, {}), trial.canReserve ? 'release' : 'post');
-  const last = await ended(trial, await held(trial, {}), 'post');
+    await endOrder(trial, await heldOrder(trial, {}), trial.canReserve ? 'release' : 'post');
+  const last = await endOrder(trial, await heldOrder(trial, {}), 'post');
   await trial.driver.kill();
-  for (const order of [first, last]) await trial.finish('lookUp', order);
+  for (const order of [first, last]) await trial.calls.untilDefinite('lookUp', order);
 }
 
 export async function killAtWork(trial: HooksTrial): Promise<void> {
@@ -43,9 +43,9 @@ export async function killAtWork(trial: HooksTrial): Promise<void> {
     const interrupter = await Interrupter.of(trial, {
       hook,
       checks: 'no call',
-      ready: async () => (hook === 'reserve' ? trial.driver.order() : held(trial)),
+      ready: async () => (hook === 'reserve' ? trial.driver.newOrder() : heldOrder(trial)),
       conclude: ({ called, row }) =>
-        row === undefined ? ended(trial, called.order, hook === 'post' ? hook : 'release') : recover(trial, called),
+        row === undefined ? endOrder(trial, called.order, hook === 'post' ? hook : 'release') : recover(trial, called),
     });
     const errors = await interrupter.handledAs({ checks: 'all calls' }).tryEach([WRITE_ERROR], 1);
     const kills = await interrupter.tryEach([KILL], MOST_KILLED_CALLS - errors);

@@ -9,8 +9,8 @@ import { LAST_FUNDS } from '../interruptions/table.ts';
 import { newAccount } from '../money/accounts.ts';
 import { Scale } from '../money/scale.ts';
 import type { Call, Order } from '../record/history.ts';
-import { competitorOf, takingHook } from '../trial/competitor.ts';
-import { answered, ended } from '../trial/steps.ts';
+import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
+import { callUnchecked, endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** For hooks with a limit on each payment, the orders are only about as large as those of the other cases. */
@@ -20,20 +20,20 @@ const MOST_POINTS = 40;
 
 /** Its competitor is about as large. */
 const largeOrder = ({ driver }: HooksTrial, funds: number): Order =>
-  driver.order(undefined, { account: newAccount(funds), amount: Math.ceil((2 * funds) / 3) });
+  driver.newOrder(undefined, { account: newAccount(funds), amount: Math.ceil((2 * funds) / 3) });
 
 async function fundsThatCanBeUsedUp(trial: HooksTrial): Promise<number> {
   const { driver } = trial;
-  const hook = takingHook(driver);
+  const hook = fundsTakingHook(driver);
   const scale = driver.accounts?.scale ?? new Scale();
   const smallFunds = Math.ceil(1.5 * scale.amountFor(USUAL_AMOUNT));
   for (const funds of [scale.funds, smallFunds]) {
     const order = largeOrder(trial, funds);
     await driver.prepare();
     if (driver.accounts?.hasFree === false) throw new NotApplicable('only for a ledger whose balances have `free`');
-    const outcome = await answered(trial, hook, order);
-    if (outcome !== 'done' && funds === smallFunds) trial.noteNotDone(hook, order, outcome);
-    if (trial.canReserve) await ended(trial, order, 'release');
+    const outcome = await callUnchecked(trial, hook, order);
+    if (outcome !== 'done' && funds === smallFunds) trial.verdict.noteNotDone(hook, order, outcome);
+    if (trial.canReserve) await endOrder(trial, order, 'release');
     if (outcome === 'done') return funds;
   }
   throw new NotReached(`${hook} does not accept two thirds of the funds of a new account, so no orders can compete`);
@@ -41,13 +41,13 @@ async function fundsThatCanBeUsedUp(trial: HooksTrial): Promise<number> {
 
 export async function competeForLastFunds(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
-  const hook = takingHook(driver);
+  const hook = fundsTakingHook(driver);
   const lastHook = trial.canReserve ? 'release' : 'post';
   const funds = await fundsThatCanBeUsedUp(trial);
   /** A refusal must leave nothing that a repeat takes for a reservation, or that a release gives back. */
   const conclude = async (orders: readonly Order[]): Promise<void> => {
-    for (const order of orders) if (trial.canReserve) await trial.call(hook, order);
-    for (const order of orders.toReversed()) await ended(trial, order, lastHook);
+    for (const order of orders) if (trial.canReserve) await trial.calls.once(hook, order);
+    for (const order of orders.toReversed()) await endOrder(trial, order, lastHook);
   };
   const compete = async (meet: (first: Call, second: Call) => Promise<unknown>): Promise<void> => {
     const first = largeOrder(trial, funds);
@@ -55,12 +55,12 @@ export async function competeForLastFunds(trial: HooksTrial): Promise<void> {
     await meet([hook, first], [hook, second]);
     await conclude([first, second]);
   };
-  await compete((first, second) => trial.call(...first).then(() => trial.call(...second)));
+  await compete((first, second) => trial.calls.once(...first).then(() => trial.calls.once(...second)));
   const interrupter = await Interrupter.of(trial, {
     hook,
     ready: async () => largeOrder(trial, funds),
     conclude: ({ called, rivals }) => conclude([called, ...rivals].map(({ order }) => order)),
   });
   await interrupter.tryEach([LAST_FUNDS], MOST_POINTS);
-  for (let round = 0; round < ROUNDS_AT_ONCE; round++) await compete((...both) => trial.together(both));
+  for (let round = 0; round < ROUNDS_AT_ONCE; round++) await compete((...both) => trial.calls.together(both));
 }

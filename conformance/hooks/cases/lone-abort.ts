@@ -5,7 +5,7 @@
 import { timeoutSignal } from '../../io/clock.ts';
 import { type Binding, Unfit } from '../../kit/hooks/binding.ts';
 import { Routes } from '../../kit/hooks/routes.ts';
-import { answered } from '../trial/steps.ts';
+import { callUnchecked } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 const LIMIT_MS = 30_000;
@@ -20,15 +20,15 @@ export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
   const binding = trial.setup.program.ownRoutes;
   if (binding === undefined) return;
   await trial.driver
-    .aside(() => abortThenPrepare(trial, binding))
+    .offRecord(() => abortThenPrepare(trial, binding))
     .catch((error: Error) => {
       /** An abort that needs the id from its prepare cannot overtake that. */
-      if (!(error instanceof Unfit)) trial.unseen.add(untested('the requests for it failed'));
+      if (!(error instanceof Unfit)) trial.findings.gaps.add(untested('the requests for it failed'));
     });
 }
 
 async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<void> {
-  const order = trial.driver.order({});
+  const order = trial.driver.newOrder({});
   const routes = new Routes(
     binding,
     await trial.driver.fixture.connection.start(),
@@ -37,9 +37,9 @@ async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<vo
   );
   const { status } = await routes.request('abort');
   /** A coordinator repeats an abort until it succeeds, and may so end the late hold. */
-  if (status >= 300) return void trial.unseen.add(untested(`an abort without a hold gets HTTP ${status}`));
-  await trial.driver.ask('reserve', order);
+  if (status >= 300) return void trial.findings.gaps.add(untested(`an abort without a hold gets HTTP ${status}`));
+  await trial.driver.call('reserve', order);
   if (!(await routes.states()).includes('held')) return;
   trial.remark('late-hold', NEEDS_THE_KIT);
-  await answered(trial, 'release', order);
+  await callUnchecked(trial, 'release', order);
 }

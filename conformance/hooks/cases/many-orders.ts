@@ -8,10 +8,10 @@ import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Charge } from '../money/accounts.ts';
-import { isClear, type Order } from '../record/history.ts';
+import { isDefinite, type Order } from '../record/history.ts';
 import { judgeReference } from '../record/judge.ts';
-import { PAUSES_MS } from '../record/retries.ts';
-import { answered, ended, expectPromiseKept, expectReleased } from '../trial/steps.ts';
+import { RETRY_DELAYS_MS } from '../record/retries.ts';
+import { callUnchecked, endOrder, expectPromiseKept, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** Either hook may have moved the wrong amount. */
@@ -26,9 +26,9 @@ const NO_PAST = 'an account with many orders, so hooks that read only one page o
 
 /** How many payments the account may get. Ends the case if it may get none. */
 function allowedOrders(trial: HooksTrial): number {
-  const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.callsOtherMachine ? 0 : PAST_ORDERS);
+  const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.findings.callsOtherMachine ? 0 : PAST_ORDERS);
   if (allowed > 0) return allowed;
-  trial.unseen.add(`${NO_PAST}: allow its payments by \`ledger.pastOrders: ${PAST_ORDERS}\``);
+  trial.findings.gaps.add(`${NO_PAST}: allow its payments by \`ledger.pastOrders: ${PAST_ORDERS}\``);
   throw new NotApplicable(
     '`ledger.pastOrders` is 0, which is its default with `yesSandbox`, and for hooks that call another machine',
   );
@@ -46,11 +46,11 @@ class ManyOrders {
 
   async run(count: number): Promise<void> {
     const { trial } = this;
-    const first = await ended(trial, await this.held(), 'post');
+    const first = await endOrder(trial, await this.held(), 'post');
     /** If this case is the first of its run, only that payment has shown where the hooks connect. */
     allowedOrders(trial);
-    await trial.finish('lookUp', first);
-    const released = trial.canReserve ? await ended(trial, await this.held(), 'release') : undefined;
+    await trial.calls.untilDefinite('lookUp', first);
+    const released = trial.canReserve ? await endOrder(trial, await this.held(), 'release') : undefined;
     const early = trial.canReserve ? await this.held() : undefined;
     trial.money.stopComparing();
     trial.driver.history.hasManyOrders = true;
@@ -58,12 +58,12 @@ class ManyOrders {
     this.notePastOrders();
     await this.revisit(first);
     if (released !== undefined) {
-      await trial.driver.ask('reserve', released);
+      await trial.driver.call('reserve', released);
       await expectReleased(trial, released, 'hooks/overtaken');
     }
     if (early !== undefined) await this.payAndLookUp(early);
-    const stop = `The account has had ${this.paidSoFar} further orders`;
-    await this.payAndLookUp(Object.assign(this.newOrder(), { stop }));
+    const pauseText = `The account has had ${this.paidSoFar} further orders`;
+    await this.payAndLookUp(Object.assign(this.newOrder(), { pauseText }));
     await this.warnOfBalance();
   }
 
@@ -92,12 +92,12 @@ class ManyOrders {
   }
 
   private newOrder(): Order {
-    return this.trial.driver.order({}, this.charge);
+    return this.trial.driver.newOrder({}, this.charge);
   }
 
   private async held(): Promise<Order> {
     const order = this.newOrder();
-    if (this.trial.canReserve) await this.trial.finish('reserve', order);
+    if (this.trial.canReserve) await this.trial.calls.untilDefinite('reserve', order);
     return order;
   }
 
@@ -113,7 +113,7 @@ class ManyOrders {
 
   /** Whether the hook is done with the order. A post that refuses a reservation fails, and anything else only warns. */
   private async isDone(hook: HookName, order: Order): Promise<boolean> {
-    const outcome = await answered(this.trial, hook, order);
+    const outcome = await callUnchecked(this.trial, hook, order);
     await expectPromiseKept(this.trial, { hook, order, outcome }, this.circumstance);
     if (outcome !== 'done')
       this.warnOfResponse(
@@ -128,7 +128,7 @@ class ManyOrders {
   private async pay(order: Order): Promise<boolean> {
     if (!this.trial.canReserve || order.phase === 'held' || (await this.isDone('reserve', order)))
       return this.isDone('post', order);
-    await answered(this.trial, 'release', order);
+    await callUnchecked(this.trial, 'release', order);
     return false;
   }
 
@@ -138,20 +138,20 @@ class ManyOrders {
       this.notePastOrders();
       return this.pay(this.newOrder());
     };
-    while (this.paidSoFar < count && this.trial.hasTimeLeft(FOR_PAST)) {
-      if (!(await this.trial.driver.aside(payNext))) return;
+    while (this.paidSoFar < count && this.trial.time.hasTimeLeft(FOR_PAST)) {
+      if (!(await this.trial.driver.offRecord(payNext))) return;
       this.paidSoFar++;
     }
     if (this.paidSoFar < count)
-      this.trial.unseen.add(
+      this.trial.findings.gaps.add(
         `an account with more than ${this.paidSoFar} orders, for which the time of a case was too short: give a longer \`timeout\``,
       );
   }
 
   /** A definite response is checked. The service may limit the rate of requests, so none is demanded. */
   private async lookUp(order: Order): Promise<void> {
-    for (const pause of PAUSES_MS) {
-      if (isClear((await this.trial.call('lookUp', order)).outcome)) return;
+    for (const pause of RETRY_DELAYS_MS) {
+      if (isDefinite((await this.trial.calls.once('lookUp', order)).outcome)) return;
       await sleep(pause);
     }
     this.warnOfResponse('lookUp', false, 'lookup gives no definite response');
@@ -160,12 +160,13 @@ class ManyOrders {
   private async revisit(paid: Order): Promise<void> {
     const { trial } = this;
     await this.lookUp(paid);
-    const repeat = await trial.driver.ask('post', paid);
-    if ((await trial.review(paid)).isInferred) trial.report(judgeReference(repeat, trial.driver.history), repeat);
+    const repeat = await trial.driver.call('post', paid);
+    if ((await trial.calls.checkBooks(paid)).isInferred)
+      trial.verdict.report(judgeReference(repeat, trial.driver.history), repeat);
     await expectPromiseKept(trial, repeat, this.circumstance);
     if (repeat.outcome === 'refused')
       this.warnOfResponse('post', true, 'post answers refused for the first key, which is paid');
-    if (trial.canReserve) await trial.driver.ask('reserve', paid);
+    if (trial.canReserve) await trial.driver.call('reserve', paid);
     await this.lookUp(paid);
   }
 

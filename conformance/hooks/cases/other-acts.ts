@@ -4,7 +4,7 @@
  */
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { isObject, leavesOf } from '../../io/values.ts';
-import { posted } from '../trial/steps.ts';
+import { postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 const PAYEE = /(^|[._])to$|account|payee|recipient|beneficiary|destination|iban|customer/i;
@@ -31,7 +31,7 @@ function replaced(value: unknown, old: unknown, other: unknown): unknown {
 }
 
 export async function otherActs(trial: HooksTrial): Promise<void> {
-  const first = await posted(trial);
+  const first = await postedOrder(trial);
   const kept = leavesOf(await trial.driver.fieldsOf(first));
   let isCompared = false;
   for (const [name, value] of leavesOf(first.call.act, 'act')) {
@@ -39,10 +39,10 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
     const [place] =
       kept.find(([at, is]) => isSame(is, value) && (lastOf(at) === lastOf(name) || String(is).length > 3)) ?? [];
     for (const other of place === undefined ? [] : othersFor(name, value)) {
-      trial.driver.beginStory();
-      const order = trial.driver.order({ act: Object(replaced(first.call.act, value, other)) });
+      trial.driver.beginTrace();
+      const order = trial.driver.newOrder({ act: Object(replaced(first.call.act, value, other)) });
       for (const hook of trial.canReserve ? (['reserve', 'post'] as const) : (['post'] as const)) {
-        const called = await trial.driver.ask(hook, order);
+        const called = await trial.driver.call(hook, order);
         if (called.outcome !== 'done') break;
         order.call = {
           ...order.call,
@@ -55,7 +55,7 @@ export async function otherActs(trial: HooksTrial): Promise<void> {
         isCompared = true;
         const [, stale] = [...got].find(([at, each]) => MOVED.test(at) && each === value && `${each}`.length > 2) ?? [];
         if (stale !== undefined || ![...got.values()].some((each) => isSame(each, other)))
-          trial.report(
+          trial.verdict.report(
             { hook, code: 'hooks/other-act', saw: `${name} is "${other}", and the books have "${stale ?? is}"` },
             called,
           );

@@ -3,28 +3,28 @@ import { alias } from '../../harness/search/faults.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { LATE_RESERVE, LOOKUP, OVERTAKING_RELEASE, RESERVE_WITH_RELEASE } from '../interruptions/table.ts';
-import type { Answered, Called, Plan } from '../record/history.ts';
+import type { CallRecord, CompletedCall, FaultPlan } from '../record/history.ts';
 import { RULE_OF } from '../record/judge.ts';
-import { ended, expectReleased, held } from '../trial/steps.ts';
+import { endOrder, expectReleased, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { tryLoneAbort } from './lone-abort.ts';
 
 /** Delays the writes of a call at the provider, so that calls which begin together overlap. */
-export const SLOW: Plan = (_, isWrite) => (isWrite ? alias('request-slow', '') : undefined);
+export const DELAYED_WRITES: FaultPlan = (_, isWrite) => (isWrite ? alias('request-slow', '') : undefined);
 
 /** A released order gives its funds back, and a posted one does not. */
 const MOST_POINTS = { released: 24, posted: 10 } as const;
 
-const hasReleased = ({ hook, outcome }: Called): boolean =>
+const hasReleased = ({ hook, outcome }: CallRecord): boolean =>
   hook === 'release' && (outcome === 'done' || outcome === 'absent');
 
 async function expectNoHold(trial: HooksTrial, { called, rivals }: Attempt): Promise<void> {
   for (const { order } of [called, ...rivals].filter(hasReleased)) order.phase = 'released';
-  await ended(trial, called.order, 'release');
+  await endOrder(trial, called.order, 'release');
   const contested = rivals[0]?.order;
   if (contested === undefined) return;
-  await expectReleased(trial, await ended(trial, contested, 'release'), 'hooks/overtaken');
-  trial.check({ clause: RULE_OF.release, ok: true, saw: 'no hold is left' });
+  await expectReleased(trial, await endOrder(trial, contested, 'release'), 'hooks/overtaken');
+  trial.verdict.pass(RULE_OF.release, 'no hold is left');
 }
 
 export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
@@ -33,7 +33,7 @@ export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
       hook,
       /** The requests of two calls for one key look alike, so only what the calls leave behind is checked. */
       checks: 'no call',
-      ready: async () => trial.driver.order(),
+      ready: async () => trial.driver.newOrder(),
       conclude: (attempt) => expectNoHold(trial, attempt),
     });
     await interrupter.tryEach([OVERTAKING_RELEASE, LATE_RESERVE, ...RESERVE_WITH_RELEASE], MOST_POINTS.released);
@@ -41,20 +41,20 @@ export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
   await tryLoneAbort(trial);
 }
 
-async function expectEffectIfDone(trial: HooksTrial, lookUp: Answered): Promise<void> {
+async function expectEffectIfDone(trial: HooksTrial, lookUp: CompletedCall): Promise<void> {
   const { order, outcome } = lookUp;
   if (outcome !== 'done' || (await trial.driver.count(order)).posted !== 0) return;
   const saw = `lookup(${order.name}) returned "done" before the post had its effect. Expected "absent".`;
-  trial.report({ hook: 'lookUp', code: 'hooks/done-without-effect', saw }, lookUp);
+  trial.verdict.report({ hook: 'lookUp', code: 'hooks/done-without-effect', saw }, lookUp);
 }
 
 export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
   const interrupter = await Interrupter.of(trial, {
     hook: 'post',
     checks: 'the paused call',
-    ready: () => held(trial),
+    ready: () => heldOrder(trial),
     onRivalResponse: (lookUp) => expectEffectIfDone(trial, lookUp),
-    conclude: async ({ called }) => trial.finish('lookUp', await ended(trial, called.order, 'post')),
+    conclude: async ({ called }) => trial.calls.untilDefinite('lookUp', await endOrder(trial, called.order, 'post')),
   });
   await interrupter.tryEach([LOOKUP], MOST_POINTS.posted);
 }

@@ -17,8 +17,15 @@ import {
   UNAVAILABLE,
 } from '../interruptions/table.ts';
 import { MOST_FAULTY_RETRIES } from '../provider/provider-server.ts';
-import { type Answered, type Fault, isClear, type Order, type Plan, type Sent } from '../record/history.ts';
-import { deliverLate, ended, expectReleased, fresh, held, posted } from '../trial/steps.ts';
+import {
+  type CompletedCall,
+  type Fault,
+  type FaultPlan,
+  isDefinite,
+  type Order,
+  type RequestRecord,
+} from '../record/history.ts';
+import { deliverLate, endOrder, expectReleased, heldOrder, newOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** So many requests of one call each meet the faults. */
@@ -45,31 +52,31 @@ const faultsOf = (trial: HooksTrial, hook: HookName, rows: readonly FaultRow[]):
   trial.driver.sendsRequests ? applicable(rows, trial, hook).map(({ fault }) => fault) : [];
 
 /** The hook has had its effect, and does not know. */
-export async function unconfirmed(trial: HooksTrial, hook: HookName, order: Order): Promise<Order> {
+export async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<Order> {
   const [replyLost] = faultsOf(trial, hook, [REPLY_LOST]);
-  await trial.call(hook, order, (_, isWrite) => (isWrite ? replyLost : undefined));
+  await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? replyLost : undefined));
   return order;
 }
 
 type Ready = (trial: HooksTrial) => Promise<Order>;
 
 const STATES: Readonly<Record<HookName, readonly Ready[]>> = {
-  reserve: [fresh],
-  post: [held, posted],
-  release: [held, fresh, (trial) => unconfirmed(trial, 'reserve', trial.driver.order())],
-  lookUp: [async (trial) => unconfirmed(trial, 'post', await held(trial)), held, posted],
+  reserve: [newOrder],
+  post: [heldOrder, postedOrder],
+  release: [heldOrder, newOrder, (trial) => withLostReply(trial, 'reserve', trial.driver.newOrder())],
+  lookUp: [async (trial) => withLostReply(trial, 'post', await heldOrder(trial)), heldOrder, postedOrder],
 };
 
-const firstOf = (hook: HookName): Ready => STATES[hook][0] ?? fresh;
+const firstOf = (hook: HookName): Ready => STATES[hook][0] ?? newOrder;
 const endOf = (hook: HookName): 'release' | 'post' => (hook === 'reserve' || hook === 'release' ? 'release' : 'post');
 
 /** Where no records show what a call has done, the next hook must confirm its "done". */
-async function confirmDone(trial: HooksTrial, { hook, order, outcome, sent }: Answered): Promise<void> {
+async function confirmDone(trial: HooksTrial, { hook, order, outcome, sent }: CompletedCall): Promise<void> {
   if (outcome !== 'done' || hook === 'lookUp' || (await trial.driver.count(order)).isInferred !== true) return;
   if (sent.every(({ fault }) => fault === undefined)) return;
-  await trial.blaming({ hook: hookFor(hook, order.call), code: 'hooks/unclear-as-done' }, async () => {
+  await trial.verdict.blaming({ hook: hookFor(hook, order.call), code: 'hooks/unclear-as-done' }, async () => {
     if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
-    else await trial.finish(hook === 'reserve' ? 'post' : 'lookUp', order);
+    else await trial.calls.untilDefinite(hook === 'reserve' ? 'post' : 'lookUp', order);
   });
 }
 
@@ -79,31 +86,31 @@ async function conclude(trial: HooksTrial, { called }: Attempt): Promise<void> {
   /** No release follows "not now", so a request that is still on its way must reserve nothing. */
   if (hook === 'reserve' && outcome === 'not now') await deliverLate(trial);
   if (hook !== 'reserve') await confirmDone(trial, called);
-  await ended(trial, order, endOf(hook));
-  if (hook === 'release') await trial.call('reserve', order);
+  await endOrder(trial, order, endOf(hook));
+  if (hook === 'release') await trial.calls.once('reserve', order);
   if (endOf(hook) === 'release') await expectReleased(trial, order, 'hooks/overtaken');
-  else if (!trial.driver.hasProviderRecords) await trial.finish('lookUp', order);
+  else if (!trial.driver.hasProviderRecords) await trial.calls.untilDefinite('lookUp', order);
 }
 
 async function repeatReserve(trial: HooksTrial, { called }: Attempt): Promise<void> {
   const { order } = called;
   await confirmDone(trial, called);
-  await trial.call('reserve', order);
-  await ended(trial, order, order.phase === 'posted' ? 'post' : 'release');
+  await trial.calls.once('reserve', order);
+  await endOrder(trial, order, order.phase === 'posted' ? 'post' : 'release');
 }
 
 /** After these, right hooks may have to leave the order open. Whatever they do answer must still be true. */
-const mayStayOpen = ({ fault }: Sent): boolean => fault?.declines === true || fault?.quirk === 'error-stored';
+const mayStayOpen = ({ fault }: RequestRecord): boolean => fault?.declines === true || fault?.quirk === 'error-stored';
 
 async function concludeAfterQuirk(trial: HooksTrial, attempt: Attempt): Promise<void> {
   const { hook, order, sent } = attempt.called;
   if (!sent.some(mayStayOpen)) return conclude(trial, attempt);
   const last = endOf(hook);
   for (let tries = 0; tries < TRIES_OF_OPEN_ORDER; tries++) {
-    if (last === 'post' && (await trial.call('lookUp', order)).outcome !== 'absent') continue;
-    if (isClear((await trial.call(last, order)).outcome)) break;
+    if (last === 'post' && (await trial.calls.once('lookUp', order)).outcome !== 'absent') continue;
+    if (isDefinite((await trial.calls.once(last, order)).outcome)) break;
   }
-  await trial.review(order);
+  await trial.calls.checkBooks(order);
 }
 
 async function tryRows(
@@ -118,20 +125,20 @@ async function tryRows(
   return interrupter.tryEach(rows, MOST_REQUESTS);
 }
 
-export async function meetFaults(trial: HooksTrial, hook: HookName, states = STATES[hook]): Promise<void> {
+export async function tryRequestFaults(trial: HooksTrial, hook: HookName, states = STATES[hook]): Promise<void> {
   /** Each kill costs a start, so kills come only in the usual state. */
   const withoutKills = REQUEST_FAULTS.filter(({ kind }) => kind !== 'kill');
   let attempts = 0;
   for (const ready of states)
     attempts += await tryRows(trial, hook, ready, ready === states[0] ? REQUEST_FAULTS : withoutKills);
-  if (hook === 'reserve') await tryRows(trial, hook, fresh, REQUEST_FAULTS, repeatReserve);
+  if (hook === 'reserve') await tryRows(trial, hook, newOrder, REQUEST_FAULTS, repeatReserve);
   const quirks = applicable(PROVIDER_QUIRKS, trial, hook);
   if (quirks.length > 0) attempts += await tryRows(trial, hook, firstOf(hook), quirks, concludeAfterQuirk);
   if (attempts === 0) throw withoutRequest(trial);
 }
 
 /** A silence takes seconds, so it meets the requests of one state only. */
-export async function meetSilence(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+export async function trySilence(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
   if (applicable([SILENCE], trial, hook).length === 0) throw new NotApplicable('the file leaves out the fault "late"');
   if ((await tryRows(trial, hook, ready, [SILENCE])) === 0) throw withoutRequest(trial);
 }
@@ -140,10 +147,12 @@ export async function meetSilence(trial: HooksTrial, hook: HookName, ready = fir
 export async function acrossRestarts(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
   for (const fault of faultsOf(trial, hook, [LATE_REQUEST, REPLY_LOST])) {
     const order = await ready(trial);
-    await trial.call(hook, order, (index, isWrite) => (isWrite && index <= MOST_FAULTY_RETRIES ? fault : undefined));
+    await trial.calls.once(hook, order, (index, isWrite) =>
+      isWrite && index <= MOST_FAULTY_RETRIES ? fault : undefined,
+    );
     await trial.driver.kill();
-    await trial.call(hook, order);
-    await ended(trial, order, endOf(hook));
+    await trial.calls.once(hook, order);
+    await endOrder(trial, order, endOf(hook));
   }
 }
 
@@ -151,22 +160,24 @@ export async function acrossRestarts(trial: HooksTrial, hook: HookName, ready = 
 const isLongEnough = (calls: number, ms: number): boolean => calls >= 32 || ms > (calls < 12 ? 15_000 : 2_000);
 
 /** All requests fail. If the hook reads too, then only its writes fail for as long again. */
-export async function meetOutage(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+export async function tryOutage(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
   const [fault] = faultsOf(trial, hook, [UNAVAILABLE, REQUEST_LOST]);
   if (fault === undefined) throw new NotApplicable('the file leaves out the faults of an outage');
   const order = await ready(trial);
   const givesUp = { hook: hookFor(hook, order.call), code: 'hooks/gives-up' } as const;
-  const requests: Sent[] = [];
+  const requests: RequestRecord[] = [];
   for (const failsReads of [true, false]) {
     for (let [calls, began] = [0, preciseTime()]; !isLongEnough(calls, preciseTime() - began); calls++) {
-      const plan: Plan = (_, isWrite) => (isWrite || failsReads ? fault : undefined);
-      const { sent } = await trial.blaming(calls > 1 ? givesUp : undefined, () => trial.call(hook, order, plan));
+      const plan: FaultPlan = (_, isWrite) => (isWrite || failsReads ? fault : undefined);
+      const { sent } = await trial.verdict.blaming(calls > 1 ? givesUp : undefined, () =>
+        trial.calls.once(hook, order, plan),
+      );
       if (requests.push(...sent) === 0) throw withoutRequest(trial);
     }
     if (hook === 'lookUp' || requests.every(({ isWrite }) => isWrite)) break;
   }
   trial.driver.history.outageEndedAt = preciseTime();
-  await ended(trial, order, endOf(hook));
-  if (hook === 'post') await trial.finish('lookUp', order);
-  await posted(trial);
+  await endOrder(trial, order, endOf(hook));
+  if (hook === 'post') await trial.calls.untilDefinite('lookUp', order);
+  await postedOrder(trial);
 }

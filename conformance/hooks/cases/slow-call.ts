@@ -8,9 +8,9 @@ import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { RIVALS_OF_SLOW_CALL, SLOW_CALL } from '../interruptions/table.ts';
 import { IN_STORES, type PointKind } from '../pause-points/pause-points.ts';
-import type { Answered, Call, Order } from '../record/history.ts';
-import { takingHook } from '../trial/competitor.ts';
-import { answered, ended, fresh, held } from '../trial/steps.ts';
+import type { Call, CompletedCall, Order } from '../record/history.ts';
+import { fundsTakingHook } from '../trial/competitor.ts';
+import { callUnchecked, endOrder, heldOrder, newOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { clockOrWhyNot } from './time.ts';
 
@@ -43,7 +43,7 @@ class ControlOrders {
   async reserveNext(): Promise<void> {
     const { trial } = this;
     if (trial.driver.fixture.clock?.isSkewed !== true && !trial.driver.hasProviderRecords) return;
-    const order = trial.driver.order({});
+    const order = trial.driver.newOrder({});
     if (trial.canReserve) await this.expectDone('reserve', order);
     this.reserved = order;
   }
@@ -55,8 +55,8 @@ class ControlOrders {
   }
 
   private async expectDone(hook: HookName, order: Order): Promise<void> {
-    const call = (): Promise<Outcome> => answered(this.trial, hook, order);
-    const outcome = await this.trial.driver.aside(call).catch((error: unknown) => {
+    const call = (): Promise<Outcome> => callUnchecked(this.trial, hook, order);
+    const outcome = await this.trial.driver.offRecord(call).catch((error: unknown) => {
       if (error instanceof CouldNotRun) return 'unknown';
       throw error;
     });
@@ -69,10 +69,14 @@ class ControlOrders {
  * A call that takes the funds and runs out of time may cancel its order and refuse. That refusal is true if the balance has not
  * moved and the key stays refused. So the call is repeated, and a refusal of a key that has been accepted by then fails as usual.
  */
-async function allowTrueRefusal(trial: HooksTrial, { hook, order }: Answered, all: readonly Answered[]): Promise<void> {
-  if (hook !== takingHook(trial.driver)) return;
+async function allowTrueRefusal(
+  trial: HooksTrial,
+  { hook, order }: CompletedCall,
+  all: readonly CompletedCall[],
+): Promise<void> {
+  if (hook !== fundsTakingHook(trial.driver)) return;
   order.mayBeRefusedAt = hook;
-  if (all.some((each) => each.order === order && each.outcome === 'refused')) await answered(trial, hook, order);
+  if (all.some((each) => each.order === order && each.outcome === 'refused')) await callUnchecked(trial, hook, order);
 }
 
 /** The responses are checked only once it is known that the jump has not merely made the clocks disagree. */
@@ -83,14 +87,14 @@ async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, con
     await controls.reserveNext();
     await allowTrueRefusal(trial, called, responses);
   }
-  await trial.together(
+  await trial.calls.together(
     responses.map(({ hook, order }): Call => [hook, order]),
     async () => responses,
   );
   const lastHook = called.hook === 'post' ? 'post' : 'release';
   for (const order of new Set(responses.map((each) => each.order))) {
-    if ((await answered(trial, lastHook, order)) === 'unknown') throw new HooksHaveStopped();
-    await ended(trial, order, lastHook);
+    if ((await callUnchecked(trial, lastHook, order)) === 'unknown') throw new HooksHaveStopped();
+    await endOrder(trial, order, lastHook);
   }
 }
 
@@ -102,7 +106,7 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
     {
       hook,
       checks: 'no call',
-      ready: () => (hook === 'reserve' ? fresh(trial) : held(trial)),
+      ready: () => (hook === 'reserve' ? newOrder(trial) : heldOrder(trial)),
       async conclude(attempt) {
         await conclude(trial, attempt, controls);
         if (attempt.row?.delayMs !== undefined && attempt.pause !== undefined) onJudged();
@@ -118,7 +122,7 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
 }
 
 export async function slowCalls(trial: HooksTrial): Promise<void> {
-  if (trial.callsOtherMachine)
+  if (trial.findings.callsOtherMachine)
     throw new NotApplicable('not with `yesSandbox`, and not for hooks that call another machine');
   if (trial.driver.fixture.ledger?.pastOrders === 0)
     throw new NotApplicable('`ledger.pastOrders` is 0, which asks for few payments');
@@ -133,7 +137,7 @@ export async function slowCalls(trial: HooksTrial): Promise<void> {
     trial.money.stopComparing();
     trial.driver.accounts?.forgetFailure();
     if (judgedCalls === 0) throw new NotApplicable(`no delayed call could be judged: ${HOOKS_STOPPED}`);
-    trial.unseen.add(STOPPED_EARLY);
+    trial.findings.gaps.add(STOPPED_EARLY);
   }
   if (judgedCalls === 0) throw new NotApplicable('the calls send nothing through a relay');
 }

@@ -14,7 +14,7 @@ import {
 } from '../interruptions/table.ts';
 import { IN_STORES } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/history.ts';
-import { ended, expectReleased, fresh, held, posted, reversalOf } from '../trial/steps.ts';
+import { endOrder, expectReleased, heldOrder, newOrder, postedOrder, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 export const NO_STORE = 'only for hooks with a `database`, or with a `provider` that they reach without HTTP/1.1';
@@ -30,32 +30,32 @@ type Path = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readon
 
 const PATHS: Readonly<Record<keyof Hooks, readonly Path[]>> = {
   reserve: [
-    [fresh, ALL_ROWS],
-    [held, [OVERTAKING_RELEASE, ...STORE_ERRORS]],
+    [newOrder, ALL_ROWS],
+    [heldOrder, [OVERTAKING_RELEASE, ...STORE_ERRORS]],
   ],
-  post: [[held, ALL_ROWS]],
+  post: [[heldOrder, ALL_ROWS]],
   release: [
-    [held, ALL_ROWS],
-    [fresh, [LATE_RESERVE, ...STORE_ERRORS]],
+    [heldOrder, ALL_ROWS],
+    [newOrder, [LATE_RESERVE, ...STORE_ERRORS]],
   ],
   lookUp: [
-    [posted, ALL_ROWS],
-    [held, STORE_ERRORS],
+    [postedOrder, ALL_ROWS],
+    [heldOrder, STORE_ERRORS],
   ],
-  reverse: [[async (trial) => reversalOf(trial, await posted(trial)), ALL_ROWS]],
+  reverse: [[async (trial) => reversalOf(trial, await postedOrder(trial)), ALL_ROWS]],
 };
 
 /** Repeats the call as the kit would, and takes its order to an end. */
 async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
   const { hook, order } = attempt.called;
   await endOtherOrders(trial, attempt);
-  if (hook === 'reserve' && order.phase === 'new') await trial.finish(hook, order);
+  if (hook === 'reserve' && order.phase === 'new') await trial.calls.untilDefinite(hook, order);
   if (order.phase === 'releasing' || order.phase === 'released') {
     const wasHeld = trial.driver.history.calls.some((each) => each.order === order && each.phaseBefore === 'held');
-    await ended(trial, order, 'release');
-    await trial.call('reserve', order);
+    await endOrder(trial, order, 'release');
+    await trial.calls.once('reserve', order);
     await expectReleased(trial, order, wasHeld ? 'hooks/hold-left' : 'hooks/overtaken');
-  } else await trial.finish('lookUp', await ended(trial, order, 'post'));
+  } else await trial.calls.untilDefinite('lookUp', await endOrder(trial, order, 'post'));
   await trial.money.audit();
 }
 
@@ -64,13 +64,13 @@ export async function expectStoresInUse(trial: HooksTrial, work: Promise<unknown
   const { fixture } = trial.driver;
   const [, ...steps] = await Promise.all([work, ...fixture.stores.map((store) => store.stepsOf(work))]);
   const bypassed = fixture.bypassedStore(steps);
-  if (bypassed !== undefined) throw new NotJudged(bypassed.ifBypassed);
+  if (bypassed !== undefined) throw new NotJudged(bypassed.messageIfBypassed);
 }
 
-export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
+export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
   /** A driver that bypasses the relay may still use it for its first contact. */
-  await trial.finish('lookUp', trial.driver.order());
-  await expectStoresInUse(trial, posted(trial));
+  await trial.calls.untilDefinite('lookUp', trial.driver.newOrder());
+  await expectStoresInUse(trial, postedOrder(trial));
   if (trial.driver.fixture.stores.length === 0) throw new NotApplicable(NO_STORE);
   const most = trial.driver.accounts === undefined ? MOST_POINTS.without : MOST_POINTS.withLedger;
   let attempts = 0;
@@ -80,12 +80,12 @@ export async function meetStoreFaults(trial: HooksTrial, hook: keyof Hooks): Pro
     attempts += await interrupter.tryEach(rows, most);
   }
   if (attempts > 0) return;
-  if (trial.whyServiceIsDirect !== null) throw new NotApplicable(trial.whyServiceIsDirect);
+  if (trial.findings.whyServiceIsDirect !== null) throw new NotApplicable(trial.findings.whyServiceIsDirect);
   const why = `${hook.toLowerCase()} sends no statement through the relay`;
   /** The line on the inside of the service says more. */
   const isLeftToService = trial.driver.fixture.service?.isStarted === true && trial.driver.accounts === undefined;
   if (!isLeftToService)
-    trial.unseen.add(
+    trial.findings.gaps.add(
       `races and faults in the database, where ${why}: if that hook uses the database, let it connect to \`databaseUrl\``,
     );
   throw new NotApplicable(why);

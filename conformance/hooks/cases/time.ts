@@ -4,11 +4,11 @@
  */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import { isClear, type Order } from '../record/history.ts';
+import { isDefinite, type Order } from '../record/history.ts';
 import type { Suspect } from '../record/judge.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
-import { whyJobsMustNotRunEarly, whyTimeStands } from '../trial/may-skip.ts';
-import { answered, ended, expectReleased, held, posted } from '../trial/steps.ts';
+import { whyJobsMustNotRunEarly, whyNoClockIn } from '../trial/may-skip.ts';
+import { callUnchecked, endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** A line under `Not tested` begins so if no time was skipped. */
@@ -33,34 +33,34 @@ const CLOCKS_DISAGREE =
 export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | string> {
   const { driver } = trial;
   const { clock } = driver.fixture;
-  if (clock === undefined) return whyTimeStands(trial.options) ?? 'no clock was asked for';
-  const payment = posted(trial);
+  if (clock === undefined) return whyNoClockIn(trial.options) ?? 'no clock was asked for';
+  const payment = postedOrder(trial);
   const whyNot = await whyJobsMustNotRunEarly(driver, payment);
   if (whyNot !== undefined) return whyNot;
-  await trial.finish('lookUp', await payment);
+  await trial.calls.untilDefinite('lookUp', await payment);
   await clock.rest();
   return clock.whyNot ?? clock;
 }
 
 function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
-  trial.unmovedClocks.add(`${WITHOUT_TIME}: no time could be skipped, since ${why}`);
+  trial.findings.unmovedClocks.add(`${WITHOUT_TIME}: no time could be skipped, since ${why}`);
   return new NotApplicable(`no time can be skipped, since ${why}`);
 }
 
 /** A refused post is no sign of skew: by neither clock has the time of a reservation passed, unless the test has skipped a day. */
 async function worksDespiteSkew(trial: HooksTrial): Promise<boolean> {
-  const order = trial.driver.order({});
-  const isReserved = !trial.canReserve || (await answered(trial, 'reserve', order)) === 'done';
-  const outcome = isReserved ? await answered(trial, 'post', order) : 'unknown';
+  const order = trial.driver.newOrder({});
+  const isReserved = !trial.canReserve || (await callUnchecked(trial, 'reserve', order)) === 'done';
+  const outcome = isReserved ? await callUnchecked(trial, 'post', order) : 'unknown';
   if (outcome !== 'done') return outcome === 'refused' && trial.canReserve;
-  return (await trial.driver.ask('lookUp', order)).outcome === 'done' && trial.money.isRightOnce(order);
+  return (await trial.driver.call('lookUp', order)).outcome === 'done' && trial.money.isRightOnce(order);
 }
 
 /** Many books end old reservations only when their account is used again. The responses do not count, as the clocks may disagree. */
 async function anotherOrderComesAndGoes(trial: HooksTrial, { call: { act } }: Order): Promise<void> {
-  const other = trial.driver.order({ act });
+  const other = trial.driver.newOrder({ act });
   for (const hook of trial.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
-    await answered(trial, hook, other);
+    await callUnchecked(trial, hook, other);
 }
 
 async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<void> {
@@ -72,11 +72,12 @@ async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: str
   await clock.skipTo(end);
   const meanwhile = driver.history.events.slice(eventsBefore);
   if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
-    trial.unmovedClocks.add(KILLED_IN_SKIP);
-  for (const line of clock.unmoved) trial.unmovedClocks.add(line);
+    trial.findings.unmovedClocks.add(KILLED_IN_SKIP);
+  for (const line of clock.unmoved) trial.findings.unmovedClocks.add(line);
   /** The clock of the harness's own provider stands still too. */
   const isSkewed = clock.isSkewed || driver.hasProviderRecords;
-  if (isSkewed && !(await driver.aside(() => worksDespiteSkew(trial)))) throw withoutVerdict(trial, CLOCKS_DISAGREE);
+  if (isSkewed && !(await driver.offRecord(() => worksDespiteSkew(trial))))
+    throw withoutVerdict(trial, CLOCKS_DISAGREE);
 }
 
 /** Many services tidy up when they start. It is tried only with a ledger, whose balances show what the start has done. */
@@ -114,21 +115,26 @@ export async function almostExpire(
 /** `blame` is given once the same calls have gone well before the day passed. */
 async function expectKnown(trial: HooksTrial, order: Order, blame?: Suspect['code']): Promise<void> {
   const isPosted = order.phase === 'posted';
-  if (isPosted) await trial.blaming(blame && { hook: 'lookUp', code: blame }, () => trial.finish('lookUp', order));
+  if (isPosted)
+    await trial.verdict.blaming(blame && { hook: 'lookUp', code: blame }, () =>
+      trial.calls.untilDefinite('lookUp', order),
+    );
   if (!trial.canReserve) return;
   const suspect = blame && ({ hook: 'reserve', code: blame } as const);
   for (let tries = 0; tries < LATE_TRIES; tries++)
-    if (isClear((await trial.driver.ask('reserve', order)).outcome)) break;
+    if (isDefinite((await trial.driver.call('reserve', order)).outcome)) break;
   await trial.money.compareAll(suspect);
-  if (!isPosted) return trial.blaming(suspect, () => expectReleased(trial, order, 'hooks/overtaken'));
-  await trial.blaming(suspect ?? { hook: 'reserve', code: 'hooks/reopened' }, () => trial.finish('lookUp', order));
+  if (!isPosted) return trial.verdict.blaming(suspect, () => expectReleased(trial, order, 'hooks/overtaken'));
+  await trial.verdict.blaming(suspect ?? { hook: 'reserve', code: 'hooks/reopened' }, () =>
+    trial.calls.untilDefinite('lookUp', order),
+  );
 }
 
 async function releasedOrders(trial: HooksTrial, { call: { act } }: Order): Promise<readonly Order[]> {
   if (!trial.canReserve) return [];
-  const wasHeld = await ended(trial, await held(trial, { act }), 'release');
+  const wasHeld = await endOrder(trial, await heldOrder(trial, { act }), 'release');
   await expectReleased(trial, wasHeld, 'hooks/hold-left');
-  return [wasHeld, await ended(trial, trial.driver.order({ act }), 'release')];
+  return [wasHeld, await endOrder(trial, trial.driver.newOrder({ act }), 'release')];
 }
 
 /**
@@ -141,35 +147,35 @@ async function postAfterLongReservation(
   usualMs: number,
 ): Promise<readonly Order[]> {
   const since = clock.now;
-  const order = trial.driver.order({ holdMs: LONG_HOLD_MS });
-  if ((await answered(trial, 'reserve', order)) !== 'done') {
-    await answered(trial, 'release', order);
+  const order = trial.driver.newOrder({ holdMs: LONG_HOLD_MS });
+  if ((await callUnchecked(trial, 'reserve', order)) !== 'done') {
+    await callUnchecked(trial, 'release', order);
     return [];
   }
   await almostExpire(trial, clock, order, since, usualMs);
-  return [await ended(trial, order, 'post')];
+  return [await endOrder(trial, order, 'post')];
 }
 
 export async function letTimePass(trial: HooksTrial): Promise<void> {
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw withoutVerdict(trial, clock);
   const since = clock.now;
-  trial.driver.beginStory();
-  const order = await held(trial, { holdMs: HOLD_MS });
+  trial.driver.beginTrace();
+  const order = await heldOrder(trial, { holdMs: HOLD_MS });
   const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
-  await expectKnown(trial, await ended(trial, order, 'post'));
+  await expectKnown(trial, await endOrder(trial, order, 'post'));
   /** A restart ends the timers that a post or a release has started. So orders of both kinds end after the last restart before the day. */
   const laterOrders = [
     ...(reservesInLedger ? await postAfterLongReservation(trial, clock, order.call.holdMs) : []),
     ...(await releasedOrders(trial, order)),
   ];
   for (const each of laterOrders) await expectKnown(trial, each);
-  const abandoned = reservesInLedger ? await held(trial, {}) : undefined;
+  const abandoned = reservesInLedger ? await heldOrder(trial, {}) : undefined;
   await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
   await restarted(trial);
   /** It may have expired by now, and its money must come back exactly once either way. */
-  if (abandoned !== undefined) await answered(trial, 'release', abandoned);
+  if (abandoned !== undefined) await callUnchecked(trial, 'release', abandoned);
   await trial.money.afterCalls();
   await trial.money.compareAll(undefined, 'After a day in which only the jobs and timers of the hooks could change it');
   for (const each of [order, ...laterOrders]) {

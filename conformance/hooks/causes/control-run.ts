@@ -6,10 +6,10 @@
 import { sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
-import { type Called, type History, isClear, isProbe, type Order } from '../record/history.ts';
-import { PAUSES_MS, SETTLING_MS, TIMEOUT_MS } from '../record/retries.ts';
-import type { Violation } from '../record/violation.ts';
-import { answered, expectReleased, reversalOf } from '../trial/steps.ts';
+import type { Counterexample } from '../record/counterexample.ts';
+import { type CallRecord, type History, isDefinite, isProbe, type Order } from '../record/history.ts';
+import { MAX_LAG_MS, RETRY_DELAYS_MS, TIMEOUT_MS } from '../record/retries.ts';
+import { callUnchecked, expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** A further repeat in a row shows nothing new. */
@@ -45,11 +45,11 @@ export class Twins {
     if (charge !== undefined) {
       const account = this.accounts.get(charge.account) ?? newAccount(charge.account.funds);
       this.accounts.set(charge.account, account);
-      return driver.order({ holdMs }, { ...charge, account });
+      return driver.newOrder({ holdMs }, { ...charge, account });
     }
     /** The sample of a file has only one account, and so has the measurement of the free funds. */
-    if (freeFunds !== undefined || setup.books.sampleAct !== undefined) return driver.order({ act, holdMs });
-    const twin = driver.order({ holdMs });
+    if (freeFunds !== undefined || setup.books.sampleAct !== undefined) return driver.newOrder({ act, holdMs });
+    const twin = driver.newOrder({ holdMs });
     const account = this.accountNames.get(act.account) ?? twin.call.act.account;
     this.accountNames.set(act.account, account);
     twin.call = { ...twin.call, act: { ...act, account } };
@@ -58,9 +58,9 @@ export class Twins {
 }
 
 /** The calls for all orders of the story that has failed. */
-export function callsToRepeat(history: History, order: Order | undefined): readonly Called[] {
-  const ofStory = history.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
-  const orders = new Set([order, ...ofStory].flatMap((each) => [each, each?.parent]));
+export function callsToRepeat(history: History, order: Order | undefined): readonly CallRecord[] {
+  const ofTrace = history.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
+  const orders = new Set([order, ...ofTrace].flatMap((each) => [each, each?.parent]));
   const calls = history.calls.filter((called) => orders.has(called.order));
   return calls.filter((called, index) => {
     const before = calls.slice(Math.max(0, index - MOST_REPEATS), index);
@@ -68,19 +68,19 @@ export function callsToRepeat(history: History, order: Order | undefined): reado
   });
 }
 
-async function expectFreeFunds(trial: HooksTrial, { hook }: Called, twin: Order): Promise<void> {
+async function expectFreeFunds(trial: HooksTrial, { hook }: CallRecord, twin: Order): Promise<void> {
   const name = hookFor(hook, twin.call);
   if (name === 'lookUp' || (await trial.freeFunds?.mismatch(name)) === undefined) return;
-  await sleep(SETTLING_MS);
+  await sleep(MAX_LAG_MS);
   const wrong = await trial.freeFunds?.mismatch(name);
   if (wrong !== undefined)
-    trial.reportBalance(
+    trial.verdict.reportBalance(
       { ...wrong, hook: name, code: 'hooks/wrong-balance', saw: `after ${name}(${twin.name}), ${wrong.saw}` },
       twin,
     );
 }
 
-export async function repeat(trial: HooksTrial, called: Called, twin: Order): Promise<void> {
+export async function repeat(trial: HooksTrial, called: CallRecord, twin: Order): Promise<void> {
   const { hook } = called;
   if (isProbe(called)) {
     const wasHeld = trial.driver.history.calls.some(
@@ -96,10 +96,10 @@ export async function repeat(trial: HooksTrial, called: Called, twin: Order): Pr
   if (called.wasDeclined) twin.isDeclined = true;
   const hasEnded = twin.phase === 'posted' || twin.phase === 'released';
   /** Only these calls must come to a definite response. */
-  const mustBeClear =
+  const mustBeDefinite =
     hook === 'lookUp' || hook === 'release' || (!hasEnded && !(hook === 'reserve' && twin.phase === 'held'));
-  await (mustBeClear ? trial.finish(hook, twin) : trial.call(hook, twin));
-  await trial.review(twin);
+  await (mustBeDefinite ? trial.calls.untilDefinite(hook, twin) : trial.calls.once(hook, twin));
+  await trial.calls.checkBooks(twin);
   await expectFreeFunds(trial, called, twin);
 }
 
@@ -107,9 +107,9 @@ export async function repeat(trial: HooksTrial, called: Called, twin: Order): Pr
 async function startAnew(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
   if (trial.canKill) await driver.kill();
-  const order = driver.order();
-  for (const pause of PAUSES_MS) {
-    if (isClear((await driver.ask('lookUp', order)).outcome)) return trial.freeFunds?.startOver();
+  const order = driver.newOrder();
+  for (const pause of RETRY_DELAYS_MS) {
+    if (isDefinite((await driver.call('lookUp', order)).outcome)) return trial.freeFunds?.startOver();
     await sleep(pause);
   }
   throw new Error('the hooks give no definite response');
@@ -122,24 +122,27 @@ export async function prepareControl({ driver, money }: HooksTrial): Promise<voi
   money.startOver();
 }
 
-async function control(trial: HooksTrial, violation: Violation, twins: Twins): Promise<void> {
+async function control(trial: HooksTrial, counterexample: Counterexample, twins: Twins): Promise<void> {
   const { driver } = trial;
-  const calls = callsToRepeat(driver.history, violation.order);
+  const calls = callsToRepeat(driver.history, counterexample.order);
   await prepareControl(trial);
   await startAnew(trial);
-  driver.beginStory();
+  driver.beginTrace();
   for (const called of calls) await repeat(trial, called, twins.of(called.order));
   await trial.money.compareAll();
 }
 
 /** Call this once the case has ended. It changes what a violation shows and advises, and never whether there is one. */
 export async function explainViolation(trial: HooksTrial): Promise<void> {
-  const violation = trial.unexplained;
-  if (violation === undefined) return;
+  const counterexample = trial.verdict.unexplained;
+  if (counterexample === undefined) return;
   const twins = new Twins(trial);
   const isTwin = (order: Order | undefined): boolean => [...twins.byOriginal.values()].some((twin) => twin === order);
-  await trial.controlled(violation, isTwin, () => control(trial, violation, twins));
+  const result = await trial.verdict.runControl(() => control(trial, counterexample, twins));
+  const simpler = result.counterexamples.find(({ order }) => isTwin(order));
+  if (result.hasPassed) trial.verdict.blameInterruption(counterexample);
+  else if (simpler !== undefined) trial.verdict.showSimpler(counterexample, simpler);
   /** The next cases may need the funds. */
   for (const twin of twins.byOriginal.values())
-    if (twin.phase === 'held') await answered(trial, 'release', twin).catch(() => {});
+    if (twin.phase === 'held') await callUnchecked(trial, 'release', twin).catch(() => {});
 }

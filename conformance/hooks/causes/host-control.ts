@@ -3,7 +3,7 @@
  * plays a named case, a generated schedule or a stored failure.
  */
 import { NotReached } from '../../io/could-not-run.ts';
-import type { Called } from '../record/history.ts';
+import type { CallRecord } from '../record/history.ts';
 import { triesOwnHost } from '../trial/either-host.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { prepareControl } from './control-run.ts';
@@ -11,7 +11,7 @@ import { prepareControl } from './control-run.ts';
 const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
 
 /** A lookup or a release may succeed although the service has turned it away, since both accept that a key is unknown. */
-const isServed = ({ hook, outcome, sent }: Called): boolean =>
+const isServed = ({ hook, outcome, sent }: CallRecord): boolean =>
   (hook === 'reserve' || hook === 'post') && outcome === 'done' && sent.some(({ status = 500 }) => status < 300);
 
 /** Whether the service serves one order without a fault, in hooks that have just started. The order is paid only if `reserve` shows nothing. */
@@ -20,14 +20,14 @@ async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<bool
   async function placeOrder(): Promise<boolean> {
     await prepareControl(trial);
     await driver.fixture.restartAt(providerUrl);
-    const order = driver.order({});
-    const reserve = trial.canReserve ? await driver.ask('reserve', order) : undefined;
+    const order = driver.newOrder({});
+    const reserve = trial.canReserve ? await driver.call('reserve', order) : undefined;
     if (reserve === undefined || (reserve.outcome === 'done' && !isServed(reserve)))
-      return isServed(await driver.ask('post', order));
-    await driver.ask('release', order);
+      return isServed(await driver.call('post', order));
+    await driver.call('release', order);
     return isServed(reserve);
   }
-  return driver.aside(placeOrder).catch(() => false);
+  return driver.offRecord(placeOrder).catch(() => false);
 }
 
 /** Places an order with the `Host` of the hooks, and if that fails, with the service's own. Returns whether the relay has changed its `Host`. */

@@ -3,10 +3,10 @@
  * two control runs repeat the calls on fresh keys: one through the relay, and one without it.
  */
 import { NotJudged } from '../../io/could-not-run.ts';
+import type { FailedCall } from '../record/counterexample.ts';
 import type { Order } from '../record/history.ts';
-import type { FailedCall } from '../record/violation.ts';
 import { triesOwnHost } from '../trial/either-host.ts';
-import { answered } from '../trial/steps.ts';
+import { callUnchecked } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
 import { playAgain, ruleOutHost } from './host-control.ts';
@@ -32,7 +32,7 @@ class RelayControl {
   async passesAt(providerUrl: string): Promise<boolean> {
     const { trial, failed } = this;
     const twins = new Twins(trial);
-    const hasPassed = await trial.passesAsControl(async () => {
+    const { hasPassed } = await trial.verdict.runControl(async () => {
       await prepareControl(trial);
       await trial.driver.fixture.restartAt(providerUrl);
       for (const called of callsToRepeat(failed.history, failed.order))
@@ -50,16 +50,17 @@ class RelayControl {
   /** A reserve without a definite response may have reserved too. Hooks that have never worked get only one try. */
   private async release(order: Order): Promise<unknown> {
     const { trial } = this;
-    if (order.phase === 'held') return answered(trial, 'release', order);
+    if (order.phase === 'held') return callUnchecked(trial, 'release', order);
     if (order.phase === 'posted' || order.phase === 'released') return undefined;
-    const mayBePaid = order.phase === 'posting' && (await trial.driver.ask('lookUp', order)).outcome !== 'absent';
-    return mayBePaid ? undefined : trial.driver.ask('release', order);
+    const mayBePaid = order.phase === 'posting' && (await trial.driver.call('lookUp', order)).outcome !== 'absent';
+    return mayBePaid ? undefined : trial.driver.call('release', order);
   }
 }
 
 /** Call this once the case has ended. If the call fails only through the relay, this withdraws the violation, and throws. */
 export async function ruleOutRelay(trial: HooksTrial): Promise<void> {
-  const { failedWithoutFault: failed, driver } = trial;
+  const { driver } = trial;
+  const failed = trial.verdict.failedWithoutFault;
   const { fixture } = driver;
   const { relay, service } = fixture;
   /** Only the relay refuses live keys and hosts, so after its refusal nothing may go past it. */

@@ -3,32 +3,32 @@
 import { catchUp } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Pause, PausePoints, Point } from '../pause-points/pause-points.ts';
-import type { Answered, Call, Order } from '../record/history.ts';
+import type { Call, CompletedCall, Order } from '../record/history.ts';
 import { withNames } from '../record/narration.ts';
-import { ended } from '../trial/steps.ts';
+import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { CONNECTION_CUT, type Interruption } from './table.ts';
 
-export interface Place {
+export interface PausePlace {
   readonly source: PausePoints;
   readonly point: Point;
 }
 
 /** How a case wants the calls of an attempt to be made and checked. */
-export interface Handling {
+export interface CallHandling {
   /** Whose responses are checked against the books. The default is `all calls`. The case deals with the other responses itself. */
   readonly checks?: 'all calls' | 'the paused call' | 'no call';
   /** Makes a further order of the same account, which is ready for a call of this hook. */
   otherOrder?(hook: HookName): Promise<Order>;
   onPause?(): void;
-  onRivalResponse?(rival: Answered): Promise<void>;
+  onRivalResponse?(rival: CompletedCall): Promise<void>;
 }
 
 export interface Attempt {
-  readonly called: Answered;
+  readonly called: CompletedCall;
   /** The concurrent calls. They were not made if the call has ended before its pause point. */
   readonly plannedRivals: readonly Call[];
-  readonly rivals: readonly Answered[];
+  readonly rivals: readonly CompletedCall[];
   /** The call that has written last, and so could overwrite the others. */
   readonly lastWriter: Call;
   /** Absent, like `pause`, if nothing has interrupted the call. */
@@ -39,25 +39,25 @@ export interface Attempt {
 /** `send` makes the calls, and resolves with their responses in the same order. */
 export async function checked(
   trial: HooksTrial,
-  { checks = 'all calls' }: Handling,
+  { checks = 'all calls' }: CallHandling,
   calls: readonly Call[],
-  send: () => Promise<readonly Answered[]>,
+  send: () => Promise<readonly CompletedCall[]>,
 ): Promise<void> {
   await trial.driver.prepare();
   if (checks === 'no call') return void (await send());
   const count = checks === 'all calls' ? calls.length : 1;
-  await trial.together(calls.slice(0, count), async () => (await send()).slice(0, count));
+  await trial.calls.together(calls.slice(0, count), async () => (await send()).slice(0, count));
 }
 
 async function rivalsOf(
   trial: HooksTrial,
   [hook, order]: Call,
   row: Interruption,
-  handling: Handling,
+  handling: CallHandling,
 ): Promise<readonly Call[]> {
   const usualOtherOrder = async (next: HookName): Promise<Order> => {
-    const other = trial.driver.order({ act: order.call.act });
-    if (next !== 'reserve' && trial.canReserve) await trial.finish('reserve', other);
+    const other = trial.driver.newOrder({ act: order.call.act });
+    if (next !== 'reserve' && trial.canReserve) await trial.calls.untilDefinite('reserve', other);
     return other;
   };
   const { otherOrder = usualOtherOrder } = handling;
@@ -69,24 +69,24 @@ async function rivalsOf(
 /** The paused call goes on once its rivals have ended, or wait for it. */
 async function race(
   { driver }: HooksTrial,
-  open: Promise<Answered>,
+  open: Promise<CompletedCall>,
   pause: Pause,
   planned: readonly Call[],
-  { areRivalsInTurn = false }: Interruption,
-  handling: Handling,
+  { areRivalsSequential = false }: Interruption,
+  handling: CallHandling,
 ): Promise<Pick<Attempt, 'rivals' | 'lastWriter'>> {
-  const ask = async (rival: Call): Promise<Answered> => {
-    const answered = await driver.ask(...rival);
+  const ask = async (rival: Call): Promise<CompletedCall> => {
+    const answered = await driver.call(...rival);
     await handling.onRivalResponse?.(answered);
     return answered;
   };
-  const askInTurn = async (): Promise<readonly Answered[]> => {
-    const answered: Answered[] = [];
+  const callSequentially = async (): Promise<readonly CompletedCall[]> => {
+    const answered: CompletedCall[] = [];
     for (const rival of planned) answered.push(await ask(rival));
     return answered;
   };
   let haveRivalsEnded = false;
-  const racing = (areRivalsInTurn ? askInTurn() : Promise.all(planned.map(ask))).finally(() => {
+  const racing = (areRivalsSequential ? callSequentially() : Promise.all(planned.map(ask))).finally(() => {
     haveRivalsEnded = true;
   });
   const resumed = pause.untilOthersWait(() => haveRivalsEnded).finally(() => pause.resume());
@@ -115,9 +115,9 @@ async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
 export async function interrupt(
   trial: HooksTrial,
   call: Call,
-  { source, point }: Place,
+  { source, point }: PausePlace,
   row: Interruption,
-  handling: Handling,
+  handling: CallHandling,
 ): Promise<Attempt> {
   const { driver } = trial;
   const [hook, order] = call;
@@ -126,10 +126,10 @@ export async function interrupt(
   function announce(pause: Pause): void {
     const text = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) ${pause.text}, and ${row.text}`;
     driver.note('fault', text);
-    for (const [, each] of [call, ...plannedRivals]) each.stop = withNames(driver.history, text);
+    for (const [, each] of [call, ...plannedRivals]) each.pauseText = withNames(driver.history, text);
   }
 
-  async function applyRow(pause: Pause, open: Promise<Answered>): Promise<Partial<Attempt>> {
+  async function applyRow(pause: Pause, open: Promise<CompletedCall>): Promise<Partial<Attempt>> {
     /** The provider's server reports a fault together with its request. */
     const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
     if (isReportedByProvider) driver.fixture.beforeFault();
@@ -157,7 +157,7 @@ export async function interrupt(
 
   let attempt: Attempt | undefined;
   await checked(trial, handling, [call, ...plannedRivals], async () => {
-    const open = driver.ask(hook, order);
+    const open = driver.call(hook, order);
     /** A moment of time does not wait for the call, whose failure is awaited only below. */
     open.catch(() => {});
     const pause = await source.pause(point, open);
@@ -172,5 +172,5 @@ export async function interrupt(
 /** Takes the orders that were made for the rivals of an attempt to an end. */
 export async function endOtherOrders(trial: HooksTrial, { called, plannedRivals }: Attempt): Promise<void> {
   for (const [hook, order] of plannedRivals)
-    if (order !== called.order) await ended(trial, order, hook === 'post' ? 'post' : 'release');
+    if (order !== called.order) await endOrder(trial, order, hook === 'post' ? 'post' : 'release');
 }

@@ -10,11 +10,11 @@ import { type PausePoints, POINT_KINDS, type PointKind, type Step } from '../pau
 import { type Call, kitHookOf, type Order } from '../record/history.ts';
 import { mayBeLockedOut, TIMEOUT_MS } from '../record/retries.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { type Attempt, checked, type Handling, interrupt, type Place } from './interrupt.ts';
+import { type Attempt, type CallHandling, checked, interrupt, type PausePlace } from './interrupt.ts';
 import { applicable, canHappenAt, type Interruption } from './table.ts';
 
 /** A call of one hook, with the state in which the call finds its order. */
-export interface Situation extends Handling {
+export interface Situation extends CallHandling {
   readonly hook: keyof Hooks;
   /** Makes a new order, and brings it into that state. */
   ready(): Promise<Order>;
@@ -25,7 +25,7 @@ export interface Situation extends Handling {
 /** The steps that a usual call takes at one kind of pause points. */
 interface Found {
   readonly source: PausePoints;
-  readonly steps: readonly (Step & Place)[];
+  readonly steps: readonly (Step & PausePlace)[];
 }
 
 /** A test runner gives a case five minutes, and one wait for the locks of a dead client may take a minute and a half. */
@@ -60,7 +60,7 @@ export class Interrupter {
   }
 
   /** The same pause points, for rows whose calls are handled in another way. */
-  handledAs(handling: Handling): Interrupter {
+  handledAs(handling: CallHandling): Interrupter {
     const interrupter = new Interrupter(this.trial, { ...this.situation, ...handling });
     interrupter.found = this.found;
     return interrupter;
@@ -73,27 +73,27 @@ export class Interrupter {
     kinds: readonly PointKind[] = POINT_KINDS,
   ): Promise<number> {
     const { trial, situation } = this;
-    const retried = new Map<Interruption, Place[]>();
+    const retried = new Map<Interruption, PausePlace[]>();
     let attempts = 0;
     for (const row of applicable(rows, trial, situation.hook)) {
       const places = row.afterRetryOf ? (retried.get(row.afterRetryOf) ?? []) : await this.placesFor(row, most, kinds);
       retried.set(row, []);
       for (const place of places) {
-        if (row.rivals === undefined && trial.lockedOutMs > MOST_RECOVERY_MS) {
-          trial.unseen.add(SLOW_RECOVERY);
+        if (row.rivals === undefined && trial.time.lockedOutMs > MOST_RECOVERY_MS) {
+          trial.findings.gaps.add(SLOW_RECOVERY);
           break;
         }
-        if (place.source.isInService === true && !trial.hasTimeLeft(IN_SERVICE)) {
-          trial.unseen.add(SLOW_SERVICE);
+        if (place.source.isInService === true && !trial.time.hasTimeLeft(IN_SERVICE)) {
+          trial.findings.gaps.add(SLOW_SERVICE);
           continue;
         }
         const began = preciseTime();
         const attempt = await interrupt(trial, await this.newCall(), place, row, situation);
         if (attempt.pause?.wasRetried?.() === true) retried.get(row)?.push(place);
-        if (attempt.pause === undefined) trial.unseen.add(notAlwaysReached(place));
+        if (attempt.pause === undefined) trial.findings.gaps.add(notAlwaysReached(place));
         await situation.conclude(attempt);
         const ms = preciseTime() - began;
-        if (ms > TIMEOUT_MS && mayBeLockedOut(trial.driver.history, began)) trial.lockedOutMs += ms;
+        if (ms > TIMEOUT_MS && mayBeLockedOut(trial.driver.history, began)) trial.time.lockedOutMs += ms;
         attempts++;
       }
     }
@@ -131,7 +131,7 @@ export class Interrupter {
     const attempts: Attempt[] = [];
     await checked(trial, situation, [call], async () => {
       const began = preciseTime();
-      const open = trial.driver.ask(...call);
+      const open = trial.driver.call(...call);
       const [called, ...steps] = await Promise.all([open, ...sources.map((source) => source.stepsOf(open))]);
       Object.assign(usual, { ms: (called.endedAt ?? began) - began, steps });
       attempts.push({ called, plannedRivals: [], rivals: [], lastWriter: call });
@@ -141,7 +141,11 @@ export class Interrupter {
     return usual;
   }
 
-  private async placesFor(row: Interruption, most: number, kinds: readonly PointKind[]): Promise<readonly Place[]> {
+  private async placesFor(
+    row: Interruption,
+    most: number,
+    kinds: readonly PointKind[],
+  ): Promise<readonly PausePlace[]> {
     const { trial, situation } = this;
     const candidates = this.found
       .map(({ source, steps }) => ({ source, steps: steps.filter(({ isWrite }) => isWrite || !row.before) }))
@@ -156,7 +160,7 @@ export class Interrupter {
     if (row.before === 'the first write') return fitting[0]?.steps.slice(0, 1) ?? [];
     const mostOfEach = Math.ceil(most / fitting.length);
     return fitting.flatMap(({ source, steps }) => {
-      if (steps.length > mostOfEach && source.kind !== 'moment') trial.unseen.add(tooManySteps(situation.hook));
+      if (steps.length > mostOfEach && source.kind !== 'moment') trial.findings.gaps.add(tooManySteps(situation.hook));
       return chosenPoints(steps, mostOfEach).flatMap((number) => steps[number - 1] ?? []);
     });
   }
@@ -165,6 +169,6 @@ export class Interrupter {
 const tooManySteps = (hook: keyof Hooks): string =>
   `what happens at some of the changes that ${hook.toLowerCase()} makes in its books, since a case interrupts only a sample of so many statements, writes or requests`;
 
-function notAlwaysReached({ source, point: { label } }: Place): string {
+function notAlwaysReached({ source, point: { label } }: PausePlace): string {
   return `some races and faults at ${label === undefined ? `a ${source.kind}` : `"${label}"`}, which not every call reaches. Switch off the caches and the jobs that make calls differ`;
 }

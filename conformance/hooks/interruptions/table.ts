@@ -6,10 +6,16 @@
 
 import { CALL_FAULTS, type CallFaultName } from '../../harness/search/faults.ts';
 import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
-import { type Fate, IN_STORES, type PausePoints, POINT_KINDS, type PointKind } from '../pause-points/pause-points.ts';
+import {
+  IN_STORES,
+  type PausePoints,
+  POINT_KINDS,
+  type PointKind,
+  type StepFault,
+} from '../pause-points/pause-points.ts';
 import { OBEYED_QUIRKS } from '../provider/quirks.ts';
 import { type Call, type Fault, type InterruptionKind, kindOfFault, type Order } from '../record/history.ts';
-import { competitorOf, takingHook } from '../trial/competitor.ts';
+import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** What a row gets in order to prepare its concurrent calls. */
@@ -21,7 +27,7 @@ export interface PausedCall {
   forOtherOrder(hook: HookName): Promise<Call>;
 }
 
-export interface Interruption extends Fate {
+export interface Interruption extends StepFault {
   readonly name: string;
   readonly kind: InterruptionKind;
   /** Continues "the call is stopped, and". */
@@ -41,7 +47,7 @@ export interface Interruption extends Fate {
   /** Prepares the concurrent calls, which are the *rivals* of the paused call. */
   rivals?(paused: PausedCall): Promise<readonly Call[]>;
   /** Each concurrent call begins once the one before it has ended. Otherwise all begin at once. */
-  readonly areRivalsInTurn?: boolean;
+  readonly areRivalsSequential?: boolean;
   applies?(trial: HooksTrial, paused: keyof Hooks): boolean;
 }
 
@@ -95,7 +101,7 @@ export const LAST_FUNDS = rival({
   name: 'rival-last-funds',
   text: 'another order competes for the last funds meanwhile',
   hooks: ['reserve', 'post'],
-  applies: ({ driver }, paused) => driver.accounts?.hasFree === true && paused === takingHook(driver),
+  applies: ({ driver }, paused) => driver.accounts?.hasFree === true && paused === fundsTakingHook(driver),
   rivals: async ({ trial, hook, order }) => [[hook, competitorOf(trial.driver, order)]],
 });
 
@@ -133,7 +139,7 @@ const pair = (first: HookName, second: HookName): Interruption =>
     /** The provider's records need to know whose request each is, and requests need not name their key. */
     applies: ({ driver }) => !driver.hasProviderRecords,
     async rivals({ trial }) {
-      const order = trial.driver.order({});
+      const order = trial.driver.newOrder({});
       return [first, second].map((hook) => [hook, order]);
     },
   });
@@ -154,7 +160,7 @@ export const RIVALS_OF_SLOW_CALL: readonly Interruption[] = [
     before: 'each write',
     /** The other order shows a lease on the account that has expired, and the copy a lease on the key. Neither may lock the other out. */
     rivals: async ({ hook, order, forOtherOrder }) => [await forOtherOrder(hook), [hook, order]],
-    areRivalsInTurn: true,
+    areRivalsSequential: true,
   }),
   rival({
     name: 'rival-order',

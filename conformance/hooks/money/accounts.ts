@@ -5,8 +5,8 @@ import { CouldNotRun, NotJudged } from '../../io/could-not-run.ts';
 import { thrownOf, thrownText } from '../../io/thrown.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Order } from '../record/history.ts';
-import { SETTLING_MS } from '../record/retries.ts';
-import { type Balance, balanceIn, differenceOf, dueOf } from './due.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
+import { type Balance, balanceIn, differenceOf, expectedBalance } from './expected-balance.ts';
 import { Scale } from './scale.ts';
 
 export const CURRENCY = 'EUR';
@@ -42,8 +42,8 @@ export interface Charge {
 }
 
 /** The hooks may still be making their tables, and a replica may not have the account yet. */
-async function patiently<T>(name: string, work: () => Promise<T>, hint = ''): Promise<T> {
-  for (const deadline = preciseTime() + SETTLING_MS; ; await sleep(RETRY_MS)) {
+async function withRetries<T>(name: string, work: () => Promise<T>, hint = ''): Promise<T> {
+  for (const deadline = preciseTime() + MAX_LAG_MS; ; await sleep(RETRY_MS)) {
     const isLastTry = preciseTime() > deadline;
     try {
       return await work();
@@ -143,7 +143,7 @@ export class Accounts {
       this.hasFree ??= balance.free !== undefined;
       return balance;
     };
-    return patiently('balance', readOnce, isIdInDoubt ? hint : '');
+    return withRetries('balance', readOnce, isIdInDoubt ? hint : '');
   }
 
   private idOf(account: TestAccount): Promise<AccountId> {
@@ -156,7 +156,7 @@ export class Accounts {
       const name = `${NAME_PREFIX}${randomBytes(7).toString('hex')}`;
       return idIn(await this.ledger.open(name, funds)) ?? name;
     };
-    const id = await patiently('open', openOnce, this.isOpeningChecked ? '' : this.scale.hint);
+    const id = await withRetries('open', openOnce, this.isOpeningChecked ? '' : this.scale.hint);
     if (!this.isOpeningChecked || funds !== this.scale.funds) await this.checkOpening(id, funds);
     this.isOpeningChecked = true;
     return id;
@@ -164,9 +164,9 @@ export class Accounts {
 
   /** A mistake in the ledger's own functions must not be blamed on a hook. */
   private async checkOpening(id: AccountId, funds: number): Promise<void> {
-    for (const deadline = preciseTime() + SETTLING_MS; ; await sleep(RETRY_MS)) {
+    for (const deadline = preciseTime() + MAX_LAG_MS; ; await sleep(RETRY_MS)) {
       const isLastTry = preciseTime() > deadline;
-      const difference = differenceOf(await this.read(id), dueOf(funds, []));
+      const difference = differenceOf(await this.read(id), expectedBalance(funds, []));
       if (difference === undefined) return;
       if (isLastTry)
         throw new NotJudged(

@@ -1,17 +1,17 @@
 /** The part that all relays share: each step of the hooks passes a barrier, which lists the steps and can hold one of them. */
-import type { Fate, Point, Step } from './pause-points.ts';
+import type { Point, Step, StepFault } from './pause-points.ts';
 
 export interface HeldStep<Passing> {
   readonly step: Passing;
-  resume(fate?: Fate): void;
+  resume(stepFault?: StepFault): void;
 }
 
 export class Barrier<Passing extends Step = Step> {
   private readonly listeners = new Set<(step: Passing) => void>();
-  private hold: ((step: Passing) => Promise<Fate | undefined> | undefined) | undefined;
+  private hold: ((step: Passing) => Promise<StepFault | undefined> | undefined) | undefined;
 
   /** A relay calls this before it passes a step on. If the step is held, the result resolves with the step's fate. */
-  pass(step: Passing): Promise<Fate | undefined> | undefined {
+  pass(step: Passing): Promise<StepFault | undefined> | undefined {
     for (const listener of this.listeners) listener(step);
     return step.isOfJob === true ? undefined : this.hold?.(step);
   }

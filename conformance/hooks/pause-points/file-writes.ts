@@ -5,7 +5,7 @@ import { untilIdle } from './idle.ts';
 import type { PausePoints } from './pause-points.ts';
 
 /** A second call counts as blocked once all threads were found asleep so often. That outlasts a short pause in its work. */
-const BLOCKED_LOOKS = 10;
+const POLLS_UNTIL_BLOCKED = 10;
 
 const JOURNAL_OF_SQLITE = /-(wal|journal)$/;
 
@@ -24,8 +24,8 @@ export function fileWrites(files: ChangeWatch): PausePoints {
       const { path, supervisor } = hold.change;
       return {
         text: `is stopped before its change ${nth}, of ${path}`,
-        untilOthersWait: (haveEnded) => untilIdle(BLOCKED_LOOKS, () => isBusy(supervisor), haveEnded),
-        resume: (fate) => (fate?.fault?.reply === 'I/O error' ? hold.fail() : hold.resume()),
+        untilOthersWait: (haveEnded) => untilIdle(POLLS_UNTIL_BLOCKED, () => isBusy(supervisor), haveEnded),
+        resume: (stepFault) => (stepFault?.fault?.reply === 'I/O error' ? hold.fail() : hold.resume()),
       };
     },
     /** A statement fails in everyday use, as when the database is busy. A plain file fails only with its disk, which the suite takes for sound. */

@@ -6,18 +6,18 @@ const LONGEST_WAIT_MS = 1_500;
 
 /** Resolves once the hooks were not busy at so many looks, which are 20 ms apart, or once `isOver` says so. */
 export async function untilIdle(
-  looks: number,
+  polls: number,
   isBusy: () => boolean | Promise<boolean>,
   isOver = (): boolean => false,
 ): Promise<void> {
-  let idleLooks = 0;
+  let idlePolls = 0;
   await waitUntil(async () => {
-    if (!(await isBusy())) idleLooks++;
-    return idleLooks >= looks || isOver();
+    if (!(await isBusy())) idlePolls++;
+    return idlePolls >= polls || isOver();
   }, LONGEST_WAIT_MS);
 }
 
-export const LOOK_MS = 4;
+export const POLL_MS = 4;
 /** A call that sends nothing for so long waits for something in its own process, such as the only connection of its pool. */
 const QUIET_MS = 60;
 /** Hooks that send so much while another call is paused are waiting in a loop. */
@@ -43,12 +43,12 @@ export async function untilQuiet(
 ): Promise<boolean> {
   const deadline = preciseTime() + LONGEST_WAIT_MS;
   const mostTraffic = relay.traffic + POLLING_TRAFFIC;
-  for (let quietLooks = 0; quietLooks < quietMs / LOOK_MS; ) {
+  for (let quietPolls = 0; quietPolls < quietMs / POLL_MS; ) {
     if (isOver() || relay.traffic > mostTraffic || preciseTime() > deadline) return false;
     const { traffic } = relay;
-    await sleep(LOOK_MS);
+    await sleep(POLL_MS);
     const isQuiet = traffic === relay.traffic && !relay.isAwaitingReply && !isComputing();
-    quietLooks = isQuiet ? quietLooks + 1 : 0;
+    quietPolls = isQuiet ? quietPolls + 1 : 0;
   }
   return true;
 }
@@ -56,7 +56,7 @@ export async function untilQuiet(
 /** A job goes on for as long as its steps follow each other at once. Returns whether the job has ended by the deadline. */
 export async function untilJobEnds(relay: Traffic, deadline: number): Promise<boolean> {
   do {
-    if (await untilQuiet(relay, 2 * LOOK_MS)) return true;
+    if (await untilQuiet(relay, 2 * POLL_MS)) return true;
   } while (preciseTime() < deadline);
   return false;
 }

@@ -32,7 +32,7 @@ export interface Point {
 }
 
 /** What happens to a step, and to the hooks' own retries of that step. */
-export interface Fate {
+export interface StepFault {
   readonly fault?: Fault | undefined;
   readonly faultOfRetries?: Fault | undefined;
 }
@@ -44,7 +44,7 @@ export interface Pause {
   /** Resolves once the other open calls are blocked, or once `haveEnded` says so. */
   untilOthersWait(haveEnded: () => boolean): Promise<void>;
   /** Lets the call go on. Without a fault, the step takes place as usual. */
-  resume(fate?: Fate): void;
+  resume(stepFault?: StepFault): void;
   /** Whether the hooks may have sent the step again by themselves. It is asked once the call has ended. */
   wasRetried?(): boolean;
 }

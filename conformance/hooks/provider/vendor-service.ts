@@ -37,7 +37,7 @@ export interface ServiceRequest {
 
 export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
   /** Cases that may share the service's books take turns under this name whenever one of them skips time. */
-  readonly turnName: string;
+  readonly lockName: string;
   readonly host: HostChoice;
   /** The host of a service that is not on this machine. */
   readonly remoteHost?: string | undefined;
@@ -64,7 +64,7 @@ export function runningService(directUrl: string): ServiceSource {
     host: new HostChoice(),
     remoteHost,
     withoutSecrets: secretsHider(directUrl),
-    turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
+    lockName: `${remoteHost ?? 'localhost'}:${address.port}`,
     async open() {
       if (await isListening(address, CONNECT_MS)) return { directUrl, isStarted: false };
       throw new CouldNotRun('adapter', `the service at ${url.origin} cannot be reached: start it, or correct its URL`);
@@ -82,7 +82,7 @@ const isComputing = (program: Program | undefined): boolean => program?.pid !== 
 /** The service of an effects file, which gets the folder and the stores of its case. */
 export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
   isStarted: true,
-  turnName: command,
+  lockName: command,
   host: new HostChoice(),
   async open({ launchOf }) {
     let presentLaunchOf = launchOf;
@@ -159,7 +159,7 @@ const sharedServices = new Map<string, SharedService>();
 /** The service of the option `provider: { run }`. */
 export const sharedService = (command: string): ServiceSource => ({
   isStarted: true,
-  turnName: `${command} in ${process.cwd()}`,
+  lockName: `${command} in ${process.cwd()}`,
   host: new HostChoice(),
   open(request) {
     const service = sharedServices.get(command) ?? new SharedService();

@@ -2,18 +2,18 @@
 
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
-import { type Called, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
+import { type CallRecord, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
 import { PHASE_AFTER } from './judge.ts';
 
 type Interrupted = Pick<Circumstances, 'after' | 'at'>;
 
-function rivalryOf({ hook, order, overlaps }: Called): Interrupted | undefined {
+function rivalryOf({ hook, order, overlaps }: CallRecord): Interrupted | undefined {
   const ofKey = overlaps.filter((other) => other.order === order);
   if (ofKey.length === 0) return overlaps.length === 0 ? undefined : { after: 'rival of another key' };
   return { after: ofKey.every((other) => other.hook === hook) ? 'concurrent copy' : 'rival of its key' };
 }
 
-function interruptionOf(called: Called): Interrupted | undefined {
+function interruptionOf(called: CallRecord): Interrupted | undefined {
   const { storeFault, wasKilled, sent, overlaps } = called;
   if ([called, ...overlaps].some(({ wasDelayed }) => wasDelayed)) return { after: 'slow call' };
   /** A mere delay only makes calls overlap. */
@@ -29,7 +29,7 @@ function interruptionOf(called: Called): Interrupted | undefined {
 export const hasInterruption = ({ calls, kills }: History): boolean =>
   kills > 0 || calls.some((called) => interruptionOf(called) !== undefined);
 
-const callsIn = (events: readonly HistoryEvent[]): readonly Called[] =>
+const callsIn = (events: readonly HistoryEvent[]): readonly CallRecord[] =>
   events.flatMap((event) => (event.type === 'call' && !isProbe(event.called) ? event.called : []));
 
 export const hasWaited = ({ events }: History): boolean =>

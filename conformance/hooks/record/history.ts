@@ -19,7 +19,7 @@ export interface Order {
   /** This hook may refuse the order, as when another order competes for its funds. */
   mayBeRefusedAt?: HookName;
   /** Where a call for it or for its rival was stopped, and what happened there, as a sentence. */
-  stop?: string;
+  pauseText?: string;
   /** What came between its reserve and its post. */
   outlived?: 'a kill' | 'a wait';
   /** The one that the kit would keep: of the first `post` or `lookUp` that was done. */
@@ -52,7 +52,7 @@ export function kindOfFault({ kills, effect, reply }: Fault): FaultKind {
 }
 
 /** The fault that a call's request with this index meets. */
-export type Plan = (index: number, isWrite: boolean) => Fault | undefined;
+export type FaultPlan = (index: number, isWrite: boolean) => Fault | undefined;
 
 /** What a request has done to an entry of the provider. */
 export interface Change {
@@ -62,7 +62,7 @@ export interface Change {
   readonly isOwn: boolean;
 }
 
-export interface Sent {
+export interface RequestRecord {
   readonly path: string;
   fault: Fault | undefined;
   /** Of the provider's true reply. */
@@ -74,19 +74,19 @@ export interface Sent {
   /** A call for another order has sent the same path and key. */
   readonly isShared: boolean;
   /** The other calls of the same key that were open. Nothing shows which of the calls has sent the request. */
-  readonly otherSenders: readonly Called[];
+  readonly otherSenders: readonly CallRecord[];
 }
 
-export interface Called extends Partial<Heard> {
+export interface CallRecord extends Partial<Heard> {
   readonly hook: HookName;
   readonly order: Order;
   readonly phaseBefore: Order['phase'];
   /** The order was declined already when the call began. */
   readonly wasDeclined: boolean;
-  plan: Plan | undefined;
+  plan: FaultPlan | undefined;
   /** The calls that were open at the same time. */
-  readonly overlaps: Called[];
-  readonly sent: Sent[];
+  readonly overlaps: CallRecord[];
+  readonly sent: RequestRecord[];
   readonly ended: Promise<unknown>;
   /** In real ms. */
   endedAt?: number;
@@ -99,13 +99,18 @@ export interface Called extends Partial<Heard> {
   wasDelayed?: true;
 }
 
-export type Answered = Called & Heard;
+export type CompletedCall = CallRecord & Heard;
 
 export type HistoryEvent =
-  | { readonly type: 'call'; readonly called: Called }
-  | { readonly type: 'response'; readonly called: Answered }
+  | { readonly type: 'call'; readonly called: CallRecord }
+  | { readonly type: 'response'; readonly called: CompletedCall }
   /** What became of a request to the provider. */
-  | { readonly type: 'request'; readonly called: Called; readonly kind: TimelineEvent['kind']; readonly text: string }
+  | {
+      readonly type: 'request';
+      readonly called: CallRecord;
+      readonly kind: TimelineEvent['kind'];
+      readonly text: string;
+    }
   /** A kill, a wait, or a fault before the hooks. */
   | {
       readonly type: 'note';
@@ -117,7 +122,7 @@ export type HistoryEvent =
 export interface History {
   readonly orders: Order[];
   /** In the order in which they began. */
-  readonly calls: Called[];
+  readonly calls: CallRecord[];
   /** Only those of the present story. A case has a story for each situation that it brings about. */
   readonly events: HistoryEvent[];
   /** When the provider came back after many failures in a row, in real ms. */
@@ -134,15 +139,15 @@ export const RECORDS = ['test provider', 'mock', 'list', 'answers'] as const;
 export type Records = (typeof RECORDS)[number];
 
 /** The test posts a released key to see whether a reservation is left. The kit never makes that call. */
-export const isProbe = ({ hook, phaseBefore }: Called): boolean => hook === 'post' && phaseBefore === 'released';
+export const isProbe = ({ hook, phaseBefore }: CallRecord): boolean => hook === 'post' && phaseBefore === 'released';
 
-export const isClear = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
+export const isDefinite = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
 
 /** The hook that was called, as docs/hooks.md spells it. */
-export const nameOf = ({ hook, order }: Called): string => hookFor(hook, order.call).toLowerCase();
+export const nameOf = ({ hook, order }: CallRecord): string => hookFor(hook, order.call).toLowerCase();
 
 /** Keeps of an answer what the kit would. */
-export function noteAnswer({ hook, order, outcome, reference }: Answered): void {
+export function applyResponse({ hook, order, outcome, reference }: CompletedCall): void {
   if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
   if (outcome !== 'done') return;
   if (hook === 'reserve' && order.phase === 'new')

@@ -11,11 +11,19 @@ import type { Reason, ReasonCode } from '../../../properties/results/reasons/ind
 import { type Thrown, thrownText } from '../../io/thrown.ts';
 import { asText } from '../../io/values.ts';
 import { type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
-import { type Answered, type Called, type Change, type Count, type History, nameOf, type Order } from './history.ts';
+import {
+  type CallRecord,
+  type Change,
+  type CompletedCall,
+  type Count,
+  type History,
+  nameOf,
+  type Order,
+} from './history.ts';
 
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
 
-export interface Breach {
+export interface Violation {
   readonly hook: keyof Hooks;
   readonly code: Code;
   /** With the values that show it. */
@@ -27,7 +35,7 @@ export interface Breach {
 }
 
 /** A hook, and what it has done wrong if a later call fails. */
-export type Suspect = Pick<Breach, 'hook' | 'code'>;
+export type Suspect = Pick<Violation, 'hook' | 'code'>;
 
 export const RULE_OF = {
   reserve: 'HOOK-RESERVE',
@@ -48,7 +56,7 @@ export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>>
 
 export const PHASE_AFTER = { reserve: 'held', post: 'posted', release: 'released', lookUp: 'posted' } as const;
 
-const callText = (called: Called): string => `${nameOf(called)}(${called.order.name})`;
+const callText = (called: CallRecord): string => `${nameOf(called)}(${called.order.name})`;
 
 function counted({ held, posted }: Count): string {
   const some = (count: number | undefined, noun: string): readonly string[] =>
@@ -60,17 +68,23 @@ function counted({ held, posted }: Count): string {
  * What a call has done at the provider. If several calls of its key were open, a request is wrong only if none of them may send it.
  * `compared`: the members of the act that the provider keeps.
  */
-export function judgeChanges(called: Called, compared: readonly string[]): Breach | undefined {
+export function judgeChanges(called: CallRecord, compared: readonly string[]): Violation | undefined {
   for (const request of called.sent) {
-    const breachBy = (sender: Called): Breach | undefined =>
-      request.changes.map((change) => judgeChange(sender, change, compared)).find((breach) => breach !== undefined);
-    const breach = breachBy(called);
-    if (breach !== undefined && request.otherSenders.every(breachBy)) return breach;
+    const violationBy = (sender: CallRecord): Violation | undefined =>
+      request.changes
+        .map((change) => judgeChange(sender, change, compared))
+        .find((violation) => violation !== undefined);
+    const violation = violationBy(called);
+    if (violation !== undefined && request.otherSenders.every(violationBy)) return violation;
   }
   return undefined;
 }
 
-function judgeChange(called: Called, { entry, to, isOwn }: Change, compared: readonly string[]): Breach | undefined {
+function judgeChange(
+  called: CallRecord,
+  { entry, to, isOwn }: Change,
+  compared: readonly string[],
+): Violation | undefined {
   const { hook, order } = called;
   const { call, phase } = order;
   if (!isOwn)
@@ -95,9 +109,9 @@ function judgeChange(called: Called, { entry, to, isOwn }: Change, compared: rea
 }
 
 /** `mayLag`: a service is not blamed for what its own provider has not told it. */
-export function judgeAnswer(called: Called, before: Count, after: Count, mayLag: boolean): Breach | undefined {
+export function judgeResponse(called: CallRecord, before: Count, after: Count, mayLag: boolean): Violation | undefined {
   const { hook, outcome, sent } = called;
-  const code = untruthOf(called, before, after, mayLag);
+  const code = codeOfFalseResponse(called, before, after, mayLag);
   if (code === undefined) return undefined;
   if (code === 'hooks/look-up-lags' && before.isMissingInLedger === true) {
     const post = `${hookFor('post', called.order.call)}(${called.order.name})`;
@@ -112,10 +126,10 @@ export function judgeAnswer(called: Called, before: Count, after: Count, mayLag:
   const hasReserved =
     hook === 'release' && (before.held ?? 0) > 0 && sent.some(({ changes }) => changes.some(({ to }) => to === 'held'));
   const moved = hasReserved ? 'a new reservation' : undefined;
-  return withDoubt({ hook, code: isShared ? 'hooks/key-shared' : code, saw, moved }, called.order, after);
+  return withPossiblyLostHold({ hook, code: isShared ? 'hooks/key-shared' : code, saw, moved }, called.order, after);
 }
 
-function expectedFor(code: Code, { hook, storeFault }: Called): string {
+function expectedFor(code: Code, { hook, storeFault }: CallRecord): string {
   switch (code) {
     case 'hooks/twice':
       return 'at most one hold or one effect';
@@ -137,11 +151,11 @@ function expectedFor(code: Code, { hook, storeFault }: Called): string {
 }
 
 /** Whether the call has not done its work at all, as opposed to doing something wrong. A request that does not get through looks so. */
-export const isFailureOfCall = ({ code }: Breach): boolean =>
+export const isFailureOfCall = ({ code }: Violation): boolean =>
   ['hooks/throws', 'hooks/never-clear', 'hooks/key-shared', 'hooks/refused-without-reason'].includes(code);
 
 /** Of a hook that has given no definite response in all its tries. */
-export function judgeLastTry(called: Answered, count: Count): Breach {
+export function judgeLastTry(called: CompletedCall, count: Count): Violation {
   const { hook, order, outcome, why, sent, thrown } = called;
   const withoutFault = 'No fault was injected into this call.';
   if (thrown !== undefined)
@@ -154,12 +168,16 @@ export function judgeLastTry(called: Answered, count: Count): Breach {
   const isShared = sent.some((each) => each.isShared);
   const code = order.isDeclined ? 'hooks/refusal-not-told' : isShared ? 'hooks/key-shared' : 'hooks/never-clear';
   const got = `${callText(called)} still returned "${outcome}"${why ? ` (${why})` : ''} at its last try`;
-  return withDoubt({ hook, code, saw: `${got}. Expected a definite response. ${withoutFault}` }, order, count);
+  return withPossiblyLostHold(
+    { hook, code, saw: `${got}. Expected a definite response. ${withoutFault}` },
+    order,
+    count,
+  );
 }
 
 /** Where no books are seen, a second reference is the only sign of a second effect. */
-export function judgeReference(called: Answered, { calls }: History): Breach | undefined {
-  const namesEffect = ({ hook, order, outcome, reference }: Called): boolean =>
+export function judgeReference(called: CompletedCall, { calls }: History): Violation | undefined {
+  const namesEffect = ({ hook, order, outcome, reference }: CallRecord): boolean =>
     hook === 'post' && order === called.order && outcome === 'done' && Boolean(reference);
   const first = namesEffect(called) ? calls.find(namesEffect) : undefined;
   if (first === undefined || first.reference === called.reference) return undefined;
@@ -168,14 +186,16 @@ export function judgeReference(called: Answered, { calls }: History): Breach | u
 }
 
 /** The hook to repair. No earlier call explains an act that was changed, and the suspect's own exception says more than the suspicion. */
-export function attributed(breach: Breach, order: Order | undefined, suspect: Suspect | undefined): Breach {
-  const hook = order?.parent !== undefined && breach.hook === 'post' ? 'reverse' : breach.hook;
-  if (suspect === undefined || breach.code === 'hooks/other-act') return { ...breach, hook };
-  return breach.code === 'hooks/throws' && suspect.hook === hook ? { ...breach, hook } : { ...breach, ...suspect };
+export function withBlame(violation: Violation, order: Order | undefined, suspect: Suspect | undefined): Violation {
+  const hook = order?.parent !== undefined && violation.hook === 'post' ? 'reverse' : violation.hook;
+  if (suspect === undefined || violation.code === 'hooks/other-act') return { ...violation, hook };
+  return violation.code === 'hooks/throws' && suspect.hook === hook
+    ? { ...violation, hook }
+    : { ...violation, ...suspect };
 }
 
-export function reasonFor(breach: Breach, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved } = breach;
+export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
+  const { hook, code, thrown, moved } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',
     stack: thrown?.stack.join(', ') ?? '',
@@ -184,7 +204,7 @@ export function reasonFor(breach: Breach, circumstances: Circumstances, events: 
 }
 
 /** What is wrong with a response, given the books before and after its call. */
-function untruthOf(called: Called, before: Count, after: Count, mayLag: boolean): Code | undefined {
+function codeOfFalseResponse(called: CallRecord, before: Count, after: Count, mayLag: boolean): Code | undefined {
   const { hook, order, outcome } = called;
   const { held = 0, posted = 0 } = after;
   const isLateReserve = hook === 'reserve' && order.phase !== 'new' && order.phase !== 'held';
@@ -193,12 +213,12 @@ function untruthOf(called: Called, before: Count, after: Count, mayLag: boolean)
   /** Nobody listens to the answer of a reserve that comes after its post or release. */
   if (isLateReserve || outcome === 'unknown') return undefined;
   if (hook === 'reserve' && posted > 0) return 'hooks/wrong-step';
-  if (outcome === 'not now') return untruthOfNotNow(called, before, after);
-  return untruthOfDefiniteResponse(called, before, after, mayLag);
+  if (outcome === 'not now') return codeOfFalseNotNow(called, before, after);
+  return codeOfFalseDefiniteResponse(called, before, after, mayLag);
 }
 
 /** "not now" from `reserve` says that it has made no hold, and that none is still on its way. */
-function untruthOfNotNow({ hook, sent }: Called, before: Count, after: Count): Code | undefined {
+function codeOfFalseNotNow({ hook, sent }: CallRecord, before: Count, after: Count): Code | undefined {
   const hasHeld = (after.held ?? 0) > (before.held ?? 0);
   /** Without records, the request may be a login or a query. The balance shows what it does when it arrives. */
   const mayStillHold =
@@ -207,7 +227,12 @@ function untruthOfNotNow({ hook, sent }: Called, before: Count, after: Count): C
 }
 
 /** A false response gets another code if a request of its call had a fault, since the hook has then probably misread that. */
-function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, mayLag: boolean): Code | undefined {
+function codeOfFalseDefiniteResponse(
+  called: CallRecord,
+  before: Count,
+  after: Count,
+  mayLag: boolean,
+): Code | undefined {
   const { hook, order, outcome, sent } = called;
   const hadFault =
     called.storeFault !== undefined || sent.some(({ fault }) => fault !== undefined && fault.delay === undefined);
@@ -236,18 +261,18 @@ function untruthOfDefiniteResponse(called: Called, before: Count, after: Count, 
  * A post that fails after a kill or a wait may be wrong, or right about a hold that is lost. Books can show that a hold has
  * survived a kill; none show whether it has expired.
  */
-export function withDoubt(breach: Breach, { outlived, phase }: Order, { held }: Count): Breach {
-  const hasFailed = breach.code === 'hooks/refused-without-reason' || breach.code === 'hooks/never-clear';
+export function withPossiblyLostHold(violation: Violation, { outlived, phase }: Order, { held }: Count): Violation {
+  const hasFailed = violation.code === 'hooks/refused-without-reason' || violation.code === 'hooks/never-clear';
   const mayBeLost = outlived === 'a wait' || (outlived === 'a kill' && held === undefined);
-  return breach.hook === 'post' && phase === 'posting' && hasFailed && mayBeLost
-    ? { hook: 'post', code: 'hooks/hold-not-posted', saw: `After ${outlived}, ${breach.saw}` }
-    : breach;
+  return violation.hook === 'post' && phase === 'posting' && hasFailed && mayBeLost
+    ? { hook: 'post', code: 'hooks/hold-not-posted', saw: `After ${outlived}, ${violation.saw}` }
+    : violation;
 }
 
 /** What must stay so between calls. */
-export function judgeBooks({ phase, name }: Order, count: Count): Breach | undefined {
+export function judgeBooks({ phase, name }: Order, count: Count): Violation | undefined {
   const { held, posted, gone = 0 } = count;
-  const breach = (hook: HookName, code: Code, when: string, expected: string): Breach => ({
+  const violation = (hook: HookName, code: Code, when: string, expected: string): Violation => ({
     hook,
     code,
     saw: `${when}, and now ${counted(count)}. Expected ${expected}.`,
@@ -258,13 +283,13 @@ export function judgeBooks({ phase, name }: Order, count: Count): Breach | undef
     `${name} was posted`,
   ];
   const isHeld = (held ?? 0) > 0;
-  if ((posted ?? 0) > 1) return breach('post', 'hooks/twice', late, 'one effect');
-  if ((held ?? 0) > 1) return breach('reserve', 'hooks/twice', late, 'one hold');
+  if ((posted ?? 0) > 1) return violation('post', 'hooks/twice', late, 'one effect');
+  if ((held ?? 0) > 1) return violation('reserve', 'hooks/twice', late, 'one hold');
   /** The release has closed the key, so a further hold is the reserve's doing. */
-  if (phase === 'released' && isHeld && gone > 0) return breach('reserve', 'hooks/revived', released, 'no new hold');
-  if (phase === 'released' && isHeld) return breach('release', 'hooks/overtaken', released, 'no hold');
+  if (phase === 'released' && isHeld && gone > 0) return violation('reserve', 'hooks/revived', released, 'no new hold');
+  if (phase === 'released' && isHeld) return violation('release', 'hooks/overtaken', released, 'no hold');
   if (phase === 'held' && held === 0)
-    return breach('reserve', 'hooks/hold-ends-early', `${name} was reserved`, 'its hold');
-  if (phase === 'posted' && posted === 0) return breach('post', 'hooks/forgotten', done, 'its effect');
-  return phase === 'posted' && isHeld ? breach('post', 'hooks/hold-left', done, 'no hold') : undefined;
+    return violation('reserve', 'hooks/hold-ends-early', `${name} was reserved`, 'its hold');
+  if (phase === 'posted' && posted === 0) return violation('post', 'hooks/forgotten', done, 'its effect');
+  return phase === 'posted' && isHeld ? violation('post', 'hooks/hold-left', done, 'no hold') : undefined;
 }

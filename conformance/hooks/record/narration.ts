@@ -6,11 +6,11 @@ import { thrownText } from '../../io/thrown.ts';
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
 import {
-  type Answered,
-  type Called,
+  type CallRecord,
+  type CompletedCall,
   type History,
   type HistoryEvent,
-  isClear,
+  isDefinite,
   isProbe,
   nameOf,
   type Order,
@@ -27,7 +27,7 @@ interface Line {
   readonly text: string;
 }
 
-function responseText({ order, outcome, thrown, response, why = response }: Answered): string {
+function responseText({ order, outcome, thrown, response, why = response }: CompletedCall): string {
   if (thrown !== undefined) return `throws for ${order.name}: ${thrownText(thrown)}`;
   return `answers ${outcome} for ${order.name}${why ? ` (${why})` : ''}`;
 }
@@ -66,20 +66,20 @@ export function timelineOf(history: History, witnesses: readonly number[], canRe
   return { clock: 'steps', parties, properties: [], events, omitted: 0, witnesses, charts: [] };
 }
 
-const callOf = (event: HistoryEvent): Called | undefined => (event.type === 'note' ? undefined : event.called);
+const callOf = (event: HistoryEvent): CallRecord | undefined => (event.type === 'note' ? undefined : event.called);
 const orderOf = (event: HistoryEvent): Order | undefined => (event.type === 'note' ? event.order : event.called.order);
 
 /** Whether another call for its key begins or ends while it is open. */
-function overlaps(called: Called, events: readonly HistoryEvent[]): boolean {
+function overlaps(called: CallRecord, events: readonly HistoryEvent[]): boolean {
   const ofKey = events.filter((event) => event.type !== 'request' && callOf(event)?.order === called.order).map(callOf);
   return ofKey.lastIndexOf(called) !== ofKey.indexOf(called) + 1;
 }
 
 /** Whether a later try says the same, so that this one adds nothing. */
-function isFutileTry(called: Called, { calls }: History): boolean {
-  const isSame = ({ hook, order, outcome }: Called): boolean =>
+function isFutileTry(called: CallRecord, { calls }: History): boolean {
+  const isSame = ({ hook, order, outcome }: CallRecord): boolean =>
     hook === called.hook && order === called.order && outcome === called.outcome;
-  const isIdle = called.hook === 'lookUp' || !isClear(called.outcome ?? 'unknown');
+  const isIdle = called.hook === 'lookUp' || !isDefinite(called.outcome ?? 'unknown');
   return isIdle && called.sent.every(({ changes }) => changes.length === 0) && calls.findLast(isSame) !== called;
 }
 
@@ -90,7 +90,7 @@ function isFutileTry(called: Called, { calls }: History): boolean {
 export function eventsShowing(
   history: History,
   hook: keyof Hooks,
-  failed: Called | Order | undefined,
+  failed: CallRecord | Order | undefined,
 ): readonly number[] {
   const [seenIn, order] = failed !== undefined && 'order' in failed ? [failed, failed.order] : [undefined, failed];
   const isOfFailed = (event: HistoryEvent): boolean =>

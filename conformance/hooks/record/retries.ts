@@ -1,12 +1,12 @@
 /** How long the suite waits for a definite response, as functions of the history. */
-import { type Called, type History, isClear } from './history.ts';
+import { type CallRecord, type History, isDefinite } from './history.ts';
 
 /** As long as the kit waits for a hook. */
 export const TIMEOUT_MS = 10_000;
 /** Between the tries for a definite response. They double, and add up to three seconds. */
-export const PAUSES_MS: readonly number[] = [25, 50, 100, 200, 400, 800, 1_600];
+export const RETRY_DELAYS_MS: readonly number[] = [25, 50, 100, 200, 400, 800, 1_600];
 /** A balance may follow its records so much later. */
-export const SETTLING_MS = 3_000;
+export const MAX_LAG_MS = 3_000;
 export const MAX_TRYING_MS: number = 3 * TIMEOUT_MS;
 /** A circuit breaker may open after so many failed calls, and stay open for a minute. */
 const BREAKER_FAILURES = 3;
@@ -14,7 +14,7 @@ const RECOVERY_MS = 65_000;
 /** So many calls without a line in response show that a command does not speak stdio. */
 const SILENT_CALLS = 3;
 
-const isUnclear = ({ outcome }: Called): boolean => outcome !== undefined && !isClear(outcome);
+const isUnclear = ({ outcome }: CallRecord): boolean => outcome !== undefined && !isDefinite(outcome);
 
 /** Whether a circuit breaker may still be open: after an outage, or once it was seen to turn a call away after several faults. */
 export function mayBeRecovering({ calls, outageEndedAt }: History, now: number): boolean {
@@ -33,5 +33,5 @@ const LEASE_MS = 100_000;
 export const mayBeLockedOut = ({ connectionLostAt = -Infinity }: History, now: number): boolean =>
   now <= connectionLostAt + LEASE_MS;
 
-export const isMute = ({ calls }: History): boolean =>
+export const seemsMute = ({ calls }: History): boolean =>
   calls.length >= SILENT_CALLS && calls.every(({ hasTimedOut, sent }) => hasTimedOut === true && sent.length === 0);

@@ -37,7 +37,7 @@ export class DrawnFaults {
       trial.canReserve &&
       (driver.accounts ?? driver.fixture.service ?? driver.fixture.stores[0]) !== undefined;
     const clock = mayWait ? await clockOrWhyNot(trial) : undefined;
-    driver.beginStory();
+    driver.beginTrace();
     return new DrawnFaults(trial, injector, typeof clock === 'string' ? undefined : clock);
   }
 

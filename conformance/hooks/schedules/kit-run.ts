@@ -10,14 +10,14 @@ import { hooksOf } from '../../kit/hooks/open.ts';
 import type { Heard } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 import { ReferenceSink } from '../../kit/sink/reference-sink.ts';
-import { define, type HooksCase } from '../cases/cases.ts';
+import { defineCase, type HooksCase } from '../cases/cases.ts';
 import { expectServiceInUse } from '../cases/request-faults.ts';
 import { expectStoresInUse } from '../cases/store-faults.ts';
 import { applicable, FAULTS_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../interruptions/table.ts';
 import type { Order } from '../record/history.ts';
 import type { Learnt } from '../record/learnt.ts';
-import { PAUSES_MS } from '../record/retries.ts';
-import { ended, expectReleased } from '../trial/steps.ts';
+import { RETRY_DELAYS_MS } from '../record/retries.ts';
+import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { DrawnFaults, hasWait, WAIT } from './drawn-faults.ts';
 
@@ -39,14 +39,14 @@ const [RETRIES, RETRY_MS] = [6, 2_000];
 
 /** The kit takes a new key for each try, so hooks that are never done at the first call for a key can promise nothing. */
 async function expectToReserve(trial: HooksTrial): Promise<void> {
-  for (const pause of PAUSES_MS) {
+  for (const pause of RETRY_DELAYS_MS) {
     await sleep(pause);
-    const order = trial.driver.order({});
-    const { outcome } = await trial.call('reserve', order);
-    await ended(trial, order, 'release');
+    const order = trial.driver.newOrder({});
+    const { outcome } = await trial.calls.once('reserve', order);
+    await endOrder(trial, order, 'release');
     if (outcome === 'done') return;
   }
-  trial.report(
+  trial.verdict.report(
     { hook: 'reserve', code: 'hooks/never-clear', saw: 'reserve never returned "done" at the first call for a key' },
     undefined,
     true,
@@ -54,7 +54,7 @@ async function expectToReserve(trial: HooksTrial): Promise<void> {
 }
 
 async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
-  const orders = decisions.map((_, index) => trial.driver.order(index === 0 ? undefined : {}));
+  const orders = decisions.map((_, index) => trial.driver.newOrder(index === 0 ? undefined : {}));
   await trial.driver.prepare();
   const drawn = await DrawnFaults.begin(trial, injector);
   const late: (() => Promise<unknown>)[] = [];
@@ -63,7 +63,7 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
     const order = Object.assign(orders.find(({ name }) => name === call.childId) as Order, { call });
     const fault = injector.at(`${order.name} ${hook}`, wireFaults) as keyof typeof WIRE_FAULTS | undefined;
     if (fault === 'restart') await trial.driver.kill();
-    if (fault === 'call-late') late.push(() => trial.call(hook, Object.assign(order, { call })));
+    if (fault === 'call-late') late.push(() => trial.calls.once(hook, Object.assign(order, { call })));
     const faults = applicable(SCHEDULED_REQUEST_FAULTS, trial, hook);
     const plan = () => {
       const due = injector.at(
@@ -73,7 +73,9 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
       return faults.find(({ name }) => name === due)?.fault;
     };
     const heard =
-      fault === 'call-late' ? undefined : ((await drawn.before(hook, order)) ?? (await trial.call(hook, order, plan)));
+      fault === 'call-late'
+        ? undefined
+        : ((await drawn.before(hook, order)) ?? (await trial.calls.once(hook, order, plan)));
     if (heard !== undefined && fault !== 'answer-lost') return heard;
     trial.driver.note(
       'fault',
@@ -116,7 +118,7 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
   const released = trial.canReserve ? orders.filter(({ call }) => !isCommitted(call)) : [];
   for (const order of orders)
     if (isCommitted(order.call) || released.includes(order))
-      await ended(trial, order, released.includes(order) ? 'release' : 'post');
+      await endOrder(trial, order, released.includes(order) ? 'release' : 'post');
   for (const arrive of late) await arrive();
   for (const order of released) await expectReleased(trial, order, 'hooks/overtaken');
 }
@@ -138,7 +140,7 @@ export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   }),
   smaller: ({ decisions }) => (decisions.length === 1 ? [] : [{ decisions: decisions.slice(0, -1) }]),
   caseOf: (scenario, injector) => ({
-    ...define('kit', `The kit takes children to ${scenario.decisions.join(', ')}.`, [], async (trial) => {
+    ...defineCase('kit', `The kit takes children to ${scenario.decisions.join(', ')}.`, [], async (trial) => {
       const playing = play(trial, scenario, injector);
       await (injector.stepsAt(/ statement /).length > 0 ? expectStoresInUse(trial, playing) : playing);
       const hasPaid = trial.driver.history.orders.some(({ phase }) => phase === 'posted');

@@ -24,9 +24,9 @@ export interface Store extends PausePoints, Traffic {
   /** The clock of the server, if the harness can move it. */
   readonly followers: Followers | undefined;
   /** What the vendor is told if the hooks send nothing through the relay. */
-  readonly ifBypassed: string;
+  readonly messageIfBypassed: string;
   /** The line under `Not tested` if the server's clock stands still. */
-  readonly ifClockStands: string;
+  readonly gapIfClockIsReal: string;
   /** Waits for the end of a job that uses the store. Returns whether the job has ended by the deadline. */
   untilJobEnds(deadline: number): Promise<boolean>;
   /** Ends what the death of a process would end, for hooks in this process, whose connections outlive a kill. */
@@ -71,7 +71,7 @@ export interface StoreSource {
   /** All cases have the same data, so they take turns. */
   readonly isShared: boolean;
   /** Cases that share data, and that the store itself cannot lock out, take turns under this name. */
-  readonly turnName?: string;
+  readonly lockName?: string;
   /** The host of a server that is not on this machine. */
   readonly remoteHost?: string | undefined;
   open(request: StoreRequest): Promise<Store>;

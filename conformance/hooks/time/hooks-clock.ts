@@ -175,8 +175,8 @@ export class HooksClock {
   private get unmovedOfServers(): readonly string[] {
     const { stores, service } = this.setting;
     const whyNotOfService = service && (service.isStarted ? this.followers?.whyNot : ONLY_IF_STARTED);
-    const ofStores = stores.flatMap(({ followers, ifClockStands }) => {
-      if (followers === undefined) return ifClockStands;
+    const ofStores = stores.flatMap(({ followers, gapIfClockIsReal }) => {
+      if (followers === undefined) return gapIfClockIsReal;
       const { whyNot } = followers.clock;
       return whyNot === undefined ? [] : `expiry by the store's own clock, which was not moved: ${whyNot}`;
     });

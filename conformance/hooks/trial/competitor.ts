@@ -4,12 +4,16 @@ import type { Order } from '../record/history.ts';
 import type { HooksDriver } from './driver.ts';
 
 /** The hook that takes the funds of an order. */
-export const takingHook = ({ fixture }: HooksDriver): 'reserve' | 'post' => (fixture.canReserve ? 'reserve' : 'post');
+export const fundsTakingHook = ({ fixture }: HooksDriver): 'reserve' | 'post' =>
+  fixture.canReserve ? 'reserve' : 'post';
 
 /** The funds cover either order with room for a fee, but not both. So either may be refused. */
 export function competitorOf(driver: HooksDriver, order: Order): Order {
   const charge = driver.accounts?.of(order);
-  const rival = driver.order({}, charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) });
-  for (const each of [order, rival]) each.mayBeRefusedAt = takingHook(driver);
+  const rival = driver.newOrder(
+    {},
+    charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) },
+  );
+  for (const each of [order, rival]) each.mayBeRefusedAt = fundsTakingHook(driver);
   return rival;
 }

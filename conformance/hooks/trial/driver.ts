@@ -12,16 +12,16 @@ import { KILLED } from '../fixture/instances.ts';
 import { Accounts, type Charge, CURRENCY } from '../money/accounts.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
 import {
-  type Answered,
-  type Called,
+  type CallRecord,
+  type CompletedCall,
   type Count,
+  type FaultPlan,
   type History,
-  isClear,
+  isDefinite,
   type Order,
-  type Plan,
   type Records,
 } from '../record/history.ts';
-import { isMute, TIMEOUT_MS } from '../record/retries.ts';
+import { seemsMute, TIMEOUT_MS } from '../record/retries.ts';
 import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
 
 const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
@@ -67,10 +67,10 @@ export class HooksDriver {
   /** With a ledger, from the start on. */
   accounts: Accounts | undefined;
   openCalls = 0;
-  onResponse: (called: Answered) => void = () => {};
-  private readonly unanswered = new Set<Called>();
+  onResponse: (called: CompletedCall) => void = () => {};
+  private readonly unanswered = new Set<CallRecord>();
   /** A function goes on after an uncaught error or `process.exit`. A process would not, so nobody hears what these calls return. */
-  private readonly openAtDeath = new WeakSet<Called>();
+  private readonly openAtDeath = new WeakSet<CallRecord>();
   private readonly options: TrialOptions<HooksTarget>;
   /** Nothing may start the hooks again before their folder is rolled back. */
   private killing: Promise<void> | undefined;
@@ -160,12 +160,12 @@ export class HooksDriver {
   }
 
   /** A failure shows only what follows. */
-  beginStory(): void {
+  beginTrace(): void {
     this.history.events.length = 0;
   }
 
   /** The calls of this work are left out of the history. */
-  aside<T>(work: () => Promise<T>): Promise<T> {
+  offRecord<T>(work: () => Promise<T>): Promise<T> {
     const { events, calls } = this.history;
     const [eventsBefore, callsBefore] = [events.length, calls.length];
     return work().finally(() => {
@@ -179,9 +179,9 @@ export class HooksDriver {
     this.history.events.push({ type: 'note', kind, text, order });
   }
 
-  /** A first order begins a new story. `beside` belongs to the same story. With a ledger, an order without an act or a `charge` gets a new account. */
-  order(beside?: Partial<HookCall>, charge?: Charge): Order {
-    if (beside === undefined) this.beginStory();
+  /** A first order begins a new story. `fields` belongs to the same story. With a ledger, an order without an act or a `charge` gets a new account. */
+  newOrder(fields?: Partial<HookCall>, charge?: Charge): Order {
+    if (fields === undefined) this.beginTrace();
     const { name } = this.options;
     const number = this.history.orders.length + 1;
     const amount = 1900 + number;
@@ -195,21 +195,21 @@ export class HooksDriver {
       compositeId: idOf('composite'),
       childId: idOf('child'),
       handleId: idOf('handle'),
-      ...beside,
+      ...fields,
     };
     const order: Order = { name: `key-${number}`, call, phase: 'new' };
     this.history.orders.push(order);
-    this.accounts?.add(order, charge ?? (beside?.act === undefined ? this.accounts.chargeOf(amount) : undefined));
+    this.accounts?.add(order, charge ?? (fields?.act === undefined ? this.accounts.chargeOf(amount) : undefined));
     return order;
   }
 
-  /** Records the call and its response. The order's phase says here that the call has begun; `noteAnswer` later says how it has ended. */
-  ask(hook: HookName, order: Order, plan?: Plan): Promise<Answered> {
+  /** Records the call and its response. The order's phase says here that the call has begun; `applyResponse` later says how it has ended. */
+  call(hook: HookName, order: Order, plan?: FaultPlan): Promise<CompletedCall> {
     this.openCalls++;
     return this.recordedCall(hook, order, plan).finally(() => this.openCalls--);
   }
 
-  private async recordedCall(hook: HookName, order: Order, plan: Plan | undefined): Promise<Answered> {
+  private async recordedCall(hook: HookName, order: Order, plan: FaultPlan | undefined): Promise<CompletedCall> {
     const { fixture, history } = this;
     const { transcript, power } = this.options;
     await this.prepare();
@@ -230,7 +230,7 @@ export class HooksDriver {
     if (plan !== undefined) fixture.beforeFault();
     const ended = hear(send, hook, call, TIMEOUT_MS);
     const overlaps = [...this.unanswered];
-    const called: Called = {
+    const called: CallRecord = {
       hook,
       order,
       phaseBefore,
@@ -245,18 +245,18 @@ export class HooksDriver {
     history.calls.push(called);
     history.events.push({ type: 'call', called });
     const returned = await ended.finally(() => this.unanswered.delete(called));
-    const heard = this.openAtDeath.has(called) ? KILLED : mapTexts(returned, fixture.withoutSecrets);
+    const response = this.openAtDeath.has(called) ? KILLED : mapTexts(returned, fixture.withoutSecrets);
     called.endedAt = preciseTime();
-    if (hook !== 'lookUp' && isClear(heard.outcome))
-      power?.committed(fixture.dataDir, `${name} answered ${heard.outcome}`);
+    if (hook !== 'lookUp' && isDefinite(response.outcome))
+      power?.committed(fixture.dataDir, `${name} answered ${response.outcome}`);
     await this.killing;
-    const shownReference = heard.reference && { reference: fixture.withoutSecrets(heard.reference) };
-    transcript?.note('<', { hook: name, ...heard, ...shownReference });
-    const answered = Object.assign(called, heard);
+    const shownReference = response.reference && { reference: fixture.withoutSecrets(response.reference) };
+    transcript?.note('<', { hook: name, ...response, ...shownReference });
+    const answered = Object.assign(called, response);
     history.events.push({ type: 'response', called: answered });
     if (fixture.problem !== undefined) throw fixture.problem;
     this.onResponse(answered);
-    if (this.setup.program.speaksStdio && isMute(history)) throw new Unanswered(MUTE);
+    if (this.setup.program.speaksStdio && seemsMute(history)) throw new Unanswered(MUTE);
     return answered;
   }
 

@@ -4,8 +4,8 @@ import { sleep } from '../../io/clock.ts';
 import { hear } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { type Fixture, inOtherFixture } from '../fixture/fixture.ts';
-import { isClear, type Order } from '../record/history.ts';
-import { PAUSES_MS, TIMEOUT_MS } from '../record/retries.ts';
+import { isDefinite, type Order } from '../record/history.ts';
+import { RETRY_DELAYS_MS, TIMEOUT_MS } from '../record/retries.ts';
 import { callFor, type HooksDriver } from './driver.ts';
 
 async function outcomeIn({ connection, canReserve }: Fixture, hook: HookName, call: HookCall): Promise<Outcome> {
@@ -14,9 +14,9 @@ async function outcomeIn({ connection, canReserve }: Fixture, hook: HookName, ca
 
 /** Hooks that have just started may turn a call away. */
 async function lookUpIn(fixture: Fixture, call: HookCall): Promise<Outcome> {
-  for (const pause of PAUSES_MS.slice(0, 5)) {
+  for (const pause of RETRY_DELAYS_MS.slice(0, 5)) {
     const outcome = await outcomeIn(fixture, 'lookUp', call);
-    if (isClear(outcome)) return outcome;
+    if (isDefinite(outcome)) return outcome;
     await sleep(pause);
   }
   return 'unknown';
@@ -27,7 +27,7 @@ async function withAccountIn(fixture: Fixture, driver: HooksDriver, order: Order
   const { call } = order;
   if (driver.accounts !== undefined && fixture.ledger !== undefined)
     return { ...call, act: await driver.accounts.openAlsoIn(fixture.ledger, order).catch(() => call.act) };
-  const other = driver.order({ act: call.act });
+  const other = driver.newOrder({ act: call.act });
   if (fixture.canReserve)
     for (const hook of ['reserve', 'release'] as const) await outcomeIn(fixture, hook, other.call);
   return call;
@@ -41,6 +41,6 @@ export async function lookUpInEmptyFolder(driver: HooksDriver, posted: Order): P
   return inOtherFixture(setup, fixture.dataDir, async (other) => {
     const outcome = await lookUpIn(other, posted.call);
     /** A lookup may throw for an account that does not exist. */
-    return isClear(outcome) ? outcome : lookUpIn(other, await withAccountIn(other, driver, posted));
+    return isDefinite(outcome) ? outcome : lookUpIn(other, await withAccountIn(other, driver, posted));
   });
 }

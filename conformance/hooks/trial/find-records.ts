@@ -3,11 +3,11 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { NO_SUCH_ROUTE } from '../provider/test-provider.ts';
-import { isClear, type Order, type Records, type Sent } from '../record/history.ts';
-import { MAX_TRYING_MS, PAUSES_MS } from '../record/retries.ts';
+import { isDefinite, type Order, type Records, type RequestRecord } from '../record/history.ts';
+import { MAX_TRYING_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
 import type { HooksDriver } from './driver.ts';
 
-const meantForOtherProvider = ([first]: readonly Sent[]): CouldNotRun =>
+const meantForOtherProvider = ([first]: readonly RequestRecord[]): CouldNotRun =>
   new CouldNotRun(
     'adapter',
     `the test provider has no route ${first?.path} for this request. To let \`providerUrl\` lead to your own service, give its URL as the option \`provider\`, or as "upstream" in an effects file`,
@@ -20,16 +20,16 @@ const meantForOtherProvider = ([first]: readonly Sent[]): CouldNotRun =>
 export async function findRecords(driver: HooksDriver, afterCall: (order: Order) => Promise<void>): Promise<Records> {
   const { records } = driver.setup.books;
   if (records !== undefined) return records;
-  const order = driver.order();
+  const order = driver.newOrder();
   const deadline = preciseTime() + MAX_TRYING_MS;
   for (const hook of driver.fixture.canReserve ? (['reserve', 'post'] as const) : (['post'] as const))
-    for (const pause of PAUSES_MS) {
-      const { outcome, sent } = await driver.ask(hook, order);
+    for (const pause of RETRY_DELAYS_MS) {
+      const { outcome, sent } = await driver.call(hook, order);
       const knowsNoRoute = sent.length > 0 && sent.every(({ status }) => status === NO_SUCH_ROUTE);
       if (knowsNoRoute && outcome !== 'done') throw meantForOtherProvider(sent);
       if (driver.hasSentRequests) return 'test provider';
       await afterCall(order);
-      if (isClear(outcome) || preciseTime() > deadline) break;
+      if (isDefinite(outcome) || preciseTime() > deadline) break;
       await sleep(pause);
     }
   return 'answers';

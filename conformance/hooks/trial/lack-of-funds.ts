@@ -1,18 +1,36 @@
 /** Hooks that keep their own books may rightly refuse an order, because the stock or the funds are used up. */
+import { isDeepStrictEqual } from 'node:util';
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Scale } from '../money/scale.ts';
-import type { Answered, Called, Count } from '../record/history.ts';
+import type { CallRecord, CompletedCall, Count } from '../record/history.ts';
+import type { HooksDriver } from './driver.ts';
 
 /** Whether the hook that begins an order has refused one that has neither a hold nor an effect. */
-export function isRefusalOfNewOrder({ hook, order, outcome }: Called, after: Count, canReserve: boolean): boolean {
+export function isRefusalOfNewOrder({ hook, order, outcome }: CallRecord, after: Count, canReserve: boolean): boolean {
   const [firstHook, firstPhase] = canReserve ? ['reserve', 'new'] : ['post', 'posting'];
   const isUntouched = [after.held, after.posted].every((count = 0) => count === 0);
   if (order.mayBeRefusedAt !== undefined) return false;
   return outcome === 'refused' && hook === firstHook && order.phase === firstPhase && !order.parent && isUntouched;
 }
 
+/**
+ * Tries another new order. If the hooks refuse that too, it returns the error that ends the case without a verdict. The new order has
+ * the same act, since earlier runs may have emptied that account. But it gets another act if the case has used the first one twice,
+ * since the hooks may then take one order for the other, or if a ledger opens a new account for it.
+ */
+export async function lackOfFundsBehind(refused: CompletedCall, driver: HooksDriver): Promise<NotReached | undefined> {
+  const { orders } = driver.history;
+  const { act } = refused.order.call;
+  const accepted = orders.filter(({ phase }) => phase === 'held' || phase === 'posted').length;
+  const isActUnique = orders.filter(({ call }) => isDeepStrictEqual(call.act, act)).length === 1;
+  const hasLedger = driver.accounts !== undefined;
+  const other = driver.newOrder(isActUnique && !hasLedger ? { act } : {});
+  const { outcome } = await driver.offRecord(() => driver.call(refused.hook, other));
+  return outcome === 'refused' ? lackOfFunds(refused, accepted, driver.accounts?.scale) : undefined;
+}
+
 /** `accepted`: how many orders of the case are held or posted. Only a ledger has a `scale`. */
-export function lackOfFunds({ hook, response }: Answered, accepted: number, scale: Scale | undefined): NotReached {
+function lackOfFunds({ hook, response }: CompletedCall, accepted: number, scale: Scale | undefined): NotReached {
   const shown = response === undefined ? '' : ` (${response})`;
   const orders = accepted === 1 ? '1 order' : `${accepted} orders`;
   const ofActs =

@@ -7,7 +7,7 @@ import type { HooksDriver } from './driver.ts';
 import { lookUpInEmptyFolder } from './empty-folder.ts';
 
 /** Why these hooks get no clock. */
-export function whyTimeStands({ target, power }: TrialOptions<HooksTarget>): string | undefined {
+export function whyNoClockIn({ target, power }: TrialOptions<HooksTarget>): string | undefined {
   const { whyNoClock } = target.setup.limits;
   if (whyNoClock !== undefined) return whyNoClock;
   return power === undefined ? undefined : 'the run has --power-loss';

@@ -9,10 +9,25 @@
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
-import { type Balance, type Due, differenceOf, dueOf, movedBy, type Position, positionAfter } from '../money/due.ts';
-import { type Answered, type Called, type HistoryEvent, isProbe, nameOf, type Order } from '../record/history.ts';
-import type { Breach } from '../record/judge.ts';
-import { SETTLING_MS } from '../record/retries.ts';
+import {
+  type Balance,
+  differenceOf,
+  type ExpectedBalance,
+  expectedBalance,
+  movedBy,
+  type Position,
+  positionAfter,
+} from '../money/expected-balance.ts';
+import {
+  type CallRecord,
+  type CompletedCall,
+  type HistoryEvent,
+  isProbe,
+  nameOf,
+  type Order,
+} from '../record/history.ts';
+import type { Violation } from '../record/judge.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
 import type { Audit } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 
@@ -21,17 +36,17 @@ export const BROKEN_BEFORE =
 
 /** The last call that may have moved money, with the steps that led to it. */
 interface Move {
-  readonly called: Answered;
-  readonly story: readonly HistoryEvent[];
+  readonly called: CompletedCall;
+  readonly trace: readonly HistoryEvent[];
 }
 
 /** What is wrong with the books, if that is still so after the time that they may lag. */
-async function lasting(look: Audit): Promise<string | undefined> {
+async function ifItLasts(check: Audit): Promise<string | undefined> {
   let wrong: string | undefined;
   await waitUntil(async () => {
-    wrong = await look();
+    wrong = await check();
     return wrong === undefined;
-  }, SETTLING_MS);
+  }, MAX_LAG_MS);
   return wrong;
 }
 
@@ -39,22 +54,22 @@ export class MoneyComparison {
   /** The invariant of the test failed before the first call, so it says nothing about this case. */
   wasBrokenBefore = false;
   private readonly driver: HooksDriver;
-  private readonly fail: (breach: Breach, order: Order) => void;
+  private readonly fail: (violation: Violation, order: Order) => void;
   private readonly positions = new Map<Order, Position>();
   private readonly lastMoves = new Map<TestAccount, Move>();
   private readonly uncompared = new Set<TestAccount>();
   private lastMove: Move | undefined;
-  private isInvariantDue = false;
+  private isInvariantUnchecked = false;
   private isInControlRun = false;
   private isStopped = false;
   private lastBalance: Balance | undefined;
   private lagMs: number | undefined;
 
   /** `fail` throws. */
-  constructor(driver: HooksDriver, fail: (breach: Breach, order: Order) => void) {
+  constructor(driver: HooksDriver, fail: (violation: Violation, order: Order) => void) {
     this.driver = driver;
     this.fail = fail;
-    driver.onResponse = (called) => this.note(called);
+    driver.onResponse = (called) => this.noteResponse(called);
   }
 
   /** Hooks that call the harness's provider get acts that an invariant need not expect, so it is asked only where a case says so. */
@@ -73,33 +88,33 @@ export class MoneyComparison {
   async afterCalls(): Promise<void> {
     for (const account of this.uncompared) {
       /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
-      const isOverdrawn = this.dueIn(account).free < 0;
+      const isOverdrawn = this.expectedBalanceOf(account).free < 0;
       if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
     }
-    if (this.isInvariantDue && this.lagMs === undefined) await this.ask(this.invariant);
+    if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.invariant);
   }
 
   /** Also asks the invariants of a file, which are commands, and too slow for every call. */
   async audit(): Promise<void> {
     await this.afterCalls();
-    if (!this.wasBrokenBefore && this.lagMs === undefined) await this.ask(this.driver.fixture.audit);
+    if (!this.wasBrokenBefore && this.lagMs === undefined) await this.checkInvariants(this.driver.fixture.audit);
   }
 
   /** Compares every account, since a call or a timer may have changed that of another order. `blame` replaces the usual one. */
-  async compareAll(blame?: Omit<Breach, 'saw'>, when?: string): Promise<void> {
+  async compareAll(blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
     /** Until then a balance may be right only because it is old. */
-    if (this.lagMs !== undefined) await sleep(Math.min(SETTLING_MS, 1.5 * this.lagMs));
+    if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, 1.5 * this.lagMs));
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
     const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore && !this.isInControlRun;
-    if (hasSkippedAudits || this.isInvariantDue)
-      await this.ask(hasSkippedAudits ? this.driver.fixture.audit : this.invariant);
+    if (hasSkippedAudits || this.isInvariantUnchecked)
+      await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.audit : this.invariant);
   }
 
   /** Whether the account of this order comes to show what is due. It is not compared afterwards. */
   async isRightOnce(order: Order): Promise<boolean> {
     const account = this.driver.accounts?.of(order)?.account;
     this.forget(order);
-    return account === undefined || (await lasting(() => this.differenceIn(account))) === undefined;
+    return account === undefined || (await ifItLasts(() => this.differenceIn(account))) === undefined;
   }
 
   /** Whether `paid` shows that an unanswered post of this order has taken effect. Every other order of the account must be certain. */
@@ -108,10 +123,10 @@ export class MoneyComparison {
     const charge = accounts?.of(order);
     if (accounts === undefined || charge === undefined || accounts.hasForeignAct) return false;
     if (this.isStopped) return false;
-    const isUnansweredPost = order.phase === 'posting' && this.positions.get(order)?.doubt === 'post';
+    const isUnansweredPost = order.phase === 'posting' && this.positions.get(order)?.uncertainCall === 'post';
     const others = [...charge.account.orders.keys()].filter((each) => each !== order);
     if (!isUnansweredPost || order.parent !== undefined || !this.isCertain(others)) return false;
-    const paidBefore = this.dueIn(charge.account).paid;
+    const paidBefore = this.expectedBalanceOf(charge.account).paid;
     return paidBefore !== undefined && (await accounts.balanceOf(charge.account)).paid === paidBefore + charge.amount;
   }
 
@@ -127,9 +142,11 @@ export class MoneyComparison {
     const others = [...account.orders.keys()].flatMap((each) =>
       each === order ? [] : (this.positions.get(each) ?? []),
     );
-    const before = dueOf(account.funds, [...others, { ...position, state: wasHeld ? 'held' : 'none' }]);
+    const before = expectedBalance(account.funds, [...others, { ...position, state: wasHeld ? 'held' : 'none' }]);
     const found = await accounts.balanceOf(account);
-    return differenceOf(found, before) === undefined && differenceOf(found, this.dueIn(account)) !== undefined;
+    return (
+      differenceOf(found, before) === undefined && differenceOf(found, this.expectedBalanceOf(account)) !== undefined
+    );
   }
 
   /** The account of this order is not compared, unless it gets a further call. */
@@ -141,7 +158,7 @@ export class MoneyComparison {
   }
 
   /** A request of this call has arrived only now, so its account is compared again. */
-  noteLateRequest({ hook, order }: Called): void {
+  noteLateRequest({ hook, order }: CallRecord): void {
     const { accounts } = this.driver;
     const account = accounts?.of(order)?.account;
     if (account === undefined) return;
@@ -157,8 +174,8 @@ export class MoneyComparison {
   /** What is wrong with this account or with the invariant, as a clause. Undefined also if a call has left that in doubt. */
   async findingIn(account: TestAccount): Promise<string | undefined> {
     if (!this.isCertain(account.orders.keys())) return undefined;
-    const difference = await lasting(() => this.differenceIn(account));
-    return difference === undefined ? this.invariant && lasting(this.invariant) : `the account ${difference}`;
+    const difference = await ifItLasts(() => this.differenceIn(account));
+    return difference === undefined ? this.invariant && ifItLasts(this.invariant) : `the account ${difference}`;
   }
 
   /** For a control run. The accounts so far, and the invariants, may be wrong for good. */
@@ -168,64 +185,67 @@ export class MoneyComparison {
     this.uncompared.clear();
   }
 
-  private note(called: Answered): void {
+  private noteResponse(called: CompletedCall): void {
     const { order, hook } = called;
     const { account, amount = 0 } = this.driver.accounts?.of(order) ?? {};
     const before = this.positions.get(order) ?? { amount, state: 'none', isRefund: order.parent !== undefined };
     this.positions.set(order, positionAfter(before, called));
     if (hook === 'lookUp' || isProbe(called)) return;
-    this.lastMove = { called, story: [...this.driver.history.events] };
-    this.isInvariantDue = true;
+    this.lastMove = { called, trace: [...this.driver.history.events] };
+    this.isInvariantUnchecked = true;
     if (account === undefined) return;
     this.lastMoves.set(account, this.lastMove);
     this.uncompared.add(account);
   }
 
   private isCertain(orders: Iterable<Order>): boolean {
-    return this.driver.openCalls === 0 && [...orders].every((order) => this.positions.get(order)?.doubt === undefined);
+    return (
+      this.driver.openCalls === 0 &&
+      [...orders].every((order) => this.positions.get(order)?.uncertainCall === undefined)
+    );
   }
 
   private async differenceIn(account: TestAccount): Promise<string | undefined> {
     const { accounts } = this.driver;
     if (accounts === undefined || accounts.hasForeignAct) return undefined;
-    const due = this.dueIn(account);
+    const expected = this.expectedBalanceOf(account);
     this.lastBalance = await accounts.balanceOf(account);
-    return differenceOf(this.lastBalance, due);
+    return differenceOf(this.lastBalance, expected);
   }
 
-  private dueIn({ funds, orders }: TestAccount): Due {
+  private expectedBalanceOf({ funds, orders }: TestAccount): ExpectedBalance {
     const positions = [...orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
-    return dueOf(funds, positions);
+    return expectedBalance(funds, positions);
   }
 
   /** What a look has found does not count if another call has begun meanwhile. */
-  private async confirmed(look: Audit): Promise<string | undefined> {
+  private async confirmedFinding(check: Audit): Promise<string | undefined> {
     const [move, began] = [this.lastMove, preciseTime()];
-    if ((await look()) === undefined) return undefined;
-    const wrong = await lasting(look);
+    if ((await check()) === undefined) return undefined;
+    const wrong = await ifItLasts(check);
     if (wrong === undefined) this.lagMs = Math.max(this.lagMs ?? 0, preciseTime() - began);
     return move === this.lastMove && this.driver.openCalls === 0 ? wrong : undefined;
   }
 
-  private async compare(account: TestAccount, blame?: Omit<Breach, 'saw'>, when?: string): Promise<void> {
+  private async compare(account: TestAccount, blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
     const move = this.lastMoves.get(account);
     if (this.isStopped || move === undefined || !this.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
-    const difference = await this.confirmed(() => this.differenceIn(account));
+    const difference = await this.confirmedFinding(() => this.differenceIn(account));
     const { suspect } = account;
     account.suspect = undefined;
     if (difference === undefined) return;
     const { hook, order } = suspect ?? move.called;
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
-    const usual: Omit<Breach, 'saw'> = this.isOvertaken(order)
+    const usual: Omit<Violation, 'saw'> = this.isOvertaken(order)
       ? { hook: 'release', code: 'hooks/overtaken' }
       : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
-    const due = this.dueIn(account);
+    const expected = this.expectedBalanceOf(account);
     /** A balance that lags, or that has changed by itself, does not tell which call has moved the money. */
-    const isOfLastCalls = due.free < 0 || (!wasRightAfterMove && this.lagMs === undefined);
+    const isOfLastCalls = expected.free < 0 || (!wasRightAfterMove && this.lagMs === undefined);
     const wasRefused = this.positions.get(order)?.state === 'none';
     const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
-    const moved = isOfLastCalls ? movedBy(usual.hook, amount, this.lastBalance ?? due, due) : undefined;
+    const moved = isOfLastCalls ? movedBy(usual.hook, amount, this.lastBalance ?? expected, expected) : undefined;
     this.report({ ...(blame ?? usual), moved, saw: `${moment}, the account ${difference}.` }, move, order);
   }
 
@@ -233,16 +253,16 @@ export class MoneyComparison {
   private isOvertaken(order: Order): boolean {
     const calls = this.driver.history.calls.filter((each) => each.order === order);
     const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
-    const hasSucceeded = ({ outcome, sent }: Called): boolean =>
+    const hasSucceeded = ({ outcome, sent }: CallRecord): boolean =>
       outcome === 'done' || sent.some(({ hasArrivedLate }) => hasArrivedLate);
     return isReleasedFirst && calls.some((called) => called.hook === 'reserve' && hasSucceeded(called));
   }
 
-  private async ask(audit: Audit | undefined): Promise<void> {
+  private async checkInvariants(audit: Audit | undefined): Promise<void> {
     const move = this.lastMove;
     if (this.isStopped || audit === undefined || move === undefined || !this.isCertain(this.positions.keys())) return;
-    this.isInvariantDue = false;
-    const wrong = await this.confirmed(audit);
+    this.isInvariantUnchecked = false;
+    const wrong = await this.confirmedFinding(audit);
     if (wrong === undefined) return;
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;
@@ -254,11 +274,11 @@ export class MoneyComparison {
   }
 
   /** The case may have gone on to other orders since the move, whose steps say nothing. */
-  private report(breach: Breach, { story }: Move, order: Order): void {
+  private report(violation: Violation, { trace }: Move, order: Order): void {
     const { events } = this.driver.history;
-    if (!events.some((event) => event === story.at(-1))) events.splice(0, events.length, ...story);
-    this.fail(breach, order);
+    if (!events.some((event) => event === trace.at(-1))) events.splice(0, events.length, ...trace);
+    this.fail(violation, order);
   }
 }
 
-const callText = (called: Answered): string => `${nameOf(called)}(${called.order.name})`;
+const callText = (called: CompletedCall): string => `${nameOf(called)}(${called.order.name})`;

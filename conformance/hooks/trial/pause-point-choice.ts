@@ -10,7 +10,7 @@ import { fileWrites } from '../pause-points/file-writes.ts';
 import { MOMENTS } from '../pause-points/moments.ts';
 import type { PausePoints, PointKind } from '../pause-points/pause-points.ts';
 import { requestPoints } from '../provider/request-points.ts';
-import { type InterruptionKind, isClear, noteAnswer } from '../record/history.ts';
+import { applyResponse, type InterruptionKind, isDefinite } from '../record/history.ts';
 import type { HooksDriver } from './driver.ts';
 import { lookUpInEmptyFolder } from './empty-folder.ts';
 
@@ -86,7 +86,7 @@ export class PausePointChoice {
   private async watchFiles(): Promise<FilePoints> {
     const { fixture, sendsRequests } = this.driver;
     /** The hooks may be setting up their books, which a restart must not break off. */
-    await this.comeUp();
+    await this.waitUntilResponsive();
     if (fixture.stores.length > 0) return { whyNone: `some calls write nothing to the database: ${SHOW_THE_BOOKS}` };
     if (sendsRequests && !(await this.writesFiles()))
       return { whyNone: `some calls send no request: ${SHOW_THE_BOOKS}` };
@@ -104,7 +104,7 @@ export class PausePointChoice {
     const supervisor = supervisorProgram();
     if ('whyNot' in supervisor) return { whyNone: `the supervisor cannot run: ${supervisor.whyNot}` };
     const watch = await fixture.watch(supervisor.path);
-    if (await this.comeUp()) return { points: fileWrites(watch) };
+    if (await this.waitUntilResponsive()) return { points: fileWrites(watch) };
     await fixture.unwatch();
     return {
       whyNone: 'lookup gave no clear answer under the supervisor: let lookup respond within three seconds of a start',
@@ -115,16 +115,16 @@ export class PausePointChoice {
   private async writesFiles(): Promise<boolean> {
     const { driver } = this;
     if (driver.fixture.hasFiles) return true;
-    const order = driver.order();
+    const order = driver.newOrder();
     for (const hook of driver.fixture.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
-      noteAnswer(await driver.ask(hook, order));
+      applyResponse(await driver.call(hook, order));
     return driver.fixture.hasFiles;
   }
 
   /** Whether the hooks answer. Afterwards their start is over, so its writes are not taken for those of a call. */
-  private async comeUp(): Promise<boolean> {
-    const order = this.driver.order();
-    const answers = async (): Promise<boolean> => isClear((await this.driver.ask('lookUp', order)).outcome);
+  private async waitUntilResponsive(): Promise<boolean> {
+    const order = this.driver.newOrder();
+    const answers = async (): Promise<boolean> => isDefinite((await this.driver.call('lookUp', order)).outcome);
     return (await unlessUnusable(waitUntil(answers, STARTING_MS))) === true;
   }
 
@@ -133,7 +133,7 @@ export class PausePointChoice {
     const posted = this.driver.history.orders.find(({ phase }) => phase === 'posted');
     if (this.areFilesTheBooks === undefined && posted !== undefined) {
       this.areFilesTheBooks = (await unlessUnusable(lookUpInEmptyFolder(this.driver, posted))) !== 'done';
-      await this.comeUp();
+      await this.waitUntilResponsive();
     }
     return this.areFilesTheBooks !== false;
   }

@@ -2,28 +2,28 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
-import { type Answered, noteAnswer, type Order } from '../record/history.ts';
-import { type Breach, PHASE_AFTER, withDoubt } from '../record/judge.ts';
-import { mayBeLockedOut, PAUSES_MS } from '../record/retries.ts';
+import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
+import { PHASE_AFTER, type Violation, withPossiblyLostHold } from '../record/judge.ts';
+import { mayBeLockedOut, RETRY_DELAYS_MS } from '../record/retries.ts';
 import type { HooksTrial } from './trial.ts';
 
-export const fresh = async (trial: HooksTrial): Promise<Order> => trial.driver.order();
+export const newOrder = async (trial: HooksTrial): Promise<Order> => trial.driver.newOrder();
 
 /** A new order that is ready for its post. */
-export async function held(trial: HooksTrial, beside?: Partial<HookCall>): Promise<Order> {
-  const order = trial.driver.order(beside);
-  if (trial.canReserve) await trial.finish('reserve', order);
+export async function heldOrder(trial: HooksTrial, fields?: Partial<HookCall>): Promise<Order> {
+  const order = trial.driver.newOrder(fields);
+  if (trial.canReserve) await trial.calls.untilDefinite('reserve', order);
   return order;
 }
 
-export async function posted(trial: HooksTrial): Promise<Order> {
-  return ended(trial, await held(trial), 'post');
+export async function postedOrder(trial: HooksTrial): Promise<Order> {
+  return endOrder(trial, await heldOrder(trial), 'post');
 }
 
 /** It gives back a little less, so that its own act can be told from that of its parent. */
 export function reversalOf(trial: HooksTrial, parent: Order): Order {
   const { act, compositeId, childId, handleId, reservationId } = parent.call;
-  const order = trial.driver.order({
+  const order = trial.driver.newOrder({
     act: trial.driver.hasProviderRecords ? { ...act, amount: Math.max(1, Number(act.amount) - 100) } : act,
     childId,
     holdMs: 0,
@@ -43,41 +43,41 @@ export async function deliverLate(trial: HooksTrial, review?: () => Promise<unkn
 }
 
 /** Takes an order to its end. Then all requests that were on their way arrive, and must change nothing. */
-export async function ended(trial: HooksTrial, order: Order, hook: 'post' | 'release'): Promise<Order> {
-  if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.finish(hook, order);
-  await deliverLate(trial, () => trial.review(order));
+export async function endOrder(trial: HooksTrial, order: Order, hook: 'post' | 'release'): Promise<Order> {
+  if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.calls.untilDefinite(hook, order);
+  await deliverLate(trial, () => trial.calls.checkBooks(order));
   return order;
 }
 
 /** Calls until the hook is done or has refused, as the kit would. No answer is judged. */
-export async function answered(trial: HooksTrial, hook: HookName, order: Order): Promise<Outcome> {
+export async function callUnchecked(trial: HooksTrial, hook: HookName, order: Order): Promise<Outcome> {
   const isDone = (): boolean => order.phase === PHASE_AFTER[hook];
-  for (let tries = 0; tries <= PAUSES_MS.length || mayBeLockedOut(trial.driver.history, preciseTime()); tries++) {
-    if (hook === 'post' && order.phase === 'posting') noteAnswer(await trial.driver.ask('lookUp', order));
+  for (let tries = 0; tries <= RETRY_DELAYS_MS.length || mayBeLockedOut(trial.driver.history, preciseTime()); tries++) {
+    if (hook === 'post' && order.phase === 'posting') applyResponse(await trial.driver.call('lookUp', order));
     if (isDone()) return 'done';
-    const called = await trial.driver.ask(hook, order);
-    noteAnswer(called);
+    const called = await trial.driver.call(hook, order);
+    applyResponse(called);
     if (isDone()) return 'done';
     if (called.outcome === 'refused') return 'refused';
-    await sleep(PAUSES_MS[tries] ?? 100);
+    await sleep(RETRY_DELAYS_MS[tries] ?? 100);
   }
   return 'unknown';
 }
 
 /**
- * Checks a response that `answered` has left unchecked. An account may have limits of any kind, but they excuse only `reserve`: a post
+ * Checks a response that `callUnchecked` has left unchecked. An account may have limits of any kind, but they excuse only `reserve`: a post
  * must not refuse what `reserve` has promised. `circumstance` completes "post returned refused".
  */
 export async function expectPromiseKept(
   trial: HooksTrial,
-  { hook, order, outcome }: Pick<Answered, 'hook' | 'order' | 'outcome'>,
+  { hook, order, outcome }: Pick<CompletedCall, 'hook' | 'order' | 'outcome'>,
   circumstance: string,
 ): Promise<void> {
   if (outcome !== 'refused' || hook !== 'post' || !trial.canReserve || order.parent !== undefined) return;
   const reason = order.phase === 'posted' ? 'that key is paid' : 'reserve has promised it';
   const saw = `post(${order.name}) returned "refused" ${circumstance}. Expected "done", since ${reason}.`;
-  const breach: Breach = { hook, code: 'hooks/refused-without-reason', saw };
-  trial.report(withDoubt(breach, order, await trial.driver.count(order)), order);
+  const violation: Violation = { hook, code: 'hooks/refused-without-reason', saw };
+  trial.verdict.report(withPossiblyLostHold(violation, order, await trial.driver.count(order)), order);
 }
 
 const POST_SHOWS_NO_HOLDS =
@@ -86,12 +86,12 @@ const POST_SHOWS_NO_HOLDS =
 /** Posts a new key after its release. `wasHeld`: it is reserved first. A release that has made the effect itself does not count. */
 function postsReleasedKey(trial: HooksTrial, wasHeld: boolean): Promise<boolean> {
   const { driver } = trial;
-  return driver.aside(async () => {
-    const order = driver.order({});
-    if (wasHeld) await answered(trial, 'reserve', order);
-    await answered(trial, 'release', order);
-    const isPosted = (await driver.ask('lookUp', order)).outcome === 'done';
-    return !isPosted && (await driver.ask('post', order)).outcome === 'done';
+  return driver.offRecord(async () => {
+    const order = driver.newOrder({});
+    if (wasHeld) await callUnchecked(trial, 'reserve', order);
+    await callUnchecked(trial, 'release', order);
+    const isPosted = (await driver.call('lookUp', order)).outcome === 'done';
+    return !isPosted && (await driver.call('post', order)).outcome === 'done';
   });
 }
 
@@ -99,13 +99,13 @@ function postsReleasedKey(trial: HooksTrial, wasHeld: boolean): Promise<boolean>
  * Where holds cannot be seen, a post shows whether one is left. The kit never makes that call, so `post` need not expect it. Before
  * `release` alone is blamed, two controls must show that `post` does tell a released key from a held one.
  */
-export async function expectReleased(trial: HooksTrial, order: Order, code: Breach['code']): Promise<void> {
-  if ((await trial.review(order)).held !== undefined) return;
-  const called = await trial.driver.ask('post', order);
+export async function expectReleased(trial: HooksTrial, order: Order, code: Violation['code']): Promise<void> {
+  if ((await trial.calls.checkBooks(order)).held !== undefined) return;
+  const called = await trial.driver.call('post', order);
   if (called.outcome !== 'done') return;
   if (await postsReleasedKey(trial, false)) throw new NotJudged(POST_SHOWS_NO_HOLDS);
   const isInDoubt = await postsReleasedKey(trial, true);
   const got = `post(${order.name}) succeeded after release(${order.name})`;
   const saw = `${got}${isInDoubt ? '' : ', so a hold still existed'}. Expected "refused".`;
-  trial.report({ hook: 'release', code: isInDoubt ? 'hooks/posted-after-release' : code, saw }, called);
+  trial.verdict.report({ hook: 'release', code: isInDoubt ? 'hooks/posted-after-release' : code, saw }, called);
 }

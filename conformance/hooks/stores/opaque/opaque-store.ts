@@ -1,7 +1,7 @@
 /** A store whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client is a pause point. */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { LOOK_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
+import { POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
@@ -32,7 +32,7 @@ function throughRelay(url: string, port: number): string {
 
 export class OpaqueStore implements Store {
   readonly kind = 'store write';
-  readonly ifClockStands =
+  readonly gapIfClockIsReal =
     "expiry by the store's own clock, such as a TTL, since that clock stood still: let the test start the server, as by `database: { kind: 'redis' }`";
   readonly isInService: boolean;
   readonly url: string;
@@ -55,7 +55,7 @@ export class OpaqueStore implements Store {
     this.relay.beginCase(() => user.namesOfOrders());
   }
 
-  get ifBypassed(): string {
+  get messageIfBypassed(): string {
     const discovery = this.url.startsWith('mongodb')
       ? "MongoDB's drivers leave the relay unless the URL has `directConnection=true`"
       : "Switch off the driver's discovery of other nodes, as of a cluster or by a sentinel";
@@ -98,12 +98,12 @@ export class OpaqueStore implements Store {
       async untilOthersWait(haveEnded) {
         await untilQuiet(relay, quietTimeFor(point.usualMs), user.watchProcesses(), haveEnded);
       },
-      resume(fate) {
-        if (fate?.fault !== undefined) {
+      resume(stepFault) {
+        if (stepFault?.fault !== undefined) {
           user.beforeFault();
-          retries = new RetryWatch(relay, held.step, fate.faultOfRetries, call);
+          retries = new RetryWatch(relay, held.step, stepFault.faultOfRetries, call);
         }
-        held.resume(fate);
+        held.resume(stepFault);
       },
       wasRetried: () => retries?.wasRetried === true,
     };
@@ -119,7 +119,7 @@ export class OpaqueStore implements Store {
 
   /** A write that is not awaited comes after the response. */
   private withLaterWrites(call: Promise<unknown>): Promise<unknown> {
-    return call.then(() => untilQuiet(this.relay, LOOK_MS));
+    return call.then(() => untilQuiet(this.relay, POLL_MS));
   }
 }
 

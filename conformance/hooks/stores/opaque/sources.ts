@@ -32,7 +32,7 @@ export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSou
   return {
     isShared: true,
     remoteHost,
-    turnName: `${remoteHost ?? 'localhost'}:${address.port}`,
+    lockName: `${remoteHost ?? 'localhost'}:${address.port}`,
     async open({ user }) {
       if (!(await isListening(address, CONNECT_MS))) throw unreachable(directUrl);
       const relays = await remembered(relaysToVendors, directUrl, () => relaysTo(address));
@@ -92,6 +92,6 @@ async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<Relay
 /** The Redis of the option `database`. It does not keep this process alive, and stops when the process exits. */
 export const onStartedRedis = (setup: StartedDatabase['setup'], name: string): StoreSource => ({
   isShared: true,
-  turnName: `the Redis of process ${process.pid}`,
+  lockName: `the Redis of process ${process.pid}`,
   open: async ({ user }) => new OpaqueStore(await startedRedis.of(setup, name, () => startRedisOfTests(setup)), user),
 });

@@ -4,7 +4,7 @@ import type { Engine, Link } from '../../../harness/stores/engine.ts';
 import { preciseTime, sleep } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../io/values.ts';
-import { LOOK_MS, quietTimeFor } from '../../pause-points/idle.ts';
+import { POLL_MS, quietTimeFor } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
 import type { Store, StoreUser } from '../store.ts';
@@ -35,9 +35,9 @@ const isPolling = (seen: readonly Step[]): boolean =>
 
 export class SqlStore implements Store {
   readonly kind = 'statement';
-  readonly ifBypassed =
+  readonly messageIfBypassed =
     'no statement of the hooks has passed the relay to their database, so no race or fault was tried there. Open the pool inside createHooks, as in `createHooks = ({ databaseUrl }) => { const pool = new Pool({ connectionString: databaseUrl }); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names. Stores with names are in `databaseUrls`';
-  readonly ifClockStands =
+  readonly gapIfClockIsReal =
     "expiry by the database's own clock, such as now(), which was not moved: let the test start the server, by `database: { kind, setup }`";
   readonly isInService: boolean;
   readonly url: string;
@@ -47,7 +47,7 @@ export class SqlStore implements Store {
   private readonly relayed: RelayedDatabase;
   private readonly user: StoreUser;
   private link: Promise<Link> | undefined;
-  private hasTurn = false;
+  private hasLock = false;
 
   constructor(relayed: RelayedDatabase, user: StoreUser) {
     this.relayed = relayed;
@@ -77,11 +77,11 @@ export class SqlStore implements Store {
    * Waits until no other case uses the database, also none of another test file. Otherwise a job whose clock is a day ahead would end
    * the reservations of that case, and an invariant would see its calls half done. `taken` has the locks that the case has already.
    */
-  async awaitTurn(lock: string, taken: Set<string>): Promise<this> {
+  async acquireLock(lock: string, taken: Set<string>): Promise<this> {
     try {
       if (!taken.has(lock)) await this.relayed.engine.awaitTurn(await this.linked());
       taken.add(lock);
-      this.hasTurn = true;
+      this.hasLock = true;
       this.relayed.statements.isDown = false;
       return this;
     } catch (error) {
@@ -130,9 +130,9 @@ export class SqlStore implements Store {
     return {
       text: `is stopped before "${held.step.label}"${this.isInService ? ' inside the service' : ''}`,
       untilOthersWait: (haveEnded) => this.untilRest(quietTimeFor(point.usualMs), haveEnded),
-      resume: (fate) => {
-        if (fate?.fault !== undefined) this.user.beforeFault();
-        held.resume(fate);
+      resume: (stepFault) => {
+        if (stepFault?.fault !== undefined) this.user.beforeFault();
+        held.resume(stepFault);
       },
     };
   }
@@ -144,7 +144,7 @@ export class SqlStore implements Store {
 
   /** A job, or a call that has answered too early, goes on for as long as its statements follow each other at once. */
   private untilWorkEnds(): Promise<void> {
-    return this.untilRest(2 * LOOK_MS);
+    return this.untilRest(2 * POLL_MS);
   }
 
   /** A job may send the same statements for each row that earlier cases have left. Returns whether it has ended by the deadline. */
@@ -164,26 +164,26 @@ export class SqlStore implements Store {
     const isComputing = this.user.watchProcesses();
     const deadline = preciseTime() + LONGEST_WAIT_MS;
     await statements.barrier.stepsDuring(async (seen) => {
-      for (let calmLooks = 0; !isOver() && !isPolling(seen) && preciseTime() < deadline; ) {
+      for (let quietPolls = 0; !isOver() && !isPolling(seen) && preciseTime() < deadline; ) {
         const { traffic } = statements;
-        await sleep(LOOK_MS);
+        await sleep(POLL_MS);
         const { unanswered } = statements;
         const isStill = traffic === statements.traffic && !statements.isPreparing && !isComputing();
-        calmLooks = isStill && (await this.areWaiting(unanswered)) ? calmLooks + 1 : 0;
-        if (calmLooks >= (unanswered.length > 0 ? engine.looksUntilBlocked : quietMs / LOOK_MS)) return;
+        quietPolls = isStill && (await this.areWaiting(unanswered)) ? quietPolls + 1 : 0;
+        if (quietPolls >= (unanswered.length > 0 ? engine.looksUntilBlocked : quietMs / POLL_MS)) return;
       }
     });
   }
 
   /** For hooks in this process, whose connections outlive a kill. */
   async cutLeftovers(): Promise<void> {
-    if (!this.hasTurn || !this.relayed.statements.cutLeftovers()) return;
+    if (!this.hasLock || !this.relayed.statements.cutLeftovers()) return;
     this.user.beforeFault();
-    await sleep(LOOK_MS);
+    await sleep(POLL_MS);
   }
 
   async close(): Promise<void> {
-    this.hasTurn = false;
+    this.hasLock = false;
     await this.link?.then((link) => link.close()).catch(() => {});
     await this.relayed.close?.();
   }

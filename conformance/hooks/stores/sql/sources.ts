@@ -128,7 +128,7 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
     remoteHost: server.accounts.map(({ address }) => remoteHostOf(address))[0],
     async open({ user, locks }) {
       const database = await remembered(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open);
-      return new SqlStore(database, user).awaitTurn(lock, locks);
+      return new SqlStore(database, user).acquireLock(lock, locks);
     },
   };
 }
@@ -166,6 +166,6 @@ export const onStartedServer = (kind: DatabaseKind, setup: StartedDatabase['setu
   async open({ user, locks }) {
     const server = await remembered(serversOfTests, kind, () => startServerOfTests(kind));
     const database = await server.databases.of(setup, name, () => migrated(server, setup));
-    return new SqlStore(database, user).awaitTurn(`the started ${kind}`, locks);
+    return new SqlStore(database, user).acquireLock(`the started ${kind}`, locks);
   },
 });

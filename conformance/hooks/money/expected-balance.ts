@@ -4,48 +4,48 @@ import { excerpt } from '../../../model/excerpt.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
-import type { Answered } from '../record/history.ts';
+import type { CompletedCall } from '../record/history.ts';
 
 const PARTS = ['free', 'held', 'paid'] as const;
 
 /** A part that is missing is not compared. */
 export type Balance = { readonly free?: number; readonly held?: number; readonly paid?: number };
-export type Due = Balance & { readonly free: number };
+export type ExpectedBalance = Balance & { readonly free: number };
 
 /** The money of one order. */
 export interface Position {
   readonly amount: number;
   readonly state: 'none' | 'held' | 'paid' | 'released';
   /** The hook whose call may or may not have had its effect. */
-  readonly doubt?: 'reserve' | 'post' | 'release';
+  readonly uncertainCall?: 'reserve' | 'post' | 'release';
   readonly isRefund?: boolean;
 }
 
-export function positionAfter(before: Position, { hook, outcome }: Pick<Answered, 'hook' | 'outcome'>): Position {
-  const { doubt, ...certain } = before;
+export function positionAfter(before: Position, { hook, outcome }: Pick<CompletedCall, 'hook' | 'outcome'>): Position {
+  const { uncertainCall, ...certain } = before;
   const { state } = before;
   /** The test posts a released key to see whether a reservation is left, and has its own verdict on that. */
-  if (state === 'released' && hook === 'post' && outcome === 'done') return { ...before, doubt: hook };
+  if (state === 'released' && hook === 'post' && outcome === 'done') return { ...before, uncertainCall: hook };
   if (state === 'paid' || state === 'released') return before;
   switch (hook) {
     case 'reserve':
-      if (state === 'held' || (doubt ?? hook) !== hook || outcome === 'not now') return before;
-      if (outcome === 'unknown') return { ...before, doubt: hook };
+      if (state === 'held' || (uncertainCall ?? hook) !== hook || outcome === 'not now') return before;
+      if (outcome === 'unknown') return { ...before, uncertainCall: hook };
       return outcome === 'done' ? { ...certain, state: 'held' } : certain;
     case 'post':
-      if (outcome === 'refused' && state === 'none' && (doubt ?? hook) === hook) return certain;
-      return outcome === 'done' ? { ...certain, state: 'paid' } : { ...before, doubt: hook };
+      if (outcome === 'refused' && state === 'none' && (uncertainCall ?? hook) === hook) return certain;
+      return outcome === 'done' ? { ...certain, state: 'paid' } : { ...before, uncertainCall: hook };
     case 'release':
       return outcome === 'done' || outcome === 'absent'
         ? { ...certain, state: 'released' }
-        : { ...before, doubt: hook };
+        : { ...before, uncertainCall: hook };
     case 'lookUp':
-      return outcome === 'done' && doubt === 'post' ? { ...certain, state: 'paid' } : before;
+      return outcome === 'done' && uncertainCall === 'post' ? { ...certain, state: 'paid' } : before;
   }
 }
 
 /** Books may count payments before or after their refunds, so `paid` is left out once there is one. */
-export function dueOf(funds: number, positions: readonly Position[]): Due {
+export function expectedBalance(funds: number, positions: readonly Position[]): ExpectedBalance {
   const sumOf = (wanted: Position['state'], ofRefunds = false): number =>
     positions
       .filter(({ state, isRefund = false }) => state === wanted && isRefund === ofRefunds)
@@ -55,13 +55,13 @@ export function dueOf(funds: number, positions: readonly Position[]): Due {
 }
 
 /** Continues "the account". Undefined if the balance is as it is due. */
-export function differenceOf(found: Balance, due: Due): string | undefined {
-  const compared = PARTS.filter((part) => found[part] !== undefined && due[part] !== undefined);
+export function differenceOf(found: Balance, expected: ExpectedBalance): string | undefined {
+  const compared = PARTS.filter((part) => found[part] !== undefined && expected[part] !== undefined);
   const textOf = (balance: Balance): string => compared.map((part) => `${part} ${balance[part]}`).join(', ');
-  if (due.free < 0)
-    return `has ${textOf(found)}. Expected a refusal, since its orders exceed its funds by ${-due.free}`;
-  if (compared.every((part) => found[part] === due[part])) return undefined;
-  return `has ${textOf(found)}. Expected ${textOf(due)}`;
+  if (expected.free < 0)
+    return `has ${textOf(found)}. Expected a refusal, since its orders exceed its funds by ${-expected.free}`;
+  if (compared.every((part) => found[part] === expected[part])) return undefined;
+  return `has ${textOf(found)}. Expected ${textOf(expected)}`;
 }
 
 /** In which direction each hook moves each part. A post takes from `free` only if it has no reservation, or pays twice. */
@@ -74,9 +74,14 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
 };
 
 /** What this hook must have moved to leave such a balance. `amount` is 0 if nothing was to be moved. Undefined if the parts disagree. */
-export function movedBy(hook: keyof Hooks, amount: number, found: Balance, due: Due): Circumstances['moved'] {
-  if (due.free < 0) return 'more than the funds';
-  const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(due[part]) })).filter(
+export function movedBy(
+  hook: keyof Hooks,
+  amount: number,
+  found: Balance,
+  expected: ExpectedBalance,
+): Circumstances['moved'] {
+  if (expected.free < 0) return 'more than the funds';
+  const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(expected[part]) })).filter(
     ({ by }) => by,
   );
   /** An amount in the wrong unit is a multiple too, but no run has so many repeats. */

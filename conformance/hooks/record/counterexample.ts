@@ -2,10 +2,10 @@
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Check } from '../../harness/trial.ts';
 import type { History, Order } from './history.ts';
-import { type Breach, RULE_OF, reasonFor } from './judge.ts';
+import { RULE_OF, reasonFor, type Violation } from './judge.ts';
 
-export interface Violation {
-  readonly breach: Breach;
+export interface Counterexample {
+  readonly violation: Violation;
   readonly order: Order | undefined;
   /** The history as it was then, and the indexes of its events that show the violation. */
   readonly history: History;
@@ -13,7 +13,7 @@ export interface Violation {
 }
 
 /** A call that has not done its work, although nothing has interrupted it. */
-export interface FailedCall extends Pick<Violation, 'order' | 'history'> {
+export interface FailedCall extends Pick<Counterexample, 'order' | 'history'> {
   /** A whole sentence. */
   readonly saw: string;
 }
@@ -21,13 +21,13 @@ export interface FailedCall extends Pick<Violation, 'order' | 'history'> {
 export const snapshotOf = (live: History): History => ({ ...live, calls: [...live.calls], events: [...live.events] });
 
 /** Begins the sentence with the place at which a call of the order was held. */
-export const withStop = (breach: Breach, order: Order | undefined): Breach =>
-  order?.stop === undefined ? breach : { ...breach, saw: `${order.stop}. ${breach.saw}` };
+export const withPauseText = (violation: Violation, order: Order | undefined): Violation =>
+  order?.pauseText === undefined ? violation : { ...violation, saw: `${order.pauseText}. ${violation.saw}` };
 
-export const checkOf = ({ breach, events }: Violation, circumstances: Circumstances): Check => ({
-  clause: RULE_OF[breach.hook],
+export const checkOf = ({ violation, events }: Counterexample, circumstances: Circumstances): Check => ({
+  clause: RULE_OF[violation.hook],
   ok: false,
-  saw: breach.saw,
-  reason: reasonFor(breach, circumstances, events),
+  saw: violation.saw,
+  reason: reasonFor(violation, circumstances, events),
   after: events.at(-1),
 });

@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import {
   balanceIn,
   differenceOf,
-  dueOf,
+  expectedBalance,
   movedBy,
   type Position,
   positionAfter,
-} from '../../../../conformance/hooks/money/due.ts';
+} from '../../../../conformance/hooks/money/expected-balance.ts';
 
 const after = (responses: string): Position =>
   responses.split(', ').reduce<Position>(
@@ -27,8 +27,8 @@ test.each([
   ['reserve done, post unknown, lookUp absent', 'in doubt'],
   ['reserve done, post unknown, lookUp done, reserve done', 'paid'],
 ])('after %s the money is %s', (responses, expected) => {
-  const { state, doubt } = after(responses);
-  expect(doubt === undefined ? state : 'in doubt').toBe(expected);
+  const { state, uncertainCall } = after(responses);
+  expect(uncertainCall === undefined ? state : 'in doubt').toBe(expected);
 });
 
 test('what is due adds up to the funds, and is read back in every form that a driver returns', () => {
@@ -42,7 +42,7 @@ test('what is due adds up to the funds, and is read back in every form that a dr
   );
   fc.assert(
     fc.property(fc.array(position), form, (positions, written) => {
-      const { free, held = 0, paid = 0 } = dueOf(50_000, positions);
+      const { free, held = 0, paid = 0 } = expectedBalance(50_000, positions);
       expect(free + held + paid).toBe(50_000);
       const found = balanceIn({ free: written(free), held: written(held), paid: written(paid) });
       expect(differenceOf(found, { free, held, paid })).toBeUndefined();

@@ -1,0 +1,150 @@
+/**
+ * Calls the hooks as the sink kit would, and checks each response. For every call, it counts the holds and effects of the order before
+ * and after, and gives both counts and the response to the duties in `../record/judge.ts`. It then compares the balances. A violation
+ * goes to the `Verdict`, which throws.
+ *
+ * For example, if `post` returns "refused" and the count afterwards is `{ held: 0, posted: 1 }`, the case fails.
+ */
+import { preciseTime, sleep } from '../../io/clock.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
+import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
+import {
+  applyResponse,
+  type CompletedCall,
+  type Count,
+  type FaultPlan,
+  isDefinite,
+  nameOf,
+  type Order,
+} from '../record/history.ts';
+import { judgeBooks, judgeChanges, judgeLastTry, judgeReference, judgeResponse, RULE_OF } from '../record/judge.ts';
+import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
+import type { HooksDriver } from './driver.ts';
+import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
+import type { MoneyComparison } from './money-comparison.ts';
+import type { Verdict } from './verdict.ts';
+
+/** A call that is to be made. The plan says which of its requests to the provider meet a fault. */
+type PlannedCall = readonly [hook: HookName, order: Order, plan?: FaultPlan | undefined];
+
+/** The delay between two tries once `RETRY_DELAYS_MS` is used up. */
+const LONG_DELAY_MS = 1_000;
+
+const SERVICE_MAY_NOT_RECONNECT =
+  'Earlier, the test has disturbed a connection of your service to its store. Check that the service connects again, or exits, after such a fault.';
+
+export class CheckedCalls {
+  private readonly driver: HooksDriver;
+  private readonly money: MoneyComparison;
+  private readonly verdict: Verdict;
+
+  constructor(driver: HooksDriver, money: MoneyComparison, verdict: Verdict) {
+    this.driver = driver;
+    this.money = money;
+    this.verdict = verdict;
+  }
+
+  /** Makes one call. Its response may be "unknown" or "not now", but it must not be false. */
+  async once(hook: HookName, order: Order, plan?: FaultPlan): Promise<CompletedCall> {
+    return (await this.together([[hook, order, plan]]))[0] as CompletedCall;
+  }
+
+  /** Retries a call until its response is definite, and fails the case if it never is. Like the kit, it looks up before it retries a post. */
+  async untilDefinite(hook: HookName, order: Order): Promise<Outcome> {
+    const deadline = preciseTime() + MAX_TRYING_MS;
+    for (let tries = 0; ; tries++) {
+      const mayBePosted = hook === 'post' && order.phase === 'posting';
+      if (mayBePosted && (await this.untilDefinite('lookUp', order)) === 'done') return 'done';
+      const called = await this.once(hook, order);
+      if (isDefinite(called.outcome)) return called.outcome;
+      const isLastTry = tries >= RETRY_DELAYS_MS.length || preciseTime() > deadline;
+      if (isLastTry && !this.deservesMoreTime()) await this.failLastTry(called);
+      await sleep(RETRY_DELAYS_MS[tries] ?? LONG_DELAY_MS);
+    }
+  }
+
+  /**
+   * Makes concurrent calls, and checks each response against what the books hold when it arrives. A caller that pauses calls passes
+   * `send`, which makes the same calls and returns them in the same order. The books are then read after the last response.
+   */
+  async together(
+    calls: readonly PlannedCall[],
+    send?: () => Promise<readonly CompletedCall[]>,
+  ): Promise<readonly CompletedCall[]> {
+    const { driver } = this;
+    const before = await Promise.all(calls.map((call) => this.countBefore(call)));
+    const withCount = async (called: CompletedCall) => ({ called, after: await driver.count(called.order) });
+    const results = await Promise.all(
+      send === undefined ? calls.map((each) => driver.call(...each).then(withCount)) : (await send()).map(withCount),
+    );
+    const completed = results.map(({ called }) => called);
+    if (driver.hasProviderRecords && driver.provider.isAmbiguous)
+      throw new NotApplicable('its requests do not say which key they are for');
+    const refusal = results.find(({ called, after }) => isRefusalOfNewOrder(called, after, driver.fixture.canReserve));
+    if (refusal !== undefined && !driver.hasProviderRecords) await this.endIfFundsAreUsedUp(refusal.called);
+    for (const [index, { called, after }] of results.entries()) {
+      /** "not now" speaks only for the requests of its own call. Concurrent calls for one order send requests that look alike. */
+      const sharesOrder = completed.some((other) => other !== called && other.order === called.order);
+      if (!sharesOrder || called.outcome !== 'not now') this.checkResponse(called, before[index] as Count, after);
+    }
+    await this.money.afterCalls();
+    return completed;
+  }
+
+  /** Checks what the books hold for an order between calls, and returns that count. */
+  async checkBooks(order: Order): Promise<Count> {
+    await this.driver.letProviderCatchUp();
+    const count = await this.driver.count(order);
+    this.verdict.report(judgeBooks(order, count), order);
+    return count;
+  }
+
+  /** Applies the duties to one response. */
+  private checkResponse(called: CompletedCall, before: Count, after: Count): void {
+    const { verdict } = this;
+    const { history, provider, setup } = this.driver;
+    verdict.report(judgeChanges(called, provider.books.compared), called);
+    verdict.report(judgeResponse(called, before, after, setup.books.mayLookUpLag), called);
+    verdict.pass(RULE_OF[hookFor(called.hook, called.order.call)], `${nameOf(called)} answers ${called.outcome}`);
+    applyResponse(called);
+    if (after.isInferred === true) verdict.report(judgeReference(called, history), called);
+  }
+
+  /** Counts the holds and effects before a call. Before a lookup, the ledger adds what the records do not show. */
+  private async countBefore([hook, order]: PlannedCall): Promise<Count> {
+    const count = await this.checkBooks(order);
+    if (hook !== 'lookUp') return count;
+    /** Only `post` has said that the effect exists. If the lookup misses it, the ledger tells which of the two hooks is wrong. */
+    if (count.isInferred === true && count.posted === 1)
+      return { ...count, isMissingInLedger: await this.money.lacksPayment(order) };
+    /** Behind a service, or with several stores, a lookup may read another place than the money is in. It must find what was paid. */
+    const { service, stores } = this.driver.fixture;
+    const mayReadElsewhere = service !== undefined || stores.length > 1;
+    const isPaid = count.posted === undefined && mayReadElsewhere && (await this.money.showsPayment(order));
+    return isPaid ? { ...count, posted: 1 } : count;
+  }
+
+  /** Right hooks may be unavailable for a minute or more, behind an open circuit breaker or a stale lock. A control run does not wait for that. */
+  private deservesMoreTime(): boolean {
+    const { history } = this.driver;
+    if (this.verdict.isInControlRun) return false;
+    return mayBeRecovering(history, preciseTime()) || mayBeLockedOut(history, preciseTime());
+  }
+
+  private async failLastTry(called: CompletedCall): Promise<void> {
+    const { fixture, history } = this.driver;
+    const violation = judgeLastTry(called, await this.driver.count(called.order));
+    /** The hooks may only be passing on that their service has stopped working. */
+    const mayHaveLostStore = fixture.storesOfService.length > 0 && history.connectionLostAt !== undefined;
+    const saw = mayHaveLostStore ? `${violation.saw} ${SERVICE_MAY_NOT_RECONNECT}` : violation.saw;
+    this.verdict.report({ ...violation, saw }, called);
+  }
+
+  /** Ends the case without a verdict if the hooks refuse every new order, as they rightly do once their funds or stock are used up. */
+  private async endIfFundsAreUsedUp(refused: CompletedCall): Promise<void> {
+    const lackOfFunds = await lackOfFundsBehind(refused, this.driver);
+    if (lackOfFunds === undefined) return;
+    this.verdict.noteNotDone(refused.hook, refused.order, 'refused');
+    throw lackOfFunds;
+  }
+}

@@ -1,0 +1,28 @@
+/** What one case knows about the hooks from earlier cases, and what it adds. `../not-tested.ts` reads this when the case has ended. */
+import type { Learnt } from '../record/learnt.ts';
+import type { HooksDriver } from './driver.ts';
+
+export class Findings {
+  /** What this case could not look for, as lines under `Not tested`. */
+  readonly gaps = new Set<string>();
+  /** The lines under `Not tested` about clocks that this case could not move. */
+  readonly unmovedClocks = new Set<string>();
+  /** Why the vendor's service gets the direct URLs of its stores, and not those of relays. It is null unless relays have failed. */
+  whyServiceIsDirect: string | null;
+  /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing in another protocol. */
+  readonly speaksOnlyHttp: boolean;
+  private readonly wasSeenRemote: boolean;
+  private readonly driver: HooksDriver;
+
+  constructor({ whyServiceIsDirect, relayed, callsOtherMachine }: Learnt, driver: HooksDriver) {
+    this.whyServiceIsDirect = whyServiceIsDirect;
+    this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
+    this.wasSeenRemote = callsOtherMachine;
+    this.driver = driver;
+  }
+
+  /** True if the hooks may be using the sandbox of a real provider, where the suite should make few payments. */
+  get callsOtherMachine(): boolean {
+    return this.wasSeenRemote || this.driver.setup.limits.mayBeRemote || this.driver.fixture.hasRemoteBypass;
+  }
+}

@@ -1,0 +1,72 @@
+/** Starts the hooks for one case, and tells a failure of that case from one that would end every case in the same way. */
+import type { TrialOptions } from '../../harness/trial.ts';
+import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
+import type { FixtureNeeds } from '../fixture/fixture.ts';
+import type { Order } from '../record/history.ts';
+import type { Learnt } from '../record/learnt.ts';
+import type { HooksTarget } from '../setup/setup.ts';
+import type { HooksDriver } from './driver.ts';
+import { startWithEitherHost } from './either-host.ts';
+import { findRecords } from './find-records.ts';
+import { whyNoClockIn } from './may-skip.ts';
+import type { MoneyComparison } from './money-comparison.ts';
+
+/** What a case asks for that must be arranged before the hooks start. */
+export interface StartDemands {
+  /** The case moves the clocks ahead. */
+  readonly skipsTime?: boolean;
+  /** The case also holds calls at the SQL statements of the vendor's service. */
+  readonly holdsService?: boolean;
+}
+
+/** Decides which costly parts the fixture of a case gets. `learnt` is what the earlier cases of the run have found out. */
+export function fixtureNeedsOf(
+  options: TrialOptions<HooksTarget>,
+  learnt: Learnt,
+  demands: StartDemands,
+): FixtureNeeds {
+  const isFirstCase = learnt.records === null;
+  /** If the service needs its own `Host` header, the first case has ended early, before it could see every connection. */
+  const hasFirstCaseEndedEarly = options.target.setup.backends.vendorService?.host.needsOwnHost === true;
+  const worksThroughRelays = learnt.holdsService && learnt.whyServiceIsDirect === null;
+  return {
+    skipsTime: demands.skipsTime === true && whyNoClockIn(options) === undefined,
+    watchesSockets: isFirstCase || hasFirstCaseEndedEarly,
+    relaysService: demands.holdsService === true && worksThroughRelays,
+  };
+}
+
+/** Starts the hooks. In the first case of a run, it also finds out what shows their holds and effects. */
+export async function startHooks(driver: HooksDriver, money: MoneyComparison): Promise<void> {
+  const hasStartedBefore = driver.records !== null;
+  await startWithEitherHost(driver).catch((error: unknown) => {
+    /** The harness moves a process's clock by a preloaded library. Hooks that have started without that library are not blamed. */
+    const isDueToClock = hasStartedBefore && error instanceof CannotStart && driver.fixture.clock?.variables.LD_PRELOAD;
+    throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;
+  });
+  await money.begin();
+  driver.records ??= await findRecords(driver, (order) => checkInvariantAfter(order, money));
+}
+
+/**
+ * Follows each call of the order by which `findRecords` looks for the books. The balance of that order is not compared, since the
+ * case repeats such calls on its own accounts. But an invariant breaks only once, so its failure is recorded now, and fails the case.
+ */
+async function checkInvariantAfter(order: Order, money: MoneyComparison): Promise<void> {
+  money.forget(order);
+  await money.afterCalls().catch(() => {
+    money.wasBrokenBefore = true;
+  });
+}
+
+/**
+ * Returns why no further case should run after this error, or undefined if they may. A command that responds to no call, or a mistake
+ * in the set-up, would fail every case in the same slow way.
+ */
+export function whyFatal(error: unknown, { accounts, fixture }: HooksDriver, caseName: string): string | undefined {
+  if (error instanceof Unanswered) return error.message;
+  if (!(error instanceof CouldNotRun)) return undefined;
+  const hasLedgerNeverWorked = accounts?.isOpeningChecked === false;
+  const isOfSetUp = error.fault === 'adapter' || hasLedgerNeverWorked || fixture.problem !== undefined;
+  return isOfSetUp ? `the set-up has a mistake: see the message of ${caseName}` : undefined;
+}

@@ -1,0 +1,159 @@
+/**
+ * Turns the first violation of a case into the failed check of its report, and ends the case by throwing. Later violations do not
+ * count, since calls that were open beside the first may fail because of it.
+ *
+ * A failed check also says what came before the violation, such as `{ after: 'lost reply' }`, and the report chooses its advice by that.
+ * An interruption is named only after a *control run* (`../causes/`) has shown that the same calls go well without it. Until then the
+ * check says `{ after: 'unknown' }`, and the violation waits in `unexplained`.
+ */
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import type { Check, Trial } from '../../harness/trial.ts';
+import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
+import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../record/circumstances.ts';
+import { type Counterexample, checkOf, type FailedCall, snapshotOf, withPauseText } from '../record/counterexample.ts';
+import type { CallRecord, History, Order } from '../record/history.ts';
+import { isFailureOfCall, type Suspect, type Violation, withBlame } from '../record/judge.ts';
+import { eventsShowing } from '../record/narration.ts';
+import type { HooksDriver } from './driver.ts';
+
+export interface ControlResult {
+  /** The control run has ended without a violation or an error. */
+  readonly hasPassed: boolean;
+  readonly counterexamples: readonly Counterexample[];
+}
+
+/** The part of a trial that keeps its checks. */
+type Checks = Pick<Trial, 'check' | 'failures' | 'options'>;
+
+export class Verdict {
+  /** The first violation, if only a control run can show its cause. */
+  unexplained: Counterexample | undefined;
+  /** The first call that has not done its work although nothing interrupted it. A control run must show that the relay is not to blame. */
+  failedWithoutFault: FailedCall | undefined;
+  private readonly driver: HooksDriver;
+  private readonly checks: Checks;
+  /** Set while the work of `blaming` runs. */
+  private suspect: Suspect | undefined;
+  /** The history up to the violation that the report shows. */
+  private failedHistory: History | undefined;
+  /** Collects the violations from the start of a control run on. */
+  private foundByControl: Counterexample[] | undefined;
+
+  constructor(driver: HooksDriver, checks: Checks) {
+    this.driver = driver;
+    this.checks = checks;
+  }
+
+  get historyToShow(): History {
+    return this.failedHistory ?? this.driver.history;
+  }
+
+  /** True from the start of the first control run on. No check counts for the verdict then. */
+  get isInControlRun(): boolean {
+    return this.foundByControl !== undefined;
+  }
+
+  /** Records that the hooks have kept a rule, such as HOOK-POST. A case passes only if it has at least one such check. */
+  pass(clause: string, saw: string): void {
+    this.checks.check({ clause, ok: true, saw });
+  }
+
+  /**
+   * Fails the case and throws if there is a violation, and otherwise does nothing. `seenAt` is the call or the order that has shown it.
+   * With `mayBeLate`, the hooks may only have been slow, so the runner plays the case again with more time.
+   */
+  report(violation: Violation | undefined, seenAt?: CallRecord | Order, mayBeLate = false): void {
+    if (violation === undefined) return;
+    const order = seenAt !== undefined && 'order' in seenAt ? seenAt.order : seenAt;
+    this.fail(withPauseText(withBlame(violation, order, this.suspect), order), order, seenAt, mayBeLate);
+  }
+
+  /** Fails the case for a wrong balance. Any order of the trace may have moved that balance, so the report shows all of them. */
+  reportBalance(violation: Violation, order: Order): never {
+    this.fail(withPauseText(violation, order), order);
+  }
+
+  /**
+   * Runs calls that are known to work by themselves, and blames the suspect for any violation in them. For example, if a `lookup` misses a
+   * payment only after a late `reserve`, then `reserve` is to blame.
+   */
+  blaming<T>(suspect: Suspect | undefined, work: () => Promise<T>): Promise<T> {
+    this.suspect = suspect;
+    return work().finally(() => {
+      this.suspect = undefined;
+    });
+  }
+
+  /** Call this if a case ends without a verdict because this call was not done. A control run then shows whether the relay is the reason. */
+  noteNotDone(hook: HookName, order: Order, outcome: Outcome): void {
+    const { history } = this.driver;
+    const saw = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) returned "${outcome}".`;
+    if (!hasInterruption(history)) this.failedWithoutFault ??= { saw, order, history: snapshotOf(history) };
+  }
+
+  /** Runs the work as a control run, and returns what it has found. It never rejects. */
+  async runControl(work: () => Promise<void>): Promise<ControlResult> {
+    const counterexamples: Counterexample[] = [];
+    this.foundByControl = counterexamples;
+    this.suspect = undefined;
+    const hasPassed = await work().then(
+      () => true,
+      () => false,
+    );
+    return { hasPassed, counterexamples };
+  }
+
+  /** The control run has passed, so the failed check now names the interruption as the cause. */
+  blameInterruption(original: Counterexample): void {
+    const { history, violation, order } = original;
+    this.replaceFailedCheck(checkOf(original, interruptedBy(history, violation.hook, order)));
+  }
+
+  /** The control run has failed too, so the report shows that simpler run. `foundAs` lets a baseline still recognise the original. */
+  showSimpler(original: Counterexample, simpler: Counterexample): void {
+    const { hook, code } = original.violation;
+    const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
+    const circumstances = withoutInterruption(simpler.history, simpler.violation.hook, simpler.order);
+    this.replaceFailedCheck(checkOf(simpler, { ...circumstances, ...(!isSameBug && { foundAs: `${hook} ${code}` }) }));
+    this.failedHistory = simpler.history;
+    this.noteIfCallHasFailed(simpler);
+  }
+
+  private replaceFailedCheck(replacement: Check): void {
+    const [failed] = this.checks.failures;
+    if (failed !== undefined) Object.assign(failed, replacement);
+  }
+
+  private noteIfCallHasFailed({ violation, order, history }: Counterexample): void {
+    if (isFailureOfCall(violation)) this.failedWithoutFault ??= { saw: violation.saw, order, history };
+  }
+
+  private fail(found: Violation, order: Order | undefined, seenAt?: CallRecord | Order, mayBeLate = false): never {
+    const violation = { ...found, saw: this.driver.fixture.withoutSecrets(found.saw) };
+    const history = snapshotOf(this.driver.history);
+    const counterexample = { violation, order, history, events: eventsShowing(history, violation.hook, seenAt) };
+    this.foundByControl?.push(counterexample);
+    const isFirst = this.failedHistory === undefined;
+    if (isFirst) {
+      this.failedHistory = history;
+      this.checks.check({ ...checkOf(counterexample, this.circumstancesBeforeControl(counterexample)), mayBeLate });
+    }
+    throw new Error(violation.saw);
+  }
+
+  /** Returns what is known of the cause without a control run, and notes which control run must follow. */
+  private circumstancesBeforeControl(counterexample: Counterexample): Circumstances {
+    const { violation, history, order } = counterexample;
+    /** The books were found right just before the many orders or the wait, which serves as the control. */
+    if (history.hasManyOrders) return { after: 'many orders' };
+    if (hasWaited(history)) return { after: 'wait' };
+    if (!hasInterruption(history)) {
+      this.noteIfCallHasFailed(counterexample);
+      return withoutInterruption(history, violation.hook, order);
+    }
+    /** With `--power-loss`, the runner makes control runs of its own. */
+    if (this.checks.options.power !== undefined) return interruptedBy(history, violation.hook, order);
+    if (violation.isOfInvariant !== true) this.unexplained = counterexample;
+    return { after: 'unknown' };
+  }
+}
