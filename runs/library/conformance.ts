@@ -31,6 +31,7 @@ import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
+import type { OptionsFor } from './options-for.ts';
 import type { Outcome } from './outcome.ts';
 import { fileOfCaller, nameOfSuite } from './suite-name.ts';
 import { effortOfOptions } from './suite-options.ts';
@@ -68,7 +69,7 @@ export const logText = ({ log, messages }: CaseLog): string =>
 export function runConformance<Act = AnyAct>(
   role: 'hooks',
   createHooks: CreateHooks<Act>,
-  options?: ConformanceOptions,
+  options?: OptionsFor<'hooks'>,
 ): Promise<Conformance>;
 /**
  * Runs the suite of a role against a target, as `finality test` does. A violation does not throw, so assert `ok`.
@@ -77,6 +78,17 @@ export function runConformance<Act = AnyAct>(
  * const { ok, text } = await runConformance('sink', 'module:./sink.ts', { failFast: true });
  * expect(ok, text).toBe(true);
  */
+export function runConformance<Name extends RoleName>(
+  role: Name,
+  target: TargetInput,
+  options?: OptionsFor<Name>,
+): Promise<Conformance>;
+/** These signatures take the options of all roles. The run is refused if its role would ignore one of them. */
+export function runConformance<Act = AnyAct>(
+  role: 'hooks',
+  createHooks: CreateHooks<Act>,
+  options?: ConformanceOptions,
+): Promise<Conformance>;
 export function runConformance(role: RoleName, target: TargetInput, options?: ConformanceOptions): Promise<Conformance>;
 export function runConformance(role: RoleName, target: AnyTarget, options?: ConformanceOptions): Promise<Conformance>;
 export async function runConformance(

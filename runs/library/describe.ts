@@ -1,4 +1,5 @@
 /** A suite as tests of a test runner, which can select, time and report them. */
+
 import { isWanted } from '../../conformance/harness/case-row.ts';
 import { type CreateTarget, inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
 import type { Target } from '../../conformance/harness/process/targets/target.ts';
@@ -8,6 +9,7 @@ import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
+import type { OptionsFor } from './options-for.ts';
 import { RUNNER_OPTIONS } from './suite-options.ts';
 import { SuiteTests, type Test } from './suite-tests.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
@@ -44,7 +46,7 @@ const LONGEST_SECONDS = Math.floor(2 ** 31 / 1000);
 export function describeConformance<Act = AnyAct>(
   role: 'hooks',
   createHooks: CreateHooks<Act>,
-  options: DescribeOptions,
+  options: OptionsFor<'hooks', DescribeOptions>,
 ): void;
 /**
  * Registers the suite of a role with your test runner, as one test for each case.
@@ -57,6 +59,17 @@ export function describeConformance<Act = AnyAct>(
  * @example
  * describeConformance('log', 'sqlite:decisions.db', { describe, it });
  */
+export function describeConformance<Name extends RoleName>(
+  role: Name,
+  target: TargetInput,
+  options: OptionsFor<Name, DescribeOptions>,
+): void;
+/** These signatures take the options of all roles. The suite fails if its role would ignore one of them. */
+export function describeConformance<Act = AnyAct>(
+  role: 'hooks',
+  createHooks: CreateHooks<Act>,
+  options: DescribeOptions,
+): void;
 export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
 export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
   checkOptionNames('describeConformance', options, Object.keys(RUNNER_OPTIONS));

@@ -1,0 +1,29 @@
+import { expect, expectTypeOf, test } from 'vitest';
+import { HOOKS_OPTIONS } from '../../../conformance/harness/hooks-options.ts';
+import { type ConformanceOptions, type DescribeOptions, type OptionsFor, runConformance } from '../../../index.ts';
+import { OWN_OPTIONS } from '../../../runs/library/options-for.ts';
+import { ROLE_LOADERS, type RoleName } from '../../../runs/role-named.ts';
+
+const SEARCH = ['seed', 'depth', 'timeBudget', 'maxFailures', 'searchOnly', 'schedule', 'corpus'];
+
+test.each(Object.keys(ROLE_LOADERS) as RoleName[])(
+  'the type of %s has the options that its definition obeys',
+  (name) => {
+    const { options = {}, generator, withExtras } = ROLE_LOADERS[name]();
+    const obeyed = [
+      ...Object.keys(options).map((option) => option.replace(/^(start|kill|cut|heal|failover)$/, '$1Cmd')),
+      ...(generator ? SEARCH : []),
+      ...(withExtras ? HOOKS_OPTIONS : []),
+      ...(name === 'saga' ? ['workflow'] : []),
+    ];
+    expect([...OWN_OPTIONS[name]].sort()).toEqual(obeyed.sort());
+  },
+);
+
+test('a role is offered its own options and the common ones, and the wide signature still takes all', async () => {
+  type Some = 'ledger' | 'cardKey' | 'failFast';
+  expectTypeOf<Extract<keyof OptionsFor<'hooks'>, Some>>().toEqualTypeOf<'ledger' | 'failFast'>();
+  expectTypeOf<Extract<keyof OptionsFor<'agent', DescribeOptions>, Some>>().toEqualTypeOf<'cardKey'>();
+  expectTypeOf<Parameters<typeof runConformance>[2]>().toEqualTypeOf<ConformanceOptions | undefined>();
+  await expect(runConformance('log', 'builtin:reference', { replicas: 2 })).rejects.toThrow('has no use for it');
+});
