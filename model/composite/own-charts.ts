@@ -8,6 +8,7 @@ import { checkedChart, NameRefused } from '../machine/chart-names.ts';
 import type { GivenMachine } from '../machine/redraw.ts';
 import { Redraws, surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
+import { isUnchanged } from '../machine/unchanged-machine.ts';
 import { type Edit, explained, missedDeletions } from '../machine/watched-edits.ts';
 import { aboutMachine, type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { nearestText } from '../nearest-name.ts';
@@ -18,6 +19,9 @@ import type { Rules } from './rules.ts';
 
 /** The fields of the object that such a function is given. */
 const MEMBERS = ['role', 'machine', 'alphabet', 'redraw'];
+
+const UNCHANGED =
+  'the file edits it, but it behaves as before. An edit may have gone to a branch or a state that this draft never uses';
 
 const isMachine = (value: unknown): value is AnyStateMachine =>
   typeof value === 'object' && value !== null && 'implementations' in value && 'config' in value;
@@ -55,9 +59,9 @@ export function changedChart<Values>(
   const source = String(change);
   // JavaScript does not say which state an edit has misspelt. To find out, the function is run once more, on a copy of
   // the chart that records the names that are asked for.
-  const rerunOnCopy: Edit = (copy) => runWith(new Redraws(given.machine, source, copy));
+  const rerunOnCopy: Edit = (copy) => runWith(new Redraws(given, source, copy));
   try {
-    const redraws = new Redraws(given.machine, source);
+    const redraws = new Redraws(given, source);
     const returned = redraws.unwrapped(machineIn(runWith(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
@@ -65,7 +69,9 @@ export function changedChart<Values>(
       ...redraws.notesFor(returned),
       ...remarksNamed('lost-edit', missedDeletions(rerunOnCopy, given.machine, events)),
     ];
-    return { role: { ...given, machine }, notes, written: [...redraws.machines, returned] };
+    const role = { ...given, machine };
+    const unchanged = remarksNamed('unchanged-machine', isUnchanged(role, given) ? [UNCHANGED] : []);
+    return { role, notes: [...notes, ...unchanged], written: [...redraws.machines, returned] };
   } catch (error) {
     // If the error comes from a misspelt state, it is replaced by one that names the state.
     throw explained(error, rerunOnCopy, given.machine);

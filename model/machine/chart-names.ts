@@ -47,6 +47,7 @@ function visit(chart: NewState, use: Use): void {
   for (const [state, path] of statesIn(chart)) {
     const place = path.length === 0 ? 'the root' : path.join('.');
     refuseMembers(state, STATE_MEMBERS, place);
+    refuseIdleMembers(state, path, place);
     const actions = (list: unknown) => listOf(list).map((each) => use('actions', each, place));
     for (const when of ['entry', 'exit'] as const)
       if (state[when] !== undefined) Object.assign(state, { [when]: actions(state[when]) });
@@ -58,13 +59,28 @@ function visit(chart: NewState, use: Use): void {
   }
 }
 
+/** XState knows these fields, but reads them only in the root, in a history state, or in a state with inner states. */
+function refuseIdleMembers(state: NewState, path: readonly string[], place: string): void {
+  const refuse = (field: string, remedy: string): never => {
+    throw new NameRefused(field, `${place} has a field "${field}" that XState does not read there`, remedy);
+  };
+  if ('target' in state && String(state.type) !== 'history')
+    refuse('target', "give the state a handler, as in state.on.EVENT = 'TARGET', or set state.always");
+  if ('context' in state && path.length > 0) refuse('context', 'add the variable to chart.context');
+  if (state.initial !== undefined && Object.keys(state.states ?? {}).length === 0)
+    refuse('initial', 'add the inner state to its `states`');
+}
+
 function refuseMembers(value: object, known: readonly string[], place: string): void {
   const unknown = Object.keys(value).find((name) => !known.includes(name));
   if (unknown !== undefined)
     throw new NameRefused(
       unknown,
       `${place} has a field "${unknown}" that XState does not read`,
-      nearestText(unknown, known),
+      // A list that is spread into an object leaves its indexes as fields.
+      /^\d+$/.test(unknown)
+        ? "this handler is a list: edit one of branchesOf(state, 'EVENT')"
+        : nearestText(unknown, known),
     );
 }
 

@@ -106,16 +106,24 @@ function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): r
 
 /**
  * The outline that reports show. A built-in chart also has branches for rules that this draft does not choose, so only
- * its reachable parts are listed. What the author has written is always listed.
+ * its reachable parts are listed. What the author has written is listed even if it is unreachable.
  */
 export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.machine): readonly OutlinedTransition[] {
   const words = new ChartWords(role.machine, builtIn);
   const used = usedIn(role);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const isBuiltIn = (each: OutlinedTransition): boolean => builtInSignatures.has(signatureOf(each));
+  /** An edit of all branches of a handler, or a copy of the handler, also covers the branches that are not printed. */
+  const isUnprintedCompanion = (transition: AnyTransitionDefinition): boolean =>
+    !used.has(transition) &&
+    String(transition.guard) in builtIn.implementations.guards &&
+    transitionsOf(transition.source).some(
+      (other) => used.has(other) && triggerOf(other) === triggerOf(transition) && !isBuiltIn(outlined(other, words)),
+    );
   const listed = (transition: AnyTransitionDefinition): readonly OutlinedTransition[] => {
     const each = outlined(transition, words);
     if (isBuiltIn(each)) return used.has(transition) ? [each] : [];
+    if (isUnprintedCompanion(transition)) return [];
     /** A transition that does nothing makes the machine ignore the event, and an ignored event has no row. */
     return each.to === '' && each.actions === '' ? [each] : [{ ...each, rows: rowsThatTake(transition, role) }];
   };

@@ -11,7 +11,9 @@ import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import { type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { NameRefused } from './chart-names.ts';
+import { withPrintedHandlers } from './printed-handlers.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
+import type { RoleMachine } from './setup.ts';
 import { placeOfCall, warningsIn } from './surplus.ts';
 import { partsOf } from './written-parts.ts';
 
@@ -44,7 +46,7 @@ const COMMENTS = /\/\/.*|\/\*[\s\S]*?\*\//g;
 const CALL_AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
 
 export class Redraws {
-  private readonly builtIn: AnyStateMachine;
+  private readonly builtIn: RoleMachine;
   private readonly copy: typeof copyOf;
   /** This is the second run of the author's function, on the proxies of `watched-edits.ts`. */
   private readonly isWatchedRun: boolean;
@@ -55,7 +57,7 @@ export class Redraws {
   private readonly isChained: boolean;
 
   /** `source` is the code of the author's function. Only `watched-edits.ts` has another way to `copy` a chart. */
-  constructor(builtIn: AnyStateMachine, source: string, copy = copyOf) {
+  constructor(builtIn: RoleMachine, source: string, copy = copyOf) {
     this.isChained = CALL_AS_STATEMENT.test(source.replace(COMMENTS, ''));
     this.builtIn = builtIn;
     this.copy = copy;
@@ -66,11 +68,14 @@ export class Redraws {
     if (changes.length === 0 || changes.some((change) => typeof change !== 'function'))
       throw new TypeError('redraw() takes a function that edits the chart');
     const place = placeOfCall(this.redraw);
+    const earlier = this.isChained ? this.machines.at(-1) : undefined;
+    const base = earlier === undefined ? this.builtIn : { ...this.builtIn, machine: earlier };
     const change: Change = (states, chart) => {
+      const finish = withPrintedHandlers(chart, base);
       for (const each of changes) this.edit(() => each(states, chart), chart, place);
+      finish();
     };
-    const base = (this.isChained ? this.machines.at(-1) : undefined) ?? this.builtIn;
-    const call: Call = { machine: redraw(base, change, this.copy), place, isRead: false };
+    const call: Call = { machine: redraw(base.machine, change, this.copy), place, isRead: false };
     const result = notingReads(call);
     this.calls.set(result, call);
     return result;

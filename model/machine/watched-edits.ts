@@ -70,6 +70,13 @@ export function explained(error: unknown, edit: Edit, given: AnyStateMachine): u
     const remedy = `${nearestText(target, states)}; a state that is no sibling is named from the root, as "#${given.id}.STATE"`;
     return new NameRefused(target, error.message.replaceAll('\n', ' '), remedy);
   }
+  const [, field, onlyTarget] = /Cannot create property '([^']+)' on string '([^']*)'/.exec(error.message) ?? [];
+  if (field !== undefined)
+    return new NameRefused(
+      field,
+      `"${onlyTarget}" is only a name, so it has no field "${field}"`,
+      `assign the whole handler, as in state.on.EVENT = { target: '${onlyTarget}', actions: […] }, or edit branchesOf(state, 'EVENT')`,
+    );
   const miss = error instanceof TypeError && /undefined/.test(error.message) ? watched(edit).lastRead : undefined;
   if (miss === undefined) return error;
   return new NameRefused(miss.name, `the chart has no "${miss.name}" there`, nearestText(miss.name, miss.known));

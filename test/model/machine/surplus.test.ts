@@ -48,7 +48,7 @@ test('a name in an input, a context or a property is no read of an event', () =>
 const GIVEN = { role: 'child', machine: createMachine({ initial: 'a', states: { a: {} } }), alphabet: [] };
 function changed(change: Parameters<typeof changedChart>[1]) {
   const { role, notes } = changedChart('child', change, GIVEN, {});
-  return { role, notes: notes.map(({ text }) => text) };
+  return { role, notes: notes.flatMap(({ name, text }) => (name === 'unchanged-machine' ? [] : text)) };
 }
 const tagging = (tag: string) => (_states: unknown, chart: { tags: string[] }) => void chart.tags.push(tag);
 
