@@ -9,6 +9,8 @@ export interface Theorem {
   readonly property: PropertyId;
   /** It is claimed although the coordinator lies. */
   readonly coordinator?: 'dishonest';
+  /** It forbids a step that may lead to harm. A run that breaks it need not show any. */
+  readonly isPrecaution?: true;
 }
 
 export const COMPOSITE_THEOREMS = {
@@ -37,6 +39,7 @@ export const COMPOSITE_THEOREMS = {
     name: 'No release on a timeout',
     statement: 'no timer ends a reservation unless the log has answered ABORT',
     property: 'NO-TIMEOUT-RELEASE',
+    isPrecaution: true,
   },
 } as const satisfies Record<string, Theorem>;
 
@@ -45,11 +48,13 @@ export const TASK_THEOREMS = {
     name: 'The delegation gate',
     statement: 'a canceled task keeps its budget until a signed acknowledgment or a write-off',
     property: 'GATE-RELEASE',
+    isPrecaution: true,
   },
   noBudgetOnTimeout: {
     name: 'No budget on a timeout',
     statement: 'no timer frees the budget or settles the obligation while the task runs or compensation is owed',
     property: 'GATE-TIMEOUT',
+    isPrecaution: true,
   },
   /** The two above go by what has reached the delegator, so they survive a signed statement that is untrue. This one goes by the effects. */
   noLeak: {

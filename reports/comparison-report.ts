@@ -14,7 +14,7 @@ import { tallyText } from './explanation/index.ts';
 import { openChecks } from './formats/judged-checks.ts';
 import { IN_BASELINE, rowsOf, transitionsIn } from './run/comparison-facts.ts';
 import type { Named } from './run/record.ts';
-import { NO_PASSAGE, PASSAGES_TITLE } from './text/change-notes.ts';
+import { NO_COMMIT, NO_PASSAGE, PASSAGES_TITLE, PROOF_IS_LOST } from './text/change-notes.ts';
 import { otherColumn } from './text/comparison.ts';
 
 export interface TableBlock {
@@ -114,7 +114,7 @@ function claimsSection(claims: readonly Claim[], facts: readonly Named[]): Secti
   const rows = claims.map(({ name, property, statement, verdict, scope }) => [
     `${name} (${property})`,
     statement,
-    verdict,
+    scope.startsWith(PROOF_IS_LOST) ? 'proof lost' : verdict,
     scope,
   ]);
   const notes = rowsOf(facts, 'note');
@@ -206,11 +206,13 @@ function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departur
     return `The change breaks ${broken.length} ${ofAll}: ${broken.map(({ name }) => name).join('; ')}`;
   const countOf = (verdict: string): number => claims.filter((claim) => claim.verdict === verdict).length;
   const kept = countOf('proved') + countOf('passed');
+  const lost = claims.filter(({ scope }) => scope.startsWith(PROOF_IS_LOST)).map(({ name }) => name);
+  const losses = lost.length === 0 ? '' : `, but loses the proof of ${lost.join('; ')}`;
   const counts = ['proved', 'passed', 'undecided', 'broken']
     .filter((verdict) => countOf(verdict) > 0)
     .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the baseline too' : verdict}`);
   const departs = departures.length === 0 ? '' : `, and departs from ${counted(departures.length, 'other rule')}`;
-  return `The change keeps ${kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`} (${counts.join(', ')})${departs}`;
+  return `The change keeps ${kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`} (${counts.join(', ')})${losses}${departs}`;
 }
 
 function outcomeOf(checks: readonly Check[], departures: readonly Check[], breaksClaim: boolean): string {
@@ -252,11 +254,12 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
   const departures = withRuns.filter((check) => !ofClaims.includes(check));
   const run = ofClaims.find((check) => claims.some((claim) => selectsRunOf(claim, check)))?.shows[0];
   const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
+  const preventsCommits = rowsOf(facts, 'note').some(([, note]) => note === NO_COMMIT);
   const breaksClaim = ofClaims.some(({ required }) => required);
   // `SINK_CHECK` says whether a real sink passes the test vectors. That is no rule of the text, so the outcome tells it.
   const open = openChecks(checks).filter((check) => !hasRun(check) && check.name !== SINK_CHECK);
   return {
-    headline: headlineOf(claims, broken, departures),
+    headline: `${preventsCommits ? 'No composite can commit any more. ' : ''}${headlineOf(claims, broken, departures)}`,
     outcome: outcomeOf(checks, departures, breaksClaim),
     tone: breaksClaim ? 'violated' : conclusionOf(checks) === 'held' ? 'held' : 'inconclusive',
     sections: [

@@ -17,6 +17,7 @@ import {
   claimRunLines,
   DISHONEST_COORDINATOR,
   departuresText,
+  noCommitLines,
 } from '../../reports/text/claims.ts';
 import { withRemarkLines } from '../../reports/text/comparison.ts';
 import type { Rereading } from '../../runs/authors/claims/repairs.ts';
@@ -279,6 +280,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
       children,
       mostStates,
       trustsCoordinator: acceptance.accepted?.includes(DISHONEST_COORDINATOR) === true,
+      hasChosenFaults: given.allow !== undefined,
       isGivenUp: (id) =>
         composites !== undefined && PROPERTIES.some((each) => each.id === id && isLeftOut(each, composites[1])),
       comparesProofs: mostStates >= MAX_STATES,
@@ -288,6 +290,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
       pause: setImmediate,
       idle: (text) => note(`note: ${text}`),
       progress: (done, of) => show(`Checking the other rules in both drafts: ${done} of ${of} searches`),
+      onNoCommit: () => say(noCommitLines(paint()).join('\n')),
       onAnswer: (answer) => say(claimLine(answer, theorems, paint())),
       onClaims: (answered) =>
         options.json !== true &&

@@ -32,7 +32,11 @@ export function verifyCommand(): Command {
         .choices(Object.keys(ORDERS))
         .default(DEFAULTS.order),
     )
-    .option('--max-states <n>', 'stop after this many states', DEFAULTS.maxStates)
+    .option(
+      '--max-states <n>',
+      'stop after this many states; also raises the limit of --liveness, which is 400000',
+      DEFAULTS.maxStates,
+    )
     .option('--memory <MiB>', 'stop before the search needs more memory', DEFAULTS.memory)
     .option('--no-symmetry', 'do not treat equal children as one')
     .option('--no-dead-messages', 'keep messages that no party can receive any more')

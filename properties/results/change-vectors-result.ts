@@ -32,8 +32,19 @@ export type VectorStep = Plain<typeof vectorStepSchema>;
 const childOutcomeSchema = z
   .object({
     child: z
-      .enum(['never reserved', 'withdrawn', 'reserved', 'released', 'posted', 'posted twice', 'posted another act'])
-      .describe('A reservation is `withdrawn` if it ended without a promise, and `released` if it ended after one.'),
+      .enum([
+        'never reserved',
+        'withdrawn',
+        'leaked',
+        'reserved',
+        'released',
+        'posted',
+        'posted twice',
+        'posted another act',
+      ])
+      .describe(
+        'A reservation is `withdrawn` if it ended without a promise, and `released` if it ended after one. It is `leaked` if it stands without a promise, and `reserved` if it stands with one.',
+      ),
     log: z.enum(['EMPTY', 'COMMIT', 'ABORT']),
   })
   .meta({ id: 'ChildOutcome' });

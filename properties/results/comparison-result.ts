@@ -67,6 +67,12 @@ export const separatingScheduleSchema = z.object({
   composite: z.string().optional().describe('If the run has several composites: the one whose steps are shown.'),
   schedule: z.array(scheduleStepSchema).describe('The steps as a report prints them. The last one is the violation.'),
   marked: z.array(z.int()).optional().describe('The indexes of the steps that show the violation together.'),
+  touched: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'The kinds of events and the codes that either draft has from the step at which they part, as the registry of clauses names them.',
+    ),
   /** The step at which the two drafts diverge. */
   parting: z
     .object({ common: z.int(), instead: z.array(z.string()) })
@@ -88,6 +94,10 @@ const claimAnswerSchema = z.object({
   detail: z
     .string()
     .describe('What the proof or the searches cover, the setting that breaks it, or why it is undecided.'),
+  lostProof: z
+    .string()
+    .optional()
+    .describe('If the claim has only passed, and is proved of the first draft: what blocks the proof.'),
   required: z.boolean().describe('Whether this answer can set the exit code.'),
   excuse: z.string().optional().describe('Why the draft need not keep the claim.'),
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
@@ -195,6 +205,10 @@ export const comparisonResultSchema = z.object({
     .array(claimAnswerSchema)
     .optional()
     .describe('In the order in which they were answered. Absent for systems of your own.'),
+  preventsEveryCommit: z
+    .literal(true)
+    .optional()
+    .describe('Without faults, a child of the first draft can post, and no child of the second draft can.'),
   accepted: z
     .array(z.string())
     .optional()

@@ -9,7 +9,9 @@ import { checkOfClaim } from '../comparison-checks.ts';
 import {
   baselineNote,
   lostProofsText,
+  NO_COMMIT,
   neverTakenText,
+  PROOF_IS_LOST,
   repairsText,
   withoutObviousLosses,
 } from '../text/change-notes.ts';
@@ -55,8 +57,9 @@ export function comparisonFacts(result: ComparisonResult): readonly Named[] {
     ...changedRules.map(({ name, about, formerValue, value }) => row('changed rule', name, about, formerValue, value)),
     ...transitions.map((transition) => row('changed transition', ...TRANSITION_CELLS.map((cell) => transition[cell]))),
     ...claims.map((answer) => {
-      const { claim, property, statement = '', verdict, detail, run, inBaseline, excuse } = answer;
+      const { claim, property, statement = '', verdict, detail, run, inBaseline, excuse, lostProof } = answer;
       const remarks = [
+        ...(lostProof === undefined ? [] : [`${PROOF_IS_LOST}; ${lostProof}. No search has broken the claim`]),
         run === undefined ? detail : `found in the search "${detail}"`,
         ...(inBaseline === true ? [IN_BASELINE] : []),
         ...(verdict === 'broken' && excuse !== undefined ? [excuse] : []),
@@ -64,6 +67,7 @@ export function comparisonFacts(result: ComparisonResult): readonly Named[] {
       const checkWithShownRun = answer.isRunShown === true ? checkOfClaim(answer, result.drafts[0]) : '';
       return row('claim', claim, property, statement, verdict, remarks.join('; '), checkWithShownRun);
     }),
+    ...(result.preventsEveryCommit === true ? [row('note', 'No commit', NO_COMMIT)] : []),
     ...neverTaken.map((transition) => row('note', 'Not taken', neverTakenText(transition))),
     ...(repairs === undefined ? [] : [row('note', 'Repairs', repairsText(repairs))]),
     ...(lostProofs === undefined ? [] : [row('note', 'Proofs', lostProofs)]),

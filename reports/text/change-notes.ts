@@ -30,6 +30,12 @@ export function transitionRow(transition: TransitionChange): readonly string[] {
   return [machine, from, triggerText(transition), change, before, now];
 }
 
+export const NO_COMMIT =
+  'The change makes a commit impossible: no child posts in any run without faults. A claim that is kept therefore says little.';
+
+/** This is what a claim's scope begins with if the claim has lost its proof. A record has no other mark of that. */
+export const PROOF_IS_LOST = 'Its proof is lost';
+
 export const PASSAGES_TITLE = 'Clauses to rewrite';
 export const NO_PASSAGE = 'No clause was found to be violated. The text must still describe the change.';
 

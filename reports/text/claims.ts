@@ -23,6 +23,7 @@ import { counted, oneLine } from '../characters.ts';
 import { hasOnlyClaims, isBrokenByDishonesty } from '../comparison-checks.ts';
 import type { Paint } from '../paint.ts';
 import {
+  NO_COMMIT,
   NO_PASSAGE,
   neverTakenText,
   PASSAGES_TITLE,
@@ -72,10 +73,19 @@ export function changeLines(
   return all.length === 0 ? [] : [...labelled('change', VERDICT_WIDTH + 2, shown.map(oneLine)), ''];
 }
 
+export const noCommitLines = (paint: Paint): readonly string[] => [
+  ...labelled('no commit', VERDICT_WIDTH + 2, wrapped(NO_COMMIT)).map(paint.yellow),
+  '',
+];
+
 /** `theorems` has all claims of the model, since this line must be aligned before the other answers are known. */
 export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], paint: Paint): string {
-  const { claim, property, verdict, detail, run, excuse, inBaseline } = answer;
+  const { claim, property, verdict, detail, run, excuse, inBaseline, lostProof } = answer;
   const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
+  const title = titleOf(claim, property).padEnd(width);
+  // The record and the Markdown also have the scope of the searches.
+  if (lostProof !== undefined)
+    return `${paint.yellow('proof lost')} ${title}  ${oneLine(`${lostProof}; no search has broken the claim`)}`;
   const isBroken = verdict === 'broken';
   const isExcused = excuse !== undefined || inBaseline === true;
   const brush = {
@@ -89,7 +99,7 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], pai
     ...(inBaseline === true ? ['the baseline breaks it too'] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
-  return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${titleOf(claim, property).padEnd(width)}  ${oneLine(remarks.join('; '))}`;
+  return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${oneLine(remarks.join('; '))}`;
 }
 
 /**

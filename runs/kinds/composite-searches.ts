@@ -38,7 +38,13 @@ import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { type ProveOptions, refuseProof } from '../library/prove-options.ts';
-import { ORDERS, VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from '../library/verify-options.ts';
+import {
+  mostGraphStatesOf,
+  ORDERS,
+  VERIFY_DEFAULTS,
+  type VerifyOptions,
+  type VerifySettings,
+} from '../library/verify-options.ts';
 import { notice } from '../notices.ts';
 import {
   type AskedProof,
@@ -51,9 +57,6 @@ import {
 } from './searches.ts';
 import { namingUntaken } from './untaken-transitions.ts';
 
-/** Each costs some kilobytes: it holds every step with everything that is said on it. */
-const MAX_GRAPH_STATES = 400_000;
-
 type LoadGeneric = () => Promise<GenericSearches>;
 
 export const compositeSearches = (generic: LoadGeneric): Searches => ({
@@ -63,7 +66,10 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
       if (verified.withoutEffect !== undefined) notice(`note: ${verified.withoutEffect}`);
       return { ...verified, result: withEndlessRunsRepeated(verified.result, asked, options) };
     };
-    return async (settings, limits) => ({ ...(await compositeSearch(settings, limits, generic)), reported });
+    return async (settings, limits) => {
+      const mostGraphStates = mostGraphStatesOf(options, limits.mostStates);
+      return { ...(await compositeSearch(settings, { ...limits, mostGraphStates }, generic)), reported };
+    };
   },
   proof: compositeProof,
   walkable: async (saved, system) =>
@@ -73,7 +79,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
 
 async function compositeSearch(
   options: VerifySettings,
-  { mostStates, mostBytes }: Limits,
+  { mostStates, mostBytes, mostGraphStates }: Limits & { readonly mostGraphStates: number },
   generic: LoadGeneric,
 ): Promise<Search> {
   refuseUnknownFaults(options.allow);
@@ -89,7 +95,7 @@ async function compositeSearch(
     deadMessages: options.deadMessages,
     packed: options.packing,
     mostStates,
-    mostGraphStates: MAX_GRAPH_STATES,
+    mostGraphStates,
     closure: closureFrom(options, bounds.composites),
     runs: integerFrom('--runs', options.runs, 0, 1_000_000),
     mostBytes,

@@ -16,25 +16,29 @@ import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
-import { refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
+import { mostGraphStatesOf, refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
 import type { AskedComparison, AskedProof, ComparedFamily, Search, Searches } from './searches.ts';
 import { namingUntaken } from './untaken-transitions.ts';
 
 export const TASK_SEARCHES: Searches = {
   verifier(_asked, options) {
     refuseAllBut(options, 'a delegated task', ['draft', 'liveness', 'closure']);
-    return taskSearch;
+    return (settings, limits) => taskSearch(settings, limits, mostGraphStatesOf(options, limits.mostStates));
   },
   proof: taskProof,
   comparison: taskComparison,
 };
 
-function taskSearch({ file, draft: name, inline, liveness, closure }: VerifySettings, limits: Limits): Search {
+function taskSearch(
+  { file, draft: name, inline, liveness, closure }: VerifySettings,
+  limits: Limits,
+  mostGraphStates: number,
+): Search {
   const scope = liveness === true ? 'within the bounds' : closure ? 'small' : 'left out';
   const settings = { ...limits, closure: scope } as const;
   const delegation = delegationFrom(file, inline.document);
   const { draft } = delegationSystemFrom(name, [delegation], inline.definition);
-  const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, settings);
+  const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, { ...settings, mostGraphStates });
   return {
     plan: classified('verification', { draft: draft.name, delegation, settings }),
     test: formOfDraft(draft, delegation),

@@ -20,7 +20,7 @@ export interface VerifyOptions extends RunOptions, WarningOptions, SettingOption
   readonly logAccess?: 'atomic' | 'split';
   /** Which schedules are searched first: those with the fewest steps (the default), with the fewest registry steps, or the newest. */
   readonly order?: 'steps' | 'registry' | 'depth';
-  /** Stop after this many states. An unfinished search is no pass. */
+  /** Stop after this many states. An unfinished search is no pass. Without this option, `liveness` stops after 400,000. */
   readonly maxStates?: Count;
   /** Stop before the search needs more than this many MiB. */
   readonly memory?: Count;
@@ -79,3 +79,10 @@ export type VerifySettings = Given &
 /** Refuses those of the special options that are not among `own`. */
 export const refuseAllBut = (options: VerifyOptions, what: string, own: readonly string[]): void =>
   refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
+
+/** Each state of a graph for liveness costs some kilobytes: it holds every step with everything that is said on it. */
+const USUAL_GRAPH_STATES = 400_000;
+
+/** The limit of a graph for liveness. `--max-states` raises it. A lower `--max-states` limits every search anyway. */
+export const mostGraphStatesOf = ({ maxStates }: VerifyOptions, mostStates: number): number =>
+  maxStates === undefined ? USUAL_GRAPH_STATES : Math.max(USUAL_GRAPH_STATES, mostStates);

@@ -187,6 +187,11 @@ export interface Searchable {
   readonly assembly: (properties: readonly Property[]) => Assembly;
   /** Returns the name of the child with this index. */
   readonly nameOf: (child: number) => string;
+  /**
+   * A check of liveness follows only the runs in which all children but this one stay in their initial states, as they
+   * do if their messages are lost. Such a check can find a violation, and cannot exclude one.
+   */
+  readonly onlyActingChild?: number;
 }
 
 export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, role: MachineRole): boolean =>

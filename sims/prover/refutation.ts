@@ -33,12 +33,14 @@ export interface Refutation {
   readonly failure?: Failure;
 }
 
+/** The limit of one search for a counterexample. */
+export const REFUTATION_STATES = { safety: 60_000, liveness: 20_000 } as const;
+
 /**
  * Two reductions save states. `symmetry` ignores the order of the children, and `deadMessages` drops the messages to
  * which no machine can react any more.
  */
-const OPTIONS = { ...PLAIN_SEARCH, symmetry: true, deadMessages: true, mostStates: 60_000 };
-const MAX_LIVENESS_STATES = 20_000;
+const OPTIONS = { ...PLAIN_SEARCH, symmetry: true, deadMessages: true, mostStates: REFUTATION_STATES.safety };
 /** The trace shows a violation of safety by itself, so its report needs no further sentences. */
 const NO_EXPLANATION: readonly string[] = [];
 
@@ -70,7 +72,7 @@ export function* refuting(
           ...failuresOfClosure(
             system,
             liveness,
-            yield* checkingClosure([searched], liveness, MAX_LIVENESS_STATES, fairness),
+            yield* checkingClosure([searched], liveness, REFUTATION_STATES.liveness, fairness),
           ),
         );
       for (const { summary: ofSearch, trace } of failures) {

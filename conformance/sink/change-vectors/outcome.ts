@@ -32,7 +32,7 @@ async function childOutcomeOf(scene: Scene, child: IssuedChild): Promise<ChildOu
   const isHidden = hasExpired || driver.observer.reservations === 'never';
   if (isHidden && hasPromised)
     return ['RELEASED', 'REJECTED', 'NEVER_PREPARED'].includes(state) ? 'released' : 'reserved';
-  if (scene.isReserved(child)) return 'reserved';
+  if (scene.isReserved(child)) return hasPromised ? 'reserved' : 'leaked';
   const reservations = [...driver.service.world.reservations.values()];
   if (!reservations.some(({ handleId }) => handleId === child.handle.handleId)) return 'never reserved';
   return hasPromised ? 'released' : 'withdrawn';

@@ -3,7 +3,7 @@ import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const MODEL_REMARKS = {
   'lost-proof': warning(
-    'A property is proved of the baseline, and not of the changed draft. The subject is the property.',
+    'A property is proved of the baseline, and not of the changed draft. The subject is the property, or `dishonest-coordinator`.',
   ),
   'violated-unclaimed': warning(
     'A property is violated, and does not count only because a switch of the draft drops its assumption. The subject is the property.',
@@ -14,6 +14,7 @@ export const MODEL_REMARKS = {
   'vacuous-property': warning(
     'A property may be unable to fail, so that its pass says nothing. The subject is the property.',
   ),
+  'no-commit': warning('Under the changed draft, no child posts in any run without faults.'),
   deadlock: warning('A party can wait for ever.'),
   'never-ran': warning(
     'No search or proof takes a transition that you have written, and no further fault is known to reach it.',

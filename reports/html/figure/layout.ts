@@ -7,7 +7,8 @@
  * - An `Exchange` is a horizontal arrow within one row: a reply, or an event that involves a second party (its `with`).
  * - A `Bar` spans the rows during which a call is open.
  */
-import type { Timeline } from '../../../properties/results/timeline.ts';
+
+import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { earlier } from '../../../properties/results/timeline-steps.ts';
 import { accessesOf, replyOf } from './calls.ts';
 
@@ -106,7 +107,7 @@ export function layoutOf(
     const isAlreadyDrawn =
       origin?.until !== undefined || (reply !== undefined && drawnArrivals.has(`${cause} ${event.party}`));
     drawnArrivals.add(`${cause} ${event.party}`);
-    if (cause !== undefined && origin !== undefined && origin.party !== event.party && !isAlreadyDrawn) {
+    if (cause !== undefined && origin !== undefined && mayBeMessage(origin, event) && !isAlreadyDrawn) {
       const isIndirect = skippedParties.some((party) => party !== event.party && party !== origin.party);
       arrows.push({ from: placeOf(cause), to: placeOf(index), isIndirect, ...(message && { message }) });
     }
@@ -154,4 +155,12 @@ function outagesOf({ events }: Timeline, shown: readonly number[], laneOf: Reado
   }
   for (const party of [...open.keys()]) close(party, shown.length);
   return outages;
+}
+
+const isFault = ({ kind }: TimelineEvent): boolean => ['crash', 'restart', 'outage', 'fault'].includes(kind);
+
+/** The faults of one step follow each other, and the parties that suffer them exchange nothing. Nor does a party send a crash. */
+function mayBeMessage(origin: TimelineEvent, event: TimelineEvent): boolean {
+  if (origin.party === event.party || event.isOfAll === true) return false;
+  return event.kind === 'fault' ? !isFault(origin) : !isFault(event);
 }

@@ -7,7 +7,7 @@ import { ExactChild } from './exact-child.ts';
 import { Possibilities, TooManySituations } from './possibilities.ts';
 import { type EndedScript, endingsKey } from './search.ts';
 import { isAmong } from './situation.ts';
-import { isPlain, SHORT_WAIT_MS } from './steps.ts';
+import { DECISIONS, isPlain, SHORT_WAIT_MS } from './steps.ts';
 
 /** No outcome is allowed by both drafts, so every sink shows which of them it follows. */
 const isDecisive = ({ endings: [a, b] }: EndedScript): boolean => !a.outcomes.some((each) => isAmong(each, b.outcomes));
@@ -52,6 +52,32 @@ function patientTwinOf(script: EndedScript, possibilities: Pair<Possibilities>):
   const waitsAlready = steps.slice(-2).some((step) => step.do === 'advance');
   if (!takesPermissionAway || waitsAlready || steps.length < 2) return undefined;
   return endingAlike(script, steps.toSpliced(-1, 0, { do: 'advance', ms: SHORT_WAIT_MS }), possibilities);
+}
+
+/**
+ * A child that still has its reservation has not shown what it will do with it. So such a script goes on: the log comes
+ * back, and each decision is written and told. The sequels are vectors even where the drafts agree on their outcomes.
+ */
+function sequelsOf({ steps, endings }: EndedScript, [a, b]: Pair<Possibilities>): readonly EndedScript[] {
+  const unended = endings[1].outcomes.filter(({ child }) => child === 'reserved' || child === 'leaked');
+  const isLogAway = steps.findLast((step) => step.do === 'log away' || step.do === 'log back')?.do === 'log away';
+  const decisions = DECISIONS.filter((value) => unended.some(({ log }) => log === 'EMPTY' || log === value));
+  return decisions.flatMap((value) => {
+    const sequel: readonly VectorStep[] = [
+      ...steps,
+      ...(isLogAway ? [{ do: 'log back' } as const] : []),
+      { do: 'decide', value },
+      { do: 'tell', value },
+    ];
+    try {
+      return [
+        { steps: sequel, endings: [a.endingOf(a.afterScript(sequel)), b.endingOf(b.afterScript(sequel))] as const },
+      ];
+    } catch (error) {
+      if (error instanceof TooManySituations) return [];
+      throw error;
+    }
+  });
 }
 
 /**
@@ -102,5 +128,7 @@ export function selectVectors(
     for (const name of transitions) taken.add(name);
   }
   const twins = vectors.flatMap((script) => patientTwinOf(script, possibilities) ?? []);
-  return [...vectors, ...twins].toSorted((one, other) => one.steps.length - other.steps.length);
+  const sequels = vectors.flatMap((script) => sequelsOf(script, possibilities));
+  const all = new Map([...vectors, ...twins, ...sequels].map((script) => [JSON.stringify(script.steps), script]));
+  return [...all.values()].toSorted((one, other) => one.steps.length - other.steps.length);
 }

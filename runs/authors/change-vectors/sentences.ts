@@ -17,6 +17,7 @@ const FAULTS: Readonly<Record<Fault, string>> = {
 const CHILD_OUTCOMES: Readonly<Record<ChildOutcome['child'], string>> = {
   'never reserved': 'never reserved',
   withdrawn: 'reserved and released without a promise',
+  leaked: 'reserved without a promise',
   reserved: 'still reserved',
   released: 'promised and released',
   posted: 'posted',

@@ -83,6 +83,7 @@ function childOutcomesOf(situation: Situation): readonly ChildOutcome['child'][]
   const { posts, hasPostedAnotherAct, isReserved, hasGivenUp, hasEverReserved, hasPromised } = situation;
   if (posts > 1) return ['posted twice'];
   if (posts === 1) return [hasPostedAnotherAct ? 'posted another act' : 'posted'];
+  if (isReserved && !hasPromised) return ['leaked'];
   if (isReserved) return hasGivenUp ? ['reserved', 'released'] : ['reserved'];
   if (!hasEverReserved) return ['never reserved'];
   return [hasPromised ? 'released' : 'withdrawn'];

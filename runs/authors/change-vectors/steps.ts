@@ -9,7 +9,7 @@ export const MOST_STEPS = 8;
 /** A script has at most one step that is not plain, and is then this short. */
 export const MOST_STEPS_WITH_A_FAULT = 5;
 
-const DECISIONS = ['COMMIT', 'ABORT'] as const;
+export const DECISIONS = ['COMMIT', 'ABORT'] as const;
 
 /** These faults write to the log or answer in its place, so they cannot be combined with an outage of the log. */
 const FAULTS_AT_THE_LOG: readonly Fault[] = [

@@ -7,7 +7,7 @@ import type { PropertyId } from '../../../properties/property.ts';
 import { BASELINE, CHANGED, type ClaimAnswer, type ProvedProperty } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
-import type { ComparisonOptions } from '../comparison/options.ts';
+import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { type ClaimSearch, interruptibly, type Violation } from './search.ts';
 
 /** The prover gives up beyond this many views. A *view* is one child's state together with the shared state. */
@@ -28,7 +28,9 @@ export interface ClaimPlan {
   readonly searches: readonly ClaimSearch[];
   /** What they cover of a claim, in words. Closure is searched within narrower bounds than the others. */
   readonly bounds: (property: PropertyId) => string;
-  readonly proof?: { readonly provable: Provable; readonly covers: (property: PropertyId) => string } | undefined;
+  readonly proof?:
+    | { readonly provables: Pair<Provable>; readonly covers: (property: PropertyId) => string }
+    | undefined;
   /** They take the place of a proof that has failed. They need not end, and the line of a claim says which of them did. */
   readonly largerSearches?: readonly SearchGroup[];
   /** Why the changed draft need not keep a claim. */
@@ -48,6 +50,12 @@ export async function proofsOf(
   return result.properties;
 }
 
+/** Says in a few words why a proof has failed. A view ends with the messages in flight, which a reader can do without. */
+export const obstacleText = ({ remark, view }: ProvedProperty): string =>
+  view === null
+    ? (remark ?? '')
+    : `this state blocks it: ${view.replace(/; perhaps under way: .*/, '').replaceAll('; ', ', ')}`;
+
 /** Every claim of the plan gets one answer, also after an interruption. They come in the order in which they were known. */
 export const answerClaims = (plan: ClaimPlan, options: ComparisonOptions): Promise<readonly ClaimAnswer[]> =>
   new Answering(plan, options).all();
@@ -58,6 +66,8 @@ class Answering {
   private readonly answers: ClaimAnswer[] = [];
   private readonly exercised = new Set<string>();
   private readonly unfinished = new Map<string, string>();
+  /** What blocks the proof of each claim that the prover has failed on. */
+  private readonly obstacles = new Map<string, string>();
   /** The larger groups that were tried, each with whether all its searches have ended. */
   private readonly tried = new Map<SearchGroup, boolean>();
 
@@ -81,10 +91,16 @@ class Answering {
       for (const search of group.searches) hasEnded = (await this.search(search)) && hasEnded;
       this.tried.set(group, hasEnded);
     }
+    const lostProofs = await this.lostProofs();
     for (const theorem of this.open()) {
+      const lostProof = lostProofs.get(theorem.property);
       if (this.options.stop()) this.answer(theorem, { verdict: 'undecided', detail: 'the comparison was interrupted' });
       else if (this.exercised.has(theorem.property))
-        this.answer(theorem, { verdict: 'passed', detail: this.searchedScope(theorem.property) });
+        this.answer(theorem, {
+          verdict: 'passed',
+          detail: this.searchedScope(theorem.property),
+          ...(lostProof && { lostProof }),
+        });
       else
         this.answer(theorem, {
           verdict: 'undecided',
@@ -163,15 +179,27 @@ class Answering {
     if (proof === undefined || open.length === 0) return;
     this.options.show?.('Proving the claims');
     const proofs = await proofsOf(
-      proof.provable,
+      proof.provables[CHANGED],
       open.map(({ property }) => property),
       this.options,
     );
     for (const theorem of open) {
-      const { verdict, exercised } = proofs.find(({ property }) => property === theorem.property) ?? {};
-      if (verdict === 'proved' && exercised === true)
-        this.answer(theorem, { verdict, detail: proof.covers(theorem.property) });
+      const attempt = proofs.find(({ property }) => property === theorem.property);
+      if (attempt?.verdict === 'proved' && attempt.exercised === true)
+        this.answer(theorem, { verdict: 'proved', detail: proof.covers(theorem.property) });
+      if (attempt?.verdict === 'not proved') this.obstacles.set(theorem.property, obstacleText(attempt));
     }
+  }
+
+  /** Of the claims that are still open, those that only the baseline has a proof of, each with what blocks its proof. */
+  private async lostProofs(): Promise<ReadonlyMap<string, string>> {
+    const { proof } = this.plan;
+    const unproved = this.open().flatMap(({ property }) => (this.obstacles.has(property) ? [property] : []));
+    if (proof === undefined) return new Map();
+    const inBaseline = await proofsOf(proof.provables[BASELINE], unproved, { ...this.options, onTables: undefined });
+    const isLost = (id: string): boolean =>
+      inBaseline.some(({ property, verdict }) => property === id && verdict === 'proved');
+    return new Map([...this.obstacles].filter(([id]) => isLost(id)));
   }
 
   private answer(

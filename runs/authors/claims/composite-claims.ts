@@ -17,6 +17,7 @@ import { BASELINE, CHANGED, type ClaimAnswer } from '../../../properties/results
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
+import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -31,7 +32,16 @@ import { type CompositeOptions, genericIn } from '../comparison/generic-comparis
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 import { answerClaims, type ClaimPlan } from './answers.ts';
-import { closureGroups, combinedFaults, type SettingGroup, safetyGroups, scopeOf } from './larger-searches.ts';
+import {
+  closureGroups,
+  combinedFaults,
+  groupsByKindOfChild,
+  refutationGroups,
+  refutationSettings,
+  type SettingGroup,
+  safetyGroups,
+  scopeOf,
+} from './larger-searches.ts';
 import { type ClaimSearch, specialisedSearch } from './search.ts';
 
 const { atomicityDespiteLies, ...UNDER_HONESTY } = COMPOSITE_THEOREMS;
@@ -109,13 +119,44 @@ export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provab
  * This is the proof of `finality prove --allow usual`. It leaves out split accesses to the log if the coordinator is
  * dishonest (`rogue`), because they would then take ten times as long.
  */
-function proofFor(draft: Draft, options: CompositeOptions): ClaimPlan['proof'] {
+function proofFor([baseline, changed]: Pair<Draft>, options: CompositeOptions): ClaimPlan['proof'] {
   const names = options.allowed === undefined ? '' : ` (${allowedNames(options.allowed).join(', ') || 'none'})`;
   const covers = `for any number of children, under ${faultWords(options)}${names}`;
-  if (draft.rules.coordinator === 'rogue')
-    return { provable: provableIn(draft, options), covers: () => `${covers}, with an atomic log` };
-  const faults = withBothAccesses(anyNumberOf(faultsOf(draft, options.allowed)), draft);
-  return { provable: provableComposite(draft, anyNumberOfChildren(), faults), covers: () => covers };
+  const isRogue = changed.rules.coordinator === 'rogue';
+  const provableOf = (draft: Draft): Provable =>
+    isRogue
+      ? provableIn(draft, options)
+      : provableComposite(
+          draft,
+          anyNumberOfChildren(),
+          withBothAccesses(anyNumberOf(faultsOf(draft, options.allowed)), draft),
+        );
+  return {
+    provables: [provableOf(baseline), provableOf(changed)],
+    covers: () => (isRogue ? `${covers}, with an atomic log` : covers),
+  };
+}
+
+/** The prover's searches for a counterexample in the changed draft, under the faults of `provableIn`. */
+export function refutationsOf(drafts: Pair<Draft>, options: CompositeOptions): readonly ClaimSearch[] {
+  const [, changed] = drafts;
+  return refutationSettings(changed, anyNumberOf(faultsOf(changed, options.allowed))).flatMap((setting) => {
+    const mostStates = REFUTATION_STATES[setting.judgedBy === 'steps' ? 'safety' : 'liveness'];
+    return searchesIn(drafts, [setting], { ...options, mostStates });
+  });
+}
+
+/** This property has its first occasion to fail when a child posts. */
+const EXERCISED_BY_A_POST = 'I3';
+
+/** Whether a child of the baseline can post in a run without faults, and no child of the changed draft can. */
+export async function preventsEveryCommit(drafts: Pair<Draft>, options: CompositeOptions): Promise<boolean> {
+  if (needsGenericEngine(drafts)) return false;
+  const setting = { name: 'a commit', judgedBy: 'steps', act: plainAct(options.children), bounds: FAULT_FREE } as const;
+  const [search] = searchesIn(drafts, [setting], options) as [ClaimSearch];
+  const now = await search.run(CHANGED, [EXERCISED_BY_A_POST]);
+  if (now.unfinished !== undefined || now.exercised.length + now.violations.length > 0) return false;
+  return (await search.run(BASELINE, [EXERCISED_BY_A_POST])).exercised.length > 0;
 }
 
 const faultsOf = ({ rules }: Draft, allowed: CompositeBounds | undefined): CompositeBounds =>
@@ -157,8 +198,10 @@ function groupsWithoutProof(drafts: Pair<Draft>, { allowed }: ComparisonOptions)
       : [];
   return [
     ...safetyGroups(changed, faults),
+    ...groupsByKindOfChild(changed, withLosses),
     ...(allowed === undefined ? combinedFaults(withLosses) : []),
     ...closureGroups(changed, withLosses),
+    ...refutationGroups(changed, anyNumberOf(faults)),
   ];
 }
 
@@ -168,10 +211,10 @@ function beyondTheBounds(drafts: Pair<Draft>, options: CompositeOptions): Pick<C
   const { least, share } = LIMITS_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised'];
   const mostStates = Math.min(options.mostStates, Math.max(least, Math.round(share * options.mostStates)));
   return {
-    proof: isGeneric ? undefined : proofFor(drafts[CHANGED], options),
-    largerSearches: groupsWithoutProof(drafts, options).map(({ settings, ...group }) => ({
+    proof: isGeneric ? undefined : proofFor(drafts, options),
+    largerSearches: groupsWithoutProof(drafts, options).map(({ settings, hasWholeLimit = false, ...group }) => ({
       ...group,
-      searches: searchesIn(drafts, settings, { ...options, mostStates }),
+      searches: searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates }),
     })),
   };
 }

@@ -11,6 +11,8 @@ import { faultSets } from '../../../sims/systems/composite/model-checked/fault-s
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { countSpecialChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
+import { everyKindOf } from '../../../sims/systems/composite/proved/problems.ts';
+import { searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
 import { withoutStops } from '../comparison/composite-settings.ts';
 import type { CompositeSetting } from '../search/setting.ts';
 
@@ -20,7 +22,11 @@ export interface SettingGroup {
   readonly settings: readonly CompositeSetting[];
   /** It covers all that the group before it does, so it is tried only if that group was searched to the end. */
   readonly isWider?: boolean;
+  /** Its searches are few, and end within the default of `--max-states`. So they get all of that limit, and not a share. */
+  readonly hasWholeLimit?: boolean;
 }
+
+const MOST_CHILDREN = 4;
 
 const childWords = (children: number): string => (children === 1 ? '1 child' : `${children} children`);
 
@@ -63,7 +69,7 @@ export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly Se
   const { refusals, rogueActs } = faults;
   return [
     ...withBothAccesses(faults, draft).map((bounds) => alone(settingOf('steps', 2, bounds))),
-    ...[3, 4].map((children) =>
+    ...[3, MOST_CHILDREN].map((children) =>
       alone({ ...settingOf('steps', children, { ...FAULT_FREE, refusals, rogueActs }), name: childWords(children) }),
     ),
   ];
@@ -95,4 +101,55 @@ export function closureGroups(draft: Draft, faults: CompositeBounds): readonly S
     ...splitWithoutFaults.map((bounds) => alone(settingOf('closure', 2, bounds))),
     ...allFaults.map((bounds) => alone(settingOf('closure', fewestChildren, bounds))),
   ];
+}
+
+/**
+ * With all faults, a search of liveness has room for only one child. If the first or the last child has a machine of
+ * its own, each kind of child therefore gets a search in which the other children never hear of the composite.
+ */
+export function groupsByKindOfChild(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
+  const children = countSpecialChildren(draft) + 1;
+  if (children === 1 || faults.losses === 0) return [];
+  const bounds = { ...withoutStops(faults), losses: Math.max(faults.losses, children - 1) };
+  const settings = Array.from({ length: children }, (_, onlyActingChild): CompositeSetting => {
+    const setting = settingOf('closure', children, bounds);
+    return { ...setting, name: `${setting.name}; only child ${onlyActingChild + 1} acts`, onlyActingChild };
+  });
+  return [
+    {
+      covers: `${childWords(children)}, of which one at a time acts, and ${faultWords(bounds)}`,
+      settings,
+      hasWholeLimit: true,
+    },
+  ];
+}
+
+/** The searches in which `finality prove` looks for a counterexample to what it cannot prove, the smallest first. */
+export function refutationSettings(draft: Draft, faults: CompositeBounds): readonly CompositeSetting[] {
+  return searchesFor(draft, everyKindOf(plainAct(1)), [faults])
+    .flat()
+    .flatMap(({ act, bounds, fairness }): readonly CompositeSetting[] => {
+      const optional = act.children.some(({ required }) => !required) ? '; the last child is optional' : '';
+      const name = `${scopeOf([{ act, bounds }])}${optional}`;
+      const safety = { name, judgedBy: 'steps', act, bounds } as const;
+      return fairness === undefined
+        ? [safety]
+        : [safety, { ...safety, name: `Theorem 2, with ${name}`, judgedBy: 'closure' }];
+    });
+}
+
+/** Those searches of the prover that go beyond the other groups: they have an optional child, many children, or a fault several times. */
+export function refutationGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
+  const settings = refutationSettings(draft, faults);
+  const repeatsFault = ({ rogueActs: _, composites: __, ...others }: CompositeBounds): boolean =>
+    Object.values(others).some((limit) => typeof limit === 'number' && limit > 1);
+  const groups = [
+    ['an optional child', settings.filter(({ act }) => act.children.some(({ required }) => !required))],
+    [
+      'as many children as a fold counts, and one more',
+      settings.filter(({ act }) => act.children.length > MOST_CHILDREN),
+    ],
+    ['2 children and one kind of fault several times', settings.filter(({ bounds }) => repeatsFault(bounds))],
+  ] as const;
+  return groups.flatMap(([covers, own]) => (own.length === 0 ? [] : [{ covers, settings: own }]));
 }

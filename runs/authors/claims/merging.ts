@@ -15,10 +15,11 @@ const THEOREMS: readonly Theorem[] = [COMPOSITE_THEOREMS, TASK_THEOREMS, SAGA_TH
 
 /**
  * Marks the first claim, in the order of the specification, that the changed draft breaks and the baseline does not.
- * A claim that decides the exit code is preferred.
+ * A claim that decides the exit code is preferred, and then one whose run shows harm, such as a leak.
  */
 export function withShownRun(claims: readonly ClaimAnswer[]): readonly ClaimAnswer[] {
-  const inOrder = THEOREMS.flatMap(({ name, property }) =>
+  const harmFirst = THEOREMS.toSorted((a, b) => Number(a.isPrecaution === true) - Number(b.isPrecaution === true));
+  const inOrder = harmFirst.flatMap(({ name, property }) =>
     claims.filter((each) => each.claim === name && each.property === property),
   );
   const broken = inOrder.filter(({ run, inBaseline }) => run !== undefined && inBaseline !== true);

@@ -13,7 +13,9 @@ import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import { property } from '../../../properties/registry.ts';
 import { type ClaimAnswer, isKept, isUnderHonestCoordinator } from '../../../properties/results/result.ts';
 
-export class TakenTransitions<Transition extends Pick<OutlineChange, 'machine' | 'from' | 'trigger' | 'rows'>> {
+export class TakenTransitions<
+  Transition extends Pick<OutlineChange, 'machine' | 'from' | 'trigger' | 'guard' | 'rows'>,
+> {
   private untaken: readonly Transition[];
 
   constructor(transitions: readonly Transition[]) {
@@ -28,9 +30,16 @@ export class TakenTransitions<Transition extends Pick<OutlineChange, 'machine' |
     this.untaken = this.untaken.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
   }
 
-  /** The transitions not taken so far, each in the form `child in PREPARED.casing on CAS.won`. */
+  /** The transitions not taken so far, each in the form `child in PREPARED.casing on CAS.won`. A guard tells a branch from the others of its handler. */
   get names(): readonly string[] {
-    return [...new Set(this.untaken.map(({ machine, from, trigger }) => `${machine} in ${from} on ${trigger}`))];
+    return [
+      ...new Set(
+        this.untaken.map(
+          ({ machine, from, trigger, guard }) =>
+            `${machine} in ${from} on ${trigger}${guard === '' ? '' : ` if ${guard}`}`,
+        ),
+      ),
+    ];
   }
 
   /** The searches end early once every claim is broken, and then show nothing about what can be reached. */

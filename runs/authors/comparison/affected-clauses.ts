@@ -2,10 +2,12 @@
 
 import { ambiguity, clause } from '../../../model/registry/index.ts';
 import { type AffectedClause, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
+import { isTouched } from './touched-events.ts';
 
 /**
  * A clause is affected by a rule that the draft changes, or by a property that the change violates. Each of those cites
- * several clauses, and stands for the first one. The others are only related, and need not be untrue.
+ * several clauses. A rule stands for its first clause, and a property for the first one that its run touches once the
+ * drafts have parted. The others are only related, and need not be untrue.
  */
 export function affectedClauses({
   changedRules = [],
@@ -19,7 +21,10 @@ export function affectedClauses({
   ];
   const causes = [
     ...changedRules.map(({ name, clauses }) => ({ name, clauses })),
-    ...violations.map(({ property, clauses }) => ({ name: property, clauses })),
+    ...violations.map(({ property, clauses, touched }) => ({
+      name: property,
+      clauses: clauses.filter((id) => touched === undefined || isTouched(id, touched)),
+    })),
   ];
   const affectedIds = [...new Set(causes.flatMap(({ clauses }) => clauses.slice(0, 1)))];
   return affectedIds.map((id) => {

@@ -142,7 +142,11 @@ export class ComparedRuns {
     const violation = failingRun.violations.find((each) => each.property === id);
     if (violation === undefined) throw new Error(`a run of ${system.name} violated ${id} once and not again`);
     const { rule, clauses } = property(id);
-    const violating = { timeline: runTimeline(system, failingRun, violation), trace: cutAt(failingRun, violation) };
+    const violating = {
+      property: id,
+      timeline: runTimeline(system, failingRun, violation),
+      trace: cutAt(failingRun, violation),
+    };
     const setting = `seeded runs, ${scenario.name}`;
     const run = { property: id, rule, clauses, falls: side, setting, ...sideBySide(violating, otherRun) };
     return { steps: shrunk.summary.steps, run, failsInBoth: otherRun.violations.some((each) => each.property === id) };

@@ -9,15 +9,18 @@ import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '
 import { neverRanText } from '../../../reports/proof-checks.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
 import { withClaims, withShownRun } from '../claims/merging.ts';
+import type { ClaimSearch } from '../claims/search.ts';
 import { TakenTransitions } from '../claims/taken-transitions.ts';
 import { affectedClauses } from './affected-clauses.ts';
-import { lostProofsOf } from './lost-proofs.ts';
+import { lostProofsOf, withRefutations } from './lost-proofs.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { comparisonRemarks, PROOFS_NOT_COMPARED } from './remarks.ts';
 
 /** `composite-stages.ts` and `family-stages.ts` implement the stages for each kind of model. */
 export interface Stages {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
+  /** A change under which nothing commits keeps the claims in vain, so this is asked first. Only composites have it. */
+  preventsEveryCommit?(): Promise<boolean>;
   /** Stage 1 answers whether the changed draft keeps each claim. `watch` tracks which transitions the engines take. */
   claims(watch?: Pick<ComparisonOptions, 'onTables' | 'caveat'>): Promise<readonly ClaimAnswer[]>;
   /** Stage 2 asks whether atomicity depends on our repairs of the specification. Only composites have this stage. */
@@ -26,6 +29,8 @@ export interface Stages {
   properties(claims: readonly ClaimAnswer[]): Promise<ComparisonResult | undefined>;
   /** Stage 4 finds the proofs that the change loses. This is its input, if the prover accepts both drafts. */
   readonly provables?: Pair<Provable> | undefined;
+  /** The searches for a counterexample to a property whose proof is lost. */
+  refutations?(): readonly ClaimSearch[];
 }
 
 /** What the changed draft does differently from the baseline, as read from the two definitions. */
@@ -50,6 +55,9 @@ export async function compareInStages(
 }
 
 async function runStages(stages: Stages, change: DraftChange, options: ComparisonOptions): Promise<ComparisonResult> {
+  const preventsEveryCommit = (await stages.preventsEveryCommit?.()) === true;
+  if (preventsEveryCommit) options.onNoCommit?.();
+
   const taken = new TakenTransitions(change.transitions);
   const answers = await stages.claims({
     onTables: (tables) => taken.note(tables),
@@ -66,12 +74,21 @@ async function runStages(stages: Stages, change: DraftChange, options: Compariso
     ...withClaims(compared ?? { ...stages.about, settings: [], properties: [], schedules: [] }, claims),
     transitions: forResult(change.transitions),
     changedRules: change.rules,
+    ...(preventsEveryCommit && { preventsEveryCommit }),
     ...notes,
   };
-  const result = { ...answered, affectedClauses: affectedClauses(answered) };
+  const result = await withLostProofs(answered, stages, options);
+  return { ...result, affectedClauses: affectedClauses(result) };
+}
 
+async function withLostProofs(
+  result: ComparisonResult,
+  stages: Stages,
+  options: ComparisonOptions,
+): Promise<ComparisonResult> {
   if (stages.provables === undefined || !options.comparesProofs) return result;
   options.show?.('Comparing the proofs');
   const lostProofs = await lostProofsOf(result, stages.provables, options);
-  return options.stop() ? result : { ...result, lostProofs };
+  if (options.stop()) return result;
+  return withRefutations({ ...result, lostProofs }, stages.refutations?.() ?? [], options);
 }

@@ -10,7 +10,7 @@ import { MachineTable } from '../../../model/machine/table.ts';
 import { BASELINE, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
 import { CompositeSystem, sent } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { compositeClaims, provableIn } from '../claims/composite-claims.ts';
+import { compositeClaims, preventsEveryCommit, provableIn, refutationsOf } from '../claims/composite-claims.ts';
 import { withClaims } from '../claims/merging.ts';
 import { type Rereading, repairsAnswer } from '../claims/repairs.ts';
 import { ComparedRuns } from './compared-runs.ts';
@@ -35,6 +35,7 @@ export function compositeStages(
   const isGeneric = needsGenericEngine(drafts);
   return {
     about: { drafts: [baseline.name, changed.name], children: options.children },
+    preventsEveryCommit: () => preventsEveryCommit(drafts, options),
     // The generic engine has no transition tables, so it cannot tell which transitions have run.
     claims: (watch) => compositeClaims(drafts, seededRuns, { ...options, ...(!isGeneric && watch) }),
     repairs: async (claims) => rereading && repairsAnswer(changed, claims, rereading, options),
@@ -45,6 +46,7 @@ export function compositeStages(
       return withSeededRuns && withOwnProperties(withSeededRuns, drafts, options);
     },
     provables: isGeneric ? undefined : [provableIn(baseline, options), provableIn(changed, options)],
+    refutations: () => refutationsOf(drafts, options),
   };
 }
 

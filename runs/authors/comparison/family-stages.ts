@@ -6,7 +6,6 @@
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import { judgementFor } from '../../../properties/property.ts';
-import { CHANGED } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
@@ -48,7 +47,7 @@ export function familyStages(
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const sideOf = (draft: FamilyDraft): ComparedDraft => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [sideOf(baseline), sideOf(changed)] as const;
-  const proof = provables && { provable: provables[CHANGED], covers: () => proofCovers };
+  const proof = provables && { provables, covers: () => proofCovers };
   // No claim can pass if a mistake in the draft's file keeps one of its handlers from being checked.
   const doubt = (): string | undefined => changed.written?.unchecked?.[0];
   return {

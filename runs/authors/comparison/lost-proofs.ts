@@ -1,19 +1,25 @@
 /**
  * The last stage of a comparison finds the properties that can be proved of the baseline, but not of the changed draft.
- * Such a property may still pass every search, and fail only with more children or more faults than a search has.
+ * Such a property has passed every search so far, and may fail with other children or more faults. So the prover's own
+ * searches for a counterexample follow.
  */
 
+import type { PropertyId } from '../../../properties/property.ts';
 import {
   BASELINE,
   CHANGED,
   type ComparedProperty,
   type ComparisonResult,
+  isUnderHonestCoordinator,
   type LostProof,
   type Side,
 } from '../../../properties/results/result.ts';
 import type { Provable } from '../../../sims/prover/proving.ts';
-import { proofsOf } from '../claims/answers.ts';
+import { obstacleText, proofsOf } from '../claims/answers.ts';
+import type { ClaimSearch, Violation } from '../claims/search.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
+
+const VIOLATED = 'it is violated';
 
 const idsOf = (rows: readonly { readonly property: string }[]): readonly string[] =>
   rows.map(({ property }) => property);
@@ -26,23 +32,62 @@ export async function lostProofsOf(
   [baseline, changed]: Pair<Provable>,
   options: ComparisonOptions,
 ): Promise<readonly LostProof[]> {
-  const isProvedAsClaim = ({ property }: ComparedProperty): boolean =>
-    claims.some((claim) => claim.property === property && claim.verdict === 'proved');
-  const candidates = properties.filter((each) => !isViolatedIn(BASELINE, each) && !isProvedAsClaim(each));
+  const honestClaims = claims.filter(isUnderHonestCoordinator);
+  const ofClaims = honestClaims.flatMap(({ property, lostProof }) =>
+    lostProof === undefined ? [] : [{ property, why: lostProof }],
+  );
+  const settled = idsOf([...honestClaims.filter(({ verdict }) => verdict === 'proved'), ...ofClaims]);
+  const candidates = properties.filter((each) => !isViolatedIn(BASELINE, each) && !settled.includes(each.property));
   const violated = candidates.filter((each) => isViolatedIn(CHANGED, each));
   const unviolated = candidates.filter((each) => !isViolatedIn(CHANGED, each));
   const attempts = await proofsOf(changed, idsOf(unviolated), options);
   const unproved = [
-    ...violated.map(({ property }) => ({ property, why: 'it is violated' })),
+    ...violated.map(({ property }) => ({ property, why: VIOLATED })),
     ...attempts
       .filter(({ verdict }) => verdict === 'not proved' || verdict === 'not claimed')
-      .map(({ property, remark, view: stateThatFailsProof }) => ({
-        property,
-        why: [remark, stateThatFailsProof].filter((each) => each !== null).join(': '),
-      })),
+      .map((attempt) => ({ property: attempt.property, why: obstacleText(attempt) })),
   ];
   const inBaseline = await proofsOf(baseline, idsOf(unproved), options);
-  return inBaseline.flatMap(({ property, verdict }) =>
+  const ofOtherRules = inBaseline.flatMap(({ property, verdict }) =>
     verdict === 'proved' ? unproved.filter((each) => each.property === property) : [],
   );
+  return [...ofClaims, ...ofOtherRules];
+}
+
+/** Each lost proof for which one of the searches finds a counterexample becomes a broken property. The claims have had such searches. */
+export async function withRefutations(
+  result: ComparisonResult,
+  searches: readonly ClaimSearch[],
+  options: ComparisonOptions,
+): Promise<ComparisonResult> {
+  const claimIds = idsOf(result.claims ?? []);
+  const isOpen = (each: ComparedProperty): boolean =>
+    idsOf(result.lostProofs ?? []).includes(each.property) &&
+    !claimIds.includes(each.property) &&
+    each.verdicts[CHANGED].claimed &&
+    !isViolatedIn(CHANGED, each);
+  let refuted = result;
+  for (const search of searches) {
+    const ids = (idsOf(refuted.properties.filter(isOpen)) as readonly PropertyId[]).filter((id) => search.checks(id));
+    if (ids.length === 0 || options.stop()) continue;
+    options.show?.(`Looking for a run that explains a lost proof (${search.name})`);
+    refuted = (await search.run(CHANGED, ids)).violations.reduce(withViolation, refuted);
+  }
+  return refuted;
+}
+
+/** The baseline has a proof of the property, so the change has broken it. */
+function withViolation(result: ComparisonResult, { steps, run }: Violation): ComparisonResult {
+  const { property } = run;
+  const violated = { verdict: 'violated', claimed: true, steps, upTo: null, runs: null } as const;
+  return {
+    ...result,
+    properties: result.properties.map((each) =>
+      each.property === property ? { property, verdicts: [each.verdicts[BASELINE], violated], change: 'broken' } : each,
+    ),
+    schedules: [...result.schedules, run],
+    lostProofs: (result.lostProofs ?? []).map((each) =>
+      each.property === property ? { property, why: VIOLATED } : each,
+    ),
+  };
 }

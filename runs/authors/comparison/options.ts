@@ -13,6 +13,8 @@ export interface ComparisonOptions extends Concurrency {
   readonly children: number;
   /** The faults that `--allow` names. They are searched together, in place of one search for each kind of fault. */
   readonly allowed?: CompositeBounds | undefined;
+  /** The user has given `--allow`, whatever the kind of the drafts. */
+  readonly hasChosenFaults?: boolean;
   /** The limit of one search. */
   readonly mostStates: number;
   /** Whether the last stage runs, which finds the properties that only the baseline has a proof of. */
@@ -23,6 +25,8 @@ export interface ComparisonOptions extends Concurrency {
   readonly isGivenUp?: (property: string) => boolean;
   /** Receives the text of the progress line. */
   readonly show?: (text: string) => void;
+  /** Is called before the first answer if the change makes every commit impossible. */
+  readonly onNoCommit?: () => void;
   /** Receives each answer on a claim as soon as the answer is known. */
   readonly onAnswer?: (answer: ClaimAnswer) => void;
   /** Receives all answers, before the slower comparison of all properties starts. */

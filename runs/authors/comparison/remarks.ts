@@ -1,29 +1,45 @@
 /** The remarks of a comparison: what it has seen of the changed draft, and what does not set its exit code. */
 
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { BASELINE, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
-import { neverTakenText, withoutObviousLosses } from '../../../reports/text/change-notes.ts';
+import {
+  BASELINE,
+  CHANGED,
+  type ComparisonResult,
+  isUnderHonestCoordinator,
+} from '../../../properties/results/result.ts';
+import { NO_COMMIT, neverTakenText, withoutObviousLosses } from '../../../reports/text/change-notes.ts';
+import { DISHONEST_COORDINATOR } from '../../../reports/text/claims.ts';
 import type { ComparisonOptions } from './options.ts';
 
 const about = (property: string) => ({ subject: property, rules: [property] });
 
 export function comparisonRemarks(
   result: ComparisonResult,
-  { allowed, isGivenUp = () => false }: Pick<ComparisonOptions, 'allowed' | 'isGivenUp'>,
+  { hasChosenFaults = false, isGivenUp = () => false }: Pick<ComparisonOptions, 'hasChosenFaults' | 'isGivenUp'>,
 ): readonly Remark[] {
-  const { drafts, properties, neverTaken = [] } = result;
+  const { drafts, properties, claims = [], neverTaken = [] } = result;
   const { lostProofs = [] } = withoutObviousLosses(result);
   const unclaimed = properties.filter(({ change, verdicts }) => change === 'broken' && !verdicts[CHANGED].claimed);
+  const lostProofRemark = (name: string, why: string, property: string, subject: string): Remark =>
+    remark('lost-proof', `${name} is proved of ${drafts[BASELINE]}, and the change has lost that proof; ${why}`, {
+      subject,
+      rules: [property],
+    });
   return [
+    ...(result.preventsEveryCommit === true ? [remark('no-commit', NO_COMMIT)] : []),
+    ...claims.flatMap((claim) => {
+      const { claim: name, property, required, lostProof } = claim;
+      const subject = isUnderHonestCoordinator(claim) ? property : DISHONEST_COORDINATOR;
+      return lostProof === undefined || !required
+        ? []
+        : [lostProofRemark(`${name} (${property})`, lostProof, property, subject)];
+    }),
     ...lostProofs
-      .filter(({ property }) => !isGivenUp(property))
-      .map(({ property, why }) =>
-        remark(
-          'lost-proof',
-          `${property} is proved of ${drafts[BASELINE]}, and the change has lost that proof: ${why}`,
-          about(property),
-        ),
-      ),
+      .filter(
+        ({ property }) =>
+          !isGivenUp(property) && !claims.some((claim) => claim.property === property && claim.lostProof !== undefined),
+      )
+      .map(({ property, why }) => lostProofRemark(property, why, property, property)),
     ...unclaimed
       .filter(({ property }) => !isGivenUp(property))
       .map(({ property }) =>
@@ -34,9 +50,7 @@ export function comparisonRemarks(
         ),
       ),
     // Under `--allow`, the user has left out faults that may reach the transition.
-    ...neverTaken.map((each) =>
-      remark(allowed === undefined ? 'never-ran' : 'needs-more-faults', neverTakenText(each)),
-    ),
+    ...neverTaken.map((each) => remark(hasChosenFaults ? 'needs-more-faults' : 'never-ran', neverTakenText(each))),
   ];
 }
 

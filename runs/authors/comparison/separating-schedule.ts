@@ -27,7 +27,7 @@ export interface ComparedDraft extends CheckedSystem {
 }
 
 export function separatingSchedule(
-  { property: id, path, endless = [] }: ViolatingPath,
+  { property: id, path, endless = [], end }: ViolatingPath,
   failingSide: Side,
   sides: Pair<ComparedDraft>,
   setting: NamedSetting,
@@ -43,7 +43,10 @@ export function separatingSchedule(
     clauses,
     falls: failingSide,
     setting: setting.name,
-    ...sideBySide({ timeline, trace, endless: endless.map(withoutMessageFields) }, { trace: traceInOtherDraft }),
+    ...sideBySide(
+      { property: id, end, timeline, trace, endless: endless.map(withoutMessageFields) },
+      { trace: traceInOtherDraft },
+    ),
   };
 }
 

@@ -6,8 +6,11 @@ import { judgementFor } from '../../../properties/property.ts';
 import type { SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { type Step, timelineSteps } from '../../../properties/results/timeline-steps.ts';
+import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { withFoldedRepeats } from './folded-repeats.ts';
+import { endOfRun, type RunEnd, stuckText } from './stuck-children.ts';
+import { touchedBy } from './touched-events.ts';
 
 interface Violating {
   readonly timeline: Timeline;
@@ -15,6 +18,10 @@ interface Violating {
   readonly trace: readonly Observation[];
   /** What follows the last event, if the violation is that something never happens. */
   readonly endless?: readonly string[];
+  /** The id of the violated property. */
+  readonly property: string;
+  /** By default, this is read from the timeline. */
+  readonly end?: RunEnd | undefined;
 }
 
 /** The same schedule under the other draft. */
@@ -46,6 +53,18 @@ function stepsFrom(first: number, trace: readonly Observation[]): readonly strin
   return folded(steps.filter(({ events }) => events.some((seq) => seq >= first))).map(({ text }) => text);
 }
 
+const CLOSURE = COMPOSITE_THEOREMS.closure.property;
+
+/** The last shared event has led to the difference, so it counts too. If the drafts never part, the whole run does. */
+function touchedAfter(
+  sharedEvents: number,
+  here: readonly Observation[],
+  there: readonly Observation[],
+): readonly string[] {
+  const from = sharedEvents === here.length && sharedEvents >= there.length ? 0 : Math.max(0, sharedEvents - 1);
+  return touchedBy([...here.slice(from), ...there.slice(from)]);
+}
+
 type Line = Pick<Step, 'text' | 'from' | 'to' | 'isMarked'>;
 
 const remark = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
@@ -66,9 +85,9 @@ function showing(seq: number, timeline: Timeline): Timeline {
  * drafts, and what the other draft does `instead`. A timeline `goesOn` if the violation lies after its last event.
  */
 export function sideBySide(
-  { timeline, trace, endless = [] }: Violating,
+  { timeline, trace, endless = [], property, end }: Violating,
   other: Replayed,
-): Pick<SeparatingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite'> {
+): Pick<SeparatingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite' | 'touched'> {
   const composite = trace.at(-1)?.composite ?? '';
   const here = trace.filter((each) => each.composite === composite);
   const there = other.trace.filter((each) => each.composite === composite);
@@ -79,7 +98,10 @@ export function sideBySide(
   const steps = timelineSteps(shown);
   const sharedSteps = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
   const leading = [...steps, ...endless.map(remark)];
-  const violation = leading.splice(-1);
+  const stuck = property === CLOSURE ? stuckText(here, end ?? endOfRun(timeline, trace)) : undefined;
+  const violation = leading
+    .splice(-1)
+    .map((line) => (stuck === undefined ? line : { ...line, text: `${line.text}. In the end, ${stuck}` }));
   const shared = folded(leading.slice(0, sharedSteps));
   const lines = [...shared, ...folded(leading.slice(sharedSteps)), ...violation];
   const showsViolation = (line: Line): boolean => violation.includes(line) || (line.isMarked && endless.length === 0);
@@ -87,6 +109,7 @@ export function sideBySide(
   return {
     schedule: lines.map(({ text, from, to }) => ({ text, from, to })),
     marked: lines.flatMap((line, index) => (showsViolation(line) ? [index] : [])),
+    touched: touchedAfter(sharedEvents, here, there),
     parting: sharedSteps > leading.length ? null : { common: shared.length, instead },
     timeline: endless.length === 0 ? shown : { ...shown, goesOn: true },
     ...(here.length < trace.length && { composite }),

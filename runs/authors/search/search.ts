@@ -8,6 +8,7 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
+import { partyStatesAlong } from '../../../sims/model-checker/counterexamples/party-states.ts';
 import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { checkingClosure, closureCounterexamples } from '../../../sims/model-checker/liveness/closure.ts';
@@ -15,8 +16,11 @@ import { FAIR } from '../../../sims/model-checker/liveness/fairness.ts';
 import { PLAIN_SEARCH, type SearchOptions } from '../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
 import { finished, type Slices } from '../../../sims/model-checker/slices.ts';
+import { NO_TIMERS } from '../../../sims/model-checker/state/timers.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
+import { nameOfState } from '../../../sims/run/timeline/party-states.ts';
 import { fairnessOf } from '../../../sims/systems/composite/fairness.ts';
+import type { RunEnd } from '../comparison/stuck-children.ts';
 import { propertiesCheckedIn, type Setting, searchableIn } from './setting.ts';
 
 export interface SearchResult {
@@ -34,6 +38,8 @@ export interface ViolatingPath {
   readonly path: Path;
   /** For a violation of liveness: what goes on for ever after the path, in words. */
   readonly endless?: readonly string[];
+  /** For a violation of liveness: how the parties stand after the path. */
+  readonly end?: RunEnd | undefined;
 }
 
 /** `skipsCovered` turns on a reduction, which skips the states that are new to no single monitor. */
@@ -126,8 +132,19 @@ function* searchingLiveness(
       property: liveness.id,
       path: withoutStates(path),
       endless: [afterwards],
+      end: endOf(path),
     })),
     hasReachedChange: tables.some((each) => cameUp(changes, each)),
+  };
+}
+
+function endOf({ states, steps }: Path): RunEnd | undefined {
+  const last = states?.vectors.at(-1);
+  if (states === undefined || last === undefined) return undefined;
+  const parties = partyStatesAlong(states, steps, 0).at(-1)?.parties ?? [];
+  return {
+    states: Object.fromEntries(parties.map((each) => [each.party, nameOfState(each)])),
+    hasNoTimers: states.space.localStatesIn(last).every(({ timers }) => timers === NO_TIMERS),
   };
 }
 

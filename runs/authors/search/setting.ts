@@ -23,7 +23,7 @@ import { ENGINES, type KindSearch } from '../../kinds/engines.ts';
 type CheckedBy = 'steps' | 'closure' | 'closure without A7';
 
 export type Setting = { readonly judgedBy: CheckedBy } & (
-  | { readonly act: Act; readonly bounds: CompositeBounds }
+  | ({ readonly act: Act; readonly bounds: CompositeBounds } & Pick<Searchable, 'onlyActingChild'>)
   | { readonly task: Delegation; readonly bounds: DelegationBounds }
   /** This is a saga. The core does not know its types, and reaches its model through `ENGINES`. */
   | { readonly plan: object; readonly bounds: object }
@@ -50,7 +50,13 @@ export function propertiesCheckedIn(setting: Setting): readonly Property[] {
 
 /** Returns the model checker's input. The draft must be of the same kind as the transaction of the setting. */
 export function searchableIn(draft: Draft | FamilyDraft, setting: Setting): Searchable {
-  if ('act' in setting) return searchableComposite(draft as Draft, setting.act, setting.bounds);
+  if ('act' in setting) {
+    const { act, bounds, onlyActingChild } = setting;
+    return {
+      ...searchableComposite(draft as Draft, act, bounds),
+      ...(onlyActingChild !== undefined && { onlyActingChild }),
+    };
+  }
   if ('task' in setting) return gate.searchableTask(draft as DelegationDraft, setting.task, setting.bounds);
   const kind = kindSearchOf(setting);
   const transaction: unknown = Object(setting)[kind.member];

@@ -93,7 +93,7 @@ export function telling(
   const lastSeq = timeline.events.at(-1)?.seq ?? 0;
   const trace = replayedOn(systems[falls], saved).trace.slice(0, lastSeq + 1);
   const endless = timeline.goesOn === true ? failure.seen.slice(-1) : [];
-  const run = sideBySide({ timeline, trace, endless }, replayedOn(systems[falls === 0 ? 1 : 0], saved));
+  const run = sideBySide({ property: id, timeline, trace, endless }, replayedOn(systems[falls === 0 ? 1 : 0], saved));
   return [{ property: id, rule, clauses, falls, setting: boundsText(result), ...run }];
 }
 

@@ -3,6 +3,7 @@
  * This file checks it on the full graph of states, in two ways. From every state a closed state must be reachable
  * (`stuck-states.ts`), and every fair path must reach one (`fair-cycles.ts`).
  */
+
 import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
@@ -10,6 +11,7 @@ import type { Assembly, Searchable } from '../assembly.ts';
 import { type Path, pathOfSteps } from '../counterexamples/path.ts';
 import { stepName } from '../counterexamples/step-words.ts';
 import { counting, reporting, type Slices } from '../slices.ts';
+import type { StateVector } from '../state/state-vector.ts';
 import { StateSpace } from '../successors/state-space.ts';
 import { findFairLasso } from './fair-cycles.ts';
 import { FAIR, type Fairness } from './fairness.ts';
@@ -84,14 +86,15 @@ function* checkingSetting(
 
 /** Builds one graph and checks it. Yields the number of states so far. */
 function* checkingGraph(
-  { setting, nameOf }: Searchable,
+  { setting, nameOf, onlyActingChild }: Searchable,
   assembly: Assembly,
   mostStates: number,
   fairness: Fairness,
 ): Slices<{ readonly closure: Closure; readonly reliesOnMessages: () => boolean }, number> {
   const space = new StateSpace(assembly, { deadMessages: true });
   const tables = [space.machines];
-  const building = buildingGraph(space, mostStates);
+  const isBeyondSearch = hasAnotherChildActed(space, onlyActingChild);
+  const building = buildingGraph(space, mostStates, isBeyondSearch);
   let statesSoFar = 0;
   let slice = building.next();
   for (; slice.done !== true; slice = building.next()) {
@@ -105,7 +108,8 @@ function* checkingGraph(
     return { closure, reliesOnMessages: () => false };
   }
 
-  const isClosed = graph.states.map((state) => space.isClosed(state));
+  // A state beyond the search is taken to end well, so that every counterexample is a run of the whole system.
+  const isClosed = graph.states.map((state) => isBeyondSearch(state) || space.isClosed(state));
   const stuck = nearestStuckNode(graph, isClosed);
   const lasso = findFairLasso(graph, isClosed, fairness);
   const verdictWithoutViolation = isClosed.includes(true) ? 'held' : 'not exercised';
@@ -122,6 +126,15 @@ function* checkingGraph(
   };
   const reliesOnMessages = () => findFairLasso(graph, isClosed, { ...fairness, owesNoMessage: true }) !== undefined;
   return { closure, reliesOnMessages };
+}
+
+function hasAnotherChildActed(space: StateSpace, acting: number | undefined): (state: StateVector) => boolean {
+  if (acting === undefined) return () => false;
+  const atStart = space.localStatesIn(space.initial);
+  return (state) =>
+    space
+      .localStatesIn(state)
+      .some(({ child, down }, index) => index !== acting && (down || child !== atStart[index]?.child));
 }
 
 /** Describes the check for a report, or returns null if it has no verdict. `where` describes the settings. */

@@ -29,8 +29,15 @@ interface Parent {
 
 const NODES_BETWEEN_REPORTS = 1024;
 
-/** Yields the number of states so far. Returns undefined if the graph has more than `mostStates`. */
-export function* buildingGraph(space: StateSpace, mostStates: number): Generator<number, Graph | undefined, unknown> {
+/**
+ * Yields the number of states so far. Returns undefined if the graph has more than `mostStates`. A state that
+ * `isBeyondSearch` gets a node without edges.
+ */
+export function* buildingGraph(
+  space: StateSpace,
+  mostStates: number,
+  isBeyondSearch: (state: StateVector) => boolean = () => false,
+): Generator<number, Graph | undefined, unknown> {
   const states: StateVector[] = [];
   const edges: Edge[][] = [];
   const parents: (Parent | undefined)[] = [];
@@ -49,7 +56,8 @@ export function* buildingGraph(space: StateSpace, mostStates: number): Generator
   nodeOf(space.initial, undefined);
   for (let from = 0; from < states.length; from++) {
     if (states.length > mostStates) return undefined;
-    const steps = successors.of(states[from] as StateVector);
+    const state = states[from] as StateVector;
+    const steps = isBeyondSearch(state) ? [] : successors.of(state);
     edges.push(steps.map((step) => ({ to: nodeOf(step.next, { from, step }), step })));
     if ((from + 1) % NODES_BETWEEN_REPORTS === 0) yield states.length;
   }

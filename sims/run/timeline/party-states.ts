@@ -21,7 +21,7 @@ export interface StatesAfterStep {
 }
 
 /** A table has each state as a JSON key, from which `placeOfKey` reads a name such as `PREPARED.HOLD`. */
-const nameOfState = ({ table, state }: PartyState): string => placeOfKey(table.keys[state] ?? '[]');
+export const nameOfState = ({ table, state }: PartyState): string => placeOfKey(table.keys[state] ?? '[]');
 
 export function machinesOf(steps: readonly StatesAfterStep[]): Machines {
   const tablesByParty = new Map<string, MachineTable>();

@@ -46,7 +46,9 @@ fullTest('a property that never comes up does not count as passed, and a change 
   const { code, out } = run('prove --allow none --draft', file('examples/drafts/hold-escalation.ts'));
   expect(code).toBe(0);
   expect(out).toMatch(/Cross-check +300 seeded runs under the same faults/);
-  expect(out).toMatch(/Never reached +these changes of the draft: child PREPARED\.reading on READ\.unknown/);
+  expect(out).toMatch(
+    /Not tested +no proof has reached these changes of the draft: child PREPARED\.reading on READ\.unknown/,
+  );
   const { properties }: ProofResult = JSON.parse(run('prove --json --allow usual').out);
   const idle = properties.filter(({ exercised }) => exercised === false);
   expect(idle).toHaveLength(5);
@@ -145,7 +147,7 @@ fullTest('compare searches larger composites for a claim that has no proof', () 
 
 fullTest('compare says that a proof is lost where its searches see nothing', () => {
   const { out } = run('compare --allow none reference', unbounded('timer-put-off'));
-  expect(out).toMatch(/^passed +Closure.*Proofs +LOST: T2/ms);
+  expect(out).toMatch(/^proof lost Closure.*Proofs +LOST: T2/ms);
   expect(out).toMatch(/breaks\s+TB;/);
 });
 

@@ -41,7 +41,7 @@ test(
     const { exitCode, text } = await verify(file, { runs: 0 });
     expect(exitCode).toBe(0);
     expect(text).toMatch(
-      /Warning +once is violated in a state that `within` cuts.*4\. bank receives PAY.*charges = 2/s,
+      /4\. bank receives PAY.*charges = 2.*Warning +once is violated in a state that `within` cuts/s,
     );
     expect((await simulate(file, { runs: 300 })).text).toMatch(/runs, once is violated.*\d+ runs were cut by within$/s);
   },

@@ -19,12 +19,18 @@ const MAX_FAULTS = 5;
 const WITH_OPTIONAL_CHILD = true;
 const BOUND_NAMES = Object.keys(FAULT_FREE) as readonly (keyof CompositeBounds)[];
 
+/** A search for a counterexample, with the composite and the faults that it has. */
+export interface CompositeSearch extends BoundedSearch {
+  readonly act: Act;
+  readonly bounds: CompositeBounds;
+}
+
 /** `act` has children of every kind, and `faults` has the proof's sets of faults. Each inner list of the result is one round. */
 export function searchesFor(
   draft: Draft,
   act: Act,
   faults: readonly CompositeBounds[],
-): readonly (readonly BoundedSearch[])[] {
+): readonly (readonly CompositeSearch[])[] {
   const fairness = fairnessOf(draft);
   const listedNames = new Set<string>();
   /** Makes a search with so many required children for each of the bounds, unless an earlier round has that search. */
@@ -32,7 +38,7 @@ export function searchesFor(
     children: number,
     all: readonly CompositeBounds[],
     hasOptional = false,
-  ): readonly BoundedSearch[] =>
+  ): readonly CompositeSearch[] =>
     all.flatMap((bounds) => {
       const name = [
         `--children ${children}`,
@@ -42,13 +48,18 @@ export function searchesFor(
       if (listedNames.has(name)) return [];
       listedNames.add(name);
       const sized = resized(act, children);
-      const searched = searchableComposite(
-        draft,
-        withChildren(sized, (index) => hasOptional || sized.children[index]?.required === true),
-        bounds,
-      );
+      const searchedAct = withChildren(sized, (index) => hasOptional || sized.children[index]?.required === true);
+      const searched = searchableComposite(draft, searchedAct, bounds);
       /** Closure is claimed only without legal stops, and checked only for one composite. */
-      return [{ name, searched, ...(bounds.stops === 0 && bounds.composites === 1 && { fairness }) }];
+      return [
+        {
+          name,
+          searched,
+          act: searchedAct,
+          bounds,
+          ...(bounds.stops === 0 && bounds.composites === 1 && { fairness }),
+        },
+      ];
     });
   /** Keeps only the wanted kinds of faults in each of the proof's sets. A rogue coordinator needs two acts to do harm. */
   const restrictedTo = (wanted: CompositeBounds): readonly CompositeBounds[] =>

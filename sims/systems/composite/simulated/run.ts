@@ -115,7 +115,9 @@ export class Run {
     this.observed = new ObservationBuffer(compiled, scenario.composites, act.children.length);
 
     const declaredGroups = act.children.map(groupOf);
-    this.isLastOptional = scenario.optional && act.joinRule === 'ALL_REQUIRED' && act.children.length > 1;
+    // A first and a last child with machines of their own must both remain required.
+    const fewestRequired = Math.max(1, Object.keys(compiled.draft.written?.starts ?? {}).length);
+    this.isLastOptional = scenario.optional && act.joinRule === 'ALL_REQUIRED' && act.children.length > fewestRequired;
     this.groups = this.isLastOptional ? declaredGroups.with(-1, 'optional') : declaredGroups;
     this.addressees = compiled.leg.events.map(({ type }) => this.childrenIn(addresseesOf(type)));
     const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };

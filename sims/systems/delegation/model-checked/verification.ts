@@ -64,7 +64,11 @@ export function verifyingDelegation(
   draft: DelegationDraft,
   delegation: Delegation,
   bounds: DelegationBounds,
-  { closure, ...limits }: Limits & { readonly closure: ClosureScope['kind'] },
+  {
+    closure,
+    mostGraphStates = MOST_GRAPH_STATES,
+    ...limits
+  }: Limits & { readonly closure: ClosureScope['kind']; readonly mostGraphStates?: number },
 ): Slices<Verified> {
   // A search for safety needs no loss, since a message may be late for ever. For liveness a late message must arrive,
   // so only a loss shows whether the message is sent again.
@@ -90,7 +94,7 @@ export function verifyingDelegation(
     closure: {
       settings: closureBounds.map((each) => searchableTask(draft, delegation, each)),
       where: closure === 'small' ? 'with one kind of fault at a time' : 'within the same bounds',
-      mostStates: MOST_GRAPH_STATES,
+      mostStates: mostGraphStates,
     },
     // An excuse says why a property need not be exercised for a pass. It is null if the property must be.
     excuse: ({ id, kind }) => {

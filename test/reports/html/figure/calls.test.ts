@@ -85,3 +85,14 @@ describe('accesses to the log', () => {
     expect(historyOf(inTurn)).toBeUndefined();
   });
 });
+
+test('faults that follow each other at several parties are not joined by arrows', () => {
+  const { markup } = timelineFigure(
+    timelineOf(
+      { party: COORDINATOR, kind: 'crash', text: 'CRASHES' },
+      { party: LOG, kind: 'outage', text: 'is unreachable', cause: 0 },
+      { party: PAY, kind: 'fault', text: 'has a message LOST on its way', cause: 1 },
+    ),
+  );
+  expect(markup).not.toContain('class="arrow');
+});

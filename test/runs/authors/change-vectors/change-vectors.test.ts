@@ -21,7 +21,21 @@ test.for([
   expect(vectorsOf('reference', draft)).toMatchObject({ list: [], summary: expect.stringMatching(summary) });
 });
 
+test('a vector after which the child still has its reservation goes on, with the log back and each decision', () => {
+  const [, unended, ...sequels] = RESTART.list;
+  expect(unended?.allowed[1]).toEqual([{ child: 'reserved', log: 'EMPTY' }]);
+  expect(sequels.map(({ steps }) => steps)).toEqual(
+    ['COMMIT', 'ABORT'].map((value) => [
+      ...(unended?.steps ?? []),
+      { do: 'log back' },
+      { do: 'decide', value },
+      { do: 'tell', value },
+    ]),
+  );
+});
+
 describe('the verdict on a sink', () => {
+  const TWO_VECTORS = { ...RESTART, list: RESTART.list.slice(0, 2) };
   const seen = (child: ChildOutcome['child'], log: ChildOutcome['log']): Seen => ({
     outcome: { child, log },
     seesWithdrawals: true,
@@ -35,12 +49,12 @@ describe('the verdict on a sink', () => {
     [[seen('posted twice', 'COMMIT'), hangs], 'does not follow', ['neither', 'not judged']],
     [[asB[0], hangs], 'not judged', ['B', 'not judged']],
   ] as const)('is the worst of its vectors (%#)', ([all, verdict, follows]) => {
-    const result = sinkVerdict('a sink', RESTART, all);
+    const result = sinkVerdict('a sink', TWO_VECTORS, all);
     expect([result.verdict, result.vectors.map((each) => each.follows)]).toEqual([verdict, follows]);
   });
 
   test('is open without a vector, and if the wire lacks a message', () => {
     expect(sinkVerdict('a sink', { ...RESTART, list: [] }, []).verdict).toBe('not judged');
-    expect(sinkVerdict('a sink', { ...RESTART, missingMessages: ['EXTEND'] }, asB).verdict).toBe('not judged');
+    expect(sinkVerdict('a sink', { ...TWO_VECTORS, missingMessages: ['EXTEND'] }, asB).verdict).toBe('not judged');
   });
 });
