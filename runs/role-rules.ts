@@ -3,7 +3,7 @@
  * whose cases would make `lint` or `sim` take half as long again to start.
  */
 
-import { HOOK_RULES } from '../conformance/hooks/record/judge.ts';
+import { HOOK_RULES } from '../conformance/hooks/record/violation.ts';
 import { SINK_RULES } from '../conformance/sink/contract/rules.ts';
 import { AGENT_RULES } from '../extras/a2a/compensation-rules.ts';
 import { DELEGATOR_RULES } from '../extras/a2a/delegator/contract/rules.ts';

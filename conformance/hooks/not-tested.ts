@@ -1,4 +1,10 @@
-/** The gaps of one run, each as one sentence of the form "gap: remedy". The limits that every run has are in docs/limits.md. */
+/**
+ * Writes the lines under `Not tested` in a report: what this run cannot have shown, and how the user can change that. Each line has the
+ * form "gap: remedy", as in "the balances, so a double debit would pass: give a `ledger`". The limits that every run has are in
+ * docs/limits.md.
+ *
+ * `learntIn` collects what one case has found out. The harness merges that over all cases, and `notTested` turns the sum into the lines.
+ */
 
 import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
@@ -20,7 +26,8 @@ const ONE_INSTANCE = 'several replicas, so a lock within one process passes: giv
 const ONE_CONNECTION =
   'a concurrent call that overtakes the held call on a shared connection, as in gRPC: give a module or a command `replicas: 2`';
 
-const BEYOND_RECORDS: Readonly<Record<Records, readonly string[]>> = {
+/** What stays untested with each way of seeing the holds and effects. */
+const GAPS_BY_RECORDS: Readonly<Record<Records, readonly string[]>> = {
   'test provider': [
     'what your real provider does with keys, expiry and late requests: give the URL of a sandbox as `provider`',
   ],
@@ -48,7 +55,10 @@ function isAddressOf(url: string, { address }: Contact): boolean {
   return 'port' in address && address.port === own.port && remoteHostOf(address) === remoteHostOf(own);
 }
 
-/** An option that is set leads to one server already, so it is never the remedy for another address. */
+/**
+ * Says how a connection that bypasses the relays could be led through one. An option that is set leads to one server already, so it is
+ * never the remedy for another address.
+ */
 function remedyForBypass(contact: Contact, { driver: { fixture, setup } }: HooksTrial): string {
   const { service, stores } = fixture;
   if (service !== undefined && isAddressOf(service.directUrl, contact))
@@ -68,11 +78,13 @@ function bypassLine(contact: Contact, trial: HooksTrial): string {
   return `${addressText(contact.address)}, which the hooks call directly, so no request there has met a fault: ${remedyForBypass(contact, trial)}`;
 }
 
+/** Returns what this trial has found out about the hooks. `record/learnt.ts` explains each field. */
 export function learntIn(trial: HooksTrial): Partial<Learnt> {
   const { records, accounts, fixture, hasSentRequests, canReverse } = trial.driver;
   const { setup } = trial;
   const isReplicated = setup.program.replicas > 1 || setup.program.runsAlready;
   const hasServer = fixture.stores.length > 0 || fixture.service !== undefined;
+  /** Hooks whose books are on a server may run as several processes in production, and this run has had only one. */
   const isOneOfPossiblyMany = !isReplicated && hasServer;
   const mayShareConnection = !isReplicated && fixture.relay?.asStore !== undefined;
   return {
@@ -102,18 +114,31 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
   };
 }
 
-/** The line for hooks at which no row with a fault can run. A bypass that was seen says the same more exactly. */
+/**
+ * Returns a line if no fault could be injected anywhere. The line for a connection that bypasses the relays says the same more exactly, so
+ * it takes the place of this one.
+ */
 function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles }: Learnt): readonly string[] {
   const canRun = [...REQUEST_FAULTS, ...STORE_FAULTS].some(({ at }) => at.some((kind) => relayed.includes(kind)));
   if (canRun || bypasses.length > 0 || wayToRelay === null) return [];
   return [`lost requests and replies at a service or store${hasFiles ? ', if any' : ''}: ${wayToRelay}`];
 }
 
+/** `records` is null if the hooks have never started. */
+function moneyLeftOut({ records, hasLedger }: Learnt, judged: readonly string[]): readonly string[] {
+  if (records === null) return [];
+  const showsSecondEffect = records === 'answers' && hasLedger;
+  const hasSeenBalances = hasLedger || judged.includes('hooks-balance');
+  return [...(showsSecondEffect ? [] : GAPS_BY_RECORDS[records]), ...(hasSeenBalances ? [] : [NO_MONEY])];
+}
+
+/** Returns a line if the statements of the vendor's service have met no fault. */
 function insideLeftOut({ holdsService, whyServiceIsDirect, gapOfService }: Learnt): readonly string[] {
   if (whyServiceIsDirect !== null) return [insideGap(whyServiceIsDirect)];
   return holdsService || gapOfService === null ? [] : [gapOfService];
 }
 
+/** Returns a line if the hooks have a real server, on which a lease could expire, and the case `hooks-slow-call` has no verdict. */
 function slowCallLeftOut({ relayed, records, hasLedger }: Learnt, judged: readonly string[]): readonly string[] {
   const isProviderOurs = records === 'test provider' || records === 'mock';
   const hasServer = relayed.some((kind) => kind !== 'request' || !isProviderOurs);
@@ -122,17 +147,14 @@ function slowCallLeftOut({ relayed, records, hasLedger }: Learnt, judged: readon
   return [`${WITHOUT_SLOW_CALL}: ${remedy}`];
 }
 
-/** The largest gap comes first. `judged` has the ids of the cases with a verdict. */
+/** Returns all lines, with the largest gap first. `judged` has the ids of the cases that have a verdict. */
 export function notTested(learnt: Learnt, judged: readonly string[]): readonly string[] {
-  const { records, hasLedger, hasFiles, canReverse, ownLinks, bypasses, unmovedClocks, unseen } = learnt;
+  const { hasFiles, canReverse, ownLinks, bypasses, unmovedClocks, unseen } = learnt;
   const faults = faultsLeftOut(learnt);
-  const money = [
-    ...(records === null || (records === 'answers' && hasLedger) ? [] : BEYOND_RECORDS[records]),
-    ...(hasLedger || records === null || judged.includes('hooks-balance') ? [] : [NO_MONEY]),
-  ];
+  const money = moneyLeftOut(learnt, judged);
   const hasTriedToSkip = unmovedClocks.length > 0 || judged.includes('hooks-time');
   const clocks = hasTriedToSkip ? unmovedClocks : [`${WITHOUT_TIME}: run the case hooks-time`];
-  /** Hooks with files in their data folder are likely to have nothing else. */
+  /** Hooks with files in their data folder probably have no server, so the lack of faults at one comes last for them. */
   const largest = hasFiles ? [...money, ...clocks, ...faults] : [...faults, ...money, ...clocks];
   return [
     ...ownLinks,

@@ -1,25 +1,34 @@
-/** The vendor's part of a sink under test. The protocol is the kit's, which the suite for sinks tests. */
+/**
+ * The definition of the role `hooks`, which is all that the runner and the commands know of this folder. Hooks are the vendor's part of a
+ * sink: the functions `reserve`, `post`, `release` and `lookup`. The sink kit speaks the protocol for them, and the suite for sinks tests
+ * that.
+ *
+ * For `finality test sink hooks:./hooks`, the runner calls `own` to read the name, and `withExtras` to add the options. For each case it
+ * then calls `open`, `notApplicable`, `play` and `learn`, and at the end `summary`. `../harness/role.ts` describes each member.
+ */
 
 import { refused } from '../../model/input.ts';
 import { defineRole } from '../harness/role.ts';
 import { ANY_TARGET } from '../harness/runner/role-options.ts';
 import type { Check, TrialOptions } from '../harness/trial.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
-import { HOOKS_CASES, whyNotApplicable } from './cases/cases.ts';
+import { whyNotApplicable } from './cases/case.ts';
+import { HOOKS_CASES } from './cases/cases.ts';
 import { explainViolation } from './causes/control-run.ts';
 import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
 import { learntIn, notTested } from './not-tested.ts';
 import type { Records } from './record/history.ts';
-import { HOOK_RULES } from './record/judge.ts';
 import { learntSchema } from './record/learnt.ts';
+import { HOOK_RULES } from './record/violation.ts';
 import { KIT_GENERATOR } from './schedules/kit-run.ts';
 import { resolveSetup } from './setup/resolve.ts';
 import type { HooksTarget } from './setup/setup.ts';
 import { fileOfHooks, hooksGiven, hooksNamed } from './setup/target.ts';
 import { HooksTrial } from './trial/trial.ts';
 
-const SEEN: Readonly<Record<Records, string>> = {
+/** What `finality doctor` says for each way of seeing the holds and effects. */
+const WHAT_IS_CHECKED: Readonly<Record<Records, string>> = {
   'test provider': 'Their holds and effects are checked at the test provider.',
   mock: 'Their holds and effects are checked at the mock of their provider.',
   list: 'Their holds and effects are read through "list".',
@@ -28,6 +37,7 @@ const SEEN: Readonly<Record<Records, string>> = {
 
 const isWrongBalance = ({ reason }: Check): boolean => reason?.code === 'hooks/wrong-balance';
 
+/** The first case, `hooks-plain`, which makes ordinary calls without any fault. */
 const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
@@ -44,6 +54,7 @@ export const HOOKS = defineRole({
   own: (name) => hooksNamed(name),
   given: hooksGiven,
   withExtras: resolveSetup,
+  /** Groups the cases that need `reverse` or an option, so that a test runner shows each group together. */
   onlyFor({ needs }, { database, ledger, provider }) {
     if (needs.includes('reverse')) return { targets: 'hooks with reverse', isOneTest: true };
     if (needs.includes('database') && database === undefined)
@@ -65,27 +76,32 @@ export const HOOKS = defineRole({
     typescript: { file: 'hooks/hooks.ts', run: 'hooks:"npx tsx FILE"' },
   },
   learnt: learntSchema,
-  open: (options: TrialOptions<HooksTarget>, learnt, each) => new HooksTrial(options, learnt, each),
+  open: (options: TrialOptions<HooksTarget>, learnt, hooksCase) => new HooksTrial(options, learnt, hooksCase),
   notApplicable: ({ needs }, trial) => whyNotApplicable(needs, trial),
-  async play(each, trial) {
-    await trial.watchForFatalError(each.run(trial).then(() => trial.money.compareAll())).finally(async () => {
+  /** Runs the case, and compares all balances once more. The control runs then look for the cause of any violation. */
+  async play(hooksCase, trial) {
+    await trial.watchForFatalError(hooksCase.run(trial).then(() => trial.money.compareAll())).finally(async () => {
       await explainViolation(trial);
       await ruleOutRelay(trial);
-      /** A baseline may accept what `always` finds, and then needs the verdicts of the other cases. */
+      /**
+       * Hooks that fail the plain case would fail all others, which `hopeless` tells the runner to skip. But a baseline of known failures
+       * may accept what `always` finds, and then needs the verdicts of the other cases.
+       */
       const isOnlyInvariant = trial.driver.accounts === undefined && trial.failures.every(isWrongBalance);
-      if (each === PLAIN && trial.failures.length > 0 && !isOnlyInvariant) trial.hopeless = `repair ${each.id} first`;
+      if (hooksCase === PLAIN && trial.failures.length > 0 && !isOnlyInvariant)
+        trial.hopeless = `repair ${hooksCase.id} first`;
     });
   },
   async doctor(trial, note) {
     for (const [verb, text] of trial.setup.advice.bindings) note(`binding of ${verb}`, true, text);
     await trial.start();
-    note('start', true, `The hooks started. ${SEEN[trial.driver.records ?? 'answers']}`);
-    /** Nobody would play this trial again. */
+    note('start', true, `The hooks started. ${WHAT_IS_CHECKED[trial.driver.records ?? 'answers']}`);
+    /** A case is played again if the service needs another `Host` header, but a checkup is not. So it finds that out first. */
     await learnHost(trial);
     await PLAIN?.run(trial).catch((error: unknown) => (trial.failures.length > 0 ? undefined : Promise.reject(error)));
     await ruleOutRelay(trial);
     const fix = `\`finality test sink\` with --case ${PLAIN?.id} shows its calls, the cause and a fix`;
-    /** Such an answer is no lie, and no success either. If a clear one never follows, that is a failed check of its own. */
+    /** The checkup does not list an unclear response as a success. If a definite one never follows, that is a failed check of its own. */
     const checks = trial.checks.filter(({ ok, saw }) => !(ok && / answers (unknown|not now)$/.test(saw)));
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },

@@ -1,4 +1,7 @@
-/** The orders of one account, and what they have cost it. */
+/**
+ * The one account that the case `hooks-balance` (`balances.ts`) uses. This class makes its orders, takes them through the hooks, and adds
+ * up what they have cost. For example, after a payment of 101, a hold of 103 and a released order, `spent` is 204.
+ */
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { CURRENCY, type TestAccount } from '../money/accounts.ts';
@@ -6,16 +9,17 @@ import { kitHookOf, type Order } from '../record/history.ts';
 import { callUnchecked, expectPromiseKept, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-export type Write = 'reserve' | 'post' | 'release' | 'reverse';
+/** The hooks that can change a balance. */
+export type WritingHook = 'reserve' | 'post' | 'release' | 'reverse';
 
-/** No other case uses this account. */
-const NAME = 'account-500';
+/** The account in the acts of hooks without a ledger. No other case uses it. */
+const ACCOUNT_NAME = 'account-500';
 
 export class Account {
-  /** Of the next orders. */
+  /** The amount of the next orders. */
   amount = 101;
-  /** With a ledger: the account of the next orders. If it is undefined, the next order opens one. */
-  inLedger: TestAccount | undefined;
+  /** With a ledger, the account that the next orders use. If it is undefined, the next order opens a new one. */
+  ledgerAccount: TestAccount | undefined;
   private readonly trial: HooksTrial;
   private readonly orders: Order[] = [];
 
@@ -23,9 +27,15 @@ export class Account {
     this.trial = trial;
   }
 
+  /** Gives the next orders a new amount. A wrong balance then shows which orders have caused it. */
+  nextAmount(): void {
+    this.amount += 2;
+  }
+
+  /** The sum of the open holds and the payments, less the refunds. It is only used without a ledger. */
   get spent(): number {
     return this.trial.driver.history.orders
-      .filter(({ call }) => call.act.account === NAME)
+      .filter(({ call }) => call.act.account === ACCOUNT_NAME)
       .filter(({ phase }) => phase === 'held' || phase === 'posted')
       .reduce((sum, { call, parent }) => sum + (parent ? -1 : 1) * Number(call.act.amount), 0);
   }
@@ -34,34 +44,43 @@ export class Account {
     return this.orders.filter(({ phase }) => phase === 'held');
   }
 
+  /** Returns a new order of this account, for which no hook has been called. */
   order(amount = this.amount): Order {
-    const act = this.trial.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: NAME };
-    const charge = this.trial.driver.accounts?.chargeOf(amount, this.inLedger);
-    this.inLedger = charge?.account;
-    return this.trial.driver.newOrder({ act }, charge);
+    const act = this.trial.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: ACCOUNT_NAME };
+    const charge = this.trial.driver.accounts?.chargeOf(amount, this.ledgerAccount);
+    this.ledgerAccount = charge?.account;
+    return this.trial.driver.furtherOrder({ act }, charge);
   }
 
-  async readyFor(write: Write): Promise<Order> {
+  /**
+   * Returns a new order that is ready for a call of this hook. For a post or a release it is reserved, and for a reverse it undoes a new
+   * payment.
+   */
+  async readyFor(write: WritingHook): Promise<Order> {
     const { trial } = this;
-    const order = write === 'reverse' ? reversalOf(trial, await this.plain('post')) : this.order();
+    const order = write === 'reverse' ? reversalOf(trial, await this.completeOrder('post')) : this.order();
     this.orders.push(order);
     return (write === 'post' || write === 'release') && trial.canReserve ? this.finish('reserve', order) : order;
   }
 
-  async plain(write: Write): Promise<Order> {
+  /** Makes a new order, and calls this hook until it is done. */
+  async completeOrder(write: WritingHook): Promise<Order> {
     return this.finish(kitHookOf(write), await this.readyFor(write));
   }
 
+  /** Retries the call until it is done. An account may have limits of any kind, so a call that is not done ends the case without a verdict. */
   async finish(hook: HookName, order: Order): Promise<Order> {
     const outcome = await callUnchecked(this.trial, hook, order);
     if (outcome === 'done') return order;
     await this.judgeRefusal(hook, order, outcome);
     this.trial.verdict.noteNotDone(hook, order, outcome);
     const { audit, ledger } = this.trial.driver.fixture;
-    const Unjudged = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
-    throw new Unjudged(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
+    /** If the user has given a way to read balances, the case was meant to run, and counts as not judged. Otherwise it does not apply. */
+    const WithoutVerdict = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
+    throw new WithoutVerdict(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);
   }
 
+  /** Fails the case if a post has refused a reserved order, which no limit excuses. */
   judgeRefusal(hook: HookName, order: Order, outcome: Outcome): Promise<void> {
     return expectPromiseKept(this.trial, { hook, order, outcome }, 'while its account had other orders');
   }

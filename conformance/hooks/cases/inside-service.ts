@@ -1,8 +1,11 @@
 /**
- * The statements of a service that the suite has started are pause points too, if the service works through relays to its stores.
- * The first case that wants such points finds that out. If the service does not, it keeps the direct URLs for the rest of the run.
- * Only `hooks-last-funds` and the cases `hooks-…-statements` use these points. No call is held at a statement that a job sends while no
- * call is open.
+ * Lets a case hold calls inside the vendor's service. The hooks may only pass a call on to a service, which then sends the SQL statements.
+ * If the suite has started that service, it can give it the URL of a relay in place of its database's URL. The service's statements are
+ * then pause points too.
+ *
+ * Not every service works like that, so the first case that wants such points makes an experiment. It pays one order and reserves another,
+ * restarts the service with the relays, and expects both orders and a new one to work. If they do not, the service keeps the *direct* URLs
+ * for the rest of the run, and `Not tested` says why.
  */
 
 import { preciseTime } from '../../io/clock.ts';
@@ -17,7 +20,7 @@ const SLOWEST_CALL_MS = 2_000;
 
 const INSIDE = 'the inside of your service, whose statements have met no race or fault';
 
-/** Each completes "since", and ends with a remedy. */
+/** Why a service keeps the direct URLs. Each reason completes "since", and ends with a remedy. */
 const WHY_DIRECT = {
   fails:
     'the service does not work after a restart with the URL of a relay to its store: let it connect without TLS if its URL has none, start on the tables of an earlier start, and keep all its books and logins in that store',
@@ -26,12 +29,16 @@ const WHY_DIRECT = {
   isSlow: `a call takes more than ${SLOWEST_CALL_MS / 1000} s through the relay: start a faster build of the service`,
 } as const;
 
+/** A line under `Not tested` for every service that the suite can hold calls in. */
 export const ONE_PROCESS_OF_SERVICE =
   "a crash or a second replica of your service, so a mark or a lock in its memory passes: test the service's own code as the hooks of a second suite";
 
 export const insideGap = (whyDirect: string): string => `${INSIDE}, since ${whyDirect}`;
 
-/** Without a ledger, the further orders would come out of the vendor's stock. */
+/**
+ * True if the suite starts the service, knows its store, and has a ledger. Without a ledger, the further orders would come out of the
+ * vendor's stock.
+ */
 export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
   backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
 
@@ -48,20 +55,23 @@ export function gapOfService(setup: HooksSetup): string | null {
   return `${INSIDE}: if the service is yours and has a database server, ${steps.join(', and ')}`;
 }
 
-/** Whether the books from before the restart are still there. No response is judged. */
-async function hasKeptBooks(trial: HooksTrial, paid: Order, ready: Order): Promise<boolean> {
+/** Returns whether a payment and a hold from before the restart are still there. No response is checked against the duties. */
+async function hasKeptBooks(trial: HooksTrial, paid: Order, reserved: Order): Promise<boolean> {
   return (
-    (await callUnchecked(trial, 'post', ready)) === 'done' &&
+    (await callUnchecked(trial, 'post', reserved)) === 'done' &&
     (await trial.driver.call('lookUp', paid)).outcome === 'done' &&
-    (await trial.money.isRightOnce(paid)) &&
-    trial.money.isRightOnce(ready)
+    (await trial.money.becomesRight(paid)) &&
+    trial.money.becomesRight(reserved)
   );
 }
 
-/** Pays a new order, and watches only its calls, since the ledger's requests lead to statements too. */
-async function troubleOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DIRECT | undefined> {
+/**
+ * Pays a new order, and returns what is wrong with that, if anything. It counts only the statements of those calls, since the ledger's
+ * requests lead to statements too.
+ */
+async function problemOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DIRECT | undefined> {
   const { driver } = trial;
-  const order = driver.newOrder({});
+  const order = driver.furtherOrder();
   await driver.prepare();
   const began = preciseTime();
   const reserving = trial.canReserve ? callUnchecked(trial, 'reserve', order) : Promise.resolve();
@@ -71,32 +81,36 @@ async function troubleOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DI
     ...driver.fixture.storesOfService.map((store) => store.stepsOf(paying)),
   ]);
   const msOfCall = (preciseTime() - began) / (trial.canReserve ? 2 : 1);
-  if (outcome !== 'done' || !(await trial.money.isRightOnce(order))) return 'fails';
+  if (outcome !== 'done' || !(await trial.money.becomesRight(order))) return 'fails';
   if (steps.flat().length === 0) return 'bypasses';
   return msOfCall > SLOWEST_CALL_MS ? 'isSlow' : undefined;
 }
 
 /** Starts the service anew behind the relays. Returns why it cannot stay there. */
-async function troubleBehindRelays(trial: HooksTrial, paid: Order, ready: Order): Promise<string | undefined> {
+async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
   try {
     await trial.driver.fixture.restartService(true);
-    const trouble = (await hasKeptBooks(trial, paid, ready)) ? await troubleOfNewOrder(trial) : 'fails';
-    return trouble && WHY_DIRECT[trouble];
+    const problem = (await hasKeptBooks(trial, paid, reserved)) ? await problemOfNewOrder(trial) : 'fails';
+    return problem && WHY_DIRECT[problem];
   } catch {
     return WHY_DIRECT.fails;
   }
 }
 
+/** Makes the experiment. If it fails, this restarts the service with the direct URLs. */
 async function tryRelays(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
-  const [paid, ready] = [await postedOrder(trial), await heldOrder(trial)];
-  const trouble = await driver.offRecord(() => troubleBehindRelays(trial, paid, ready));
+  const [paid, reserved] = [await postedOrder(trial), await heldOrder(trial)];
+  const problem = await driver.offRecord(() => problemBehindRelays(trial, paid, reserved));
   /** The service may have lost these accounts. */
   for (const order of driver.history.orders) trial.money.forget(order);
-  if (trouble === undefined) return;
-  trial.findings.whyServiceIsDirect = trouble;
+  if (problem === undefined) return;
+  trial.findings.whyServiceIsDirect = problem;
   driver.accounts?.forgetFailure();
-  /** A service may start only on empty tables. The runner then plays the case once more, with new stores and without a restart. */
+  /**
+   * Some services start only on empty tables. `NotReached` then makes the runner play the case once more, with new stores and without a
+   * restart.
+   */
   await driver.fixture.restartService(false).catch((error: Error) => {
     throw new NotReached(`after a restart, ${error.message}`);
   });

@@ -1,20 +1,24 @@
-/** Kills the hooks in the middle of a call or after its writes have failed, and repeats the call. */
+/**
+ * The case `hooks-restart-between-tries`. The hooks are killed before each write of a call, or its writes fail, and the call is then
+ * retried. For example, `post` marks its key as paid, is killed before it books the money, and the retry trusts the mark. That is
+ * `hooks/half-done`.
+ */
 import { Interrupter } from '../interruptions/loop.ts';
 import { KILL, WRITE_ERROR } from '../interruptions/table.ts';
 import type { CallRecord } from '../record/history.ts';
-import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
+import { endOrder, expectReleased, furtherHeldOrder, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { acrossRestarts } from './request-faults.ts';
 
-/** For each hook. Each call that is killed uses up an order, and a vendor's stock or funds may cover no more. */
+/** The most calls of one hook that are killed. Each uses up an order, and a vendor's stock or funds may cover no more. */
 const MOST_KILLED_CALLS = 24;
 
 /** Repeats a call that may have been killed, and takes its order to the end. */
 async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: CallRecord): Promise<void> {
-  /** The kit does not repeat a release that is done. */
+  /** The kit does not retry a release that is done, so the hold must be gone although the writes have failed. */
   if (hook === 'release' && outcome === 'done' && storeFault !== undefined)
     return expectReleased(trial, order, 'hooks/unclear-as-done');
-  /** Of a call that had ended, the cases with restarts say more. */
+  /** Only a call that the kill has broken off is blamed for half-done work. If the call had ended, any violation keeps its own code. */
   await trial.verdict.blaming(outcome === 'unknown' ? { hook, code: 'hooks/half-done' } : undefined, async () => {
     await trial.calls.untilDefinite(hook, order);
     if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
@@ -29,8 +33,8 @@ async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: 
 async function killAfterMany(trial: HooksTrial, count: number): Promise<void> {
   const first = await postedOrder(trial);
   for (let index = 2; index < count; index++)
-    await endOrder(trial, await heldOrder(trial, {}), trial.canReserve ? 'release' : 'post');
-  const last = await endOrder(trial, await heldOrder(trial, {}), 'post');
+    await endOrder(trial, await furtherHeldOrder(trial), trial.canReserve ? 'release' : 'post');
+  const last = await endOrder(trial, await furtherHeldOrder(trial), 'post');
   await trial.driver.kill();
   for (const order of [first, last]) await trial.calls.untilDefinite('lookUp', order);
 }

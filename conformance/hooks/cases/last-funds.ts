@@ -1,6 +1,9 @@
 /**
- * Two orders compete for funds that cover only one: one after the other, at once, and with one held at each pause point. No order takes
- * the very last cent, since a fee or a minimum balance may rightly refuse such an order.
+ * The case `hooks-last-funds`. Two orders compete for funds that cover only one, and at most one may be accepted. For example, an account
+ * has 3,000, and orders for 2,000 and 2,000 arrive: one after the other, with one held at each pause point, and at the same time. That
+ * finds hooks that check the balance and lower it in two steps.
+ *
+ * No order takes the very last cent, since a fee or a minimum balance may rightly refuse such an order.
  */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
@@ -13,15 +16,18 @@ import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
 import { callUnchecked, endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** For hooks with a limit on each payment, the orders are only about as large as those of the other cases. */
+/** If the hooks limit each payment, the orders are only about this large, like those of the other cases. */
 const USUAL_AMOUNT = 1_800;
+/** How often the two orders are sent at the same time, without a pause point. */
 const ROUNDS_AT_ONCE = 4;
+/** The call is held at no more than so many pause points. */
 const MOST_POINTS = 40;
 
-/** Its competitor is about as large. */
+/** Returns an order for two thirds of a new account with these funds. `competitorOf` makes a second order that is about as large. */
 const largeOrder = ({ driver }: HooksTrial, funds: number): Order =>
-  driver.newOrder(undefined, { account: newAccount(funds), amount: Math.ceil((2 * funds) / 3) });
+  driver.newOrder({ account: newAccount(funds), amount: Math.ceil((2 * funds) / 3) });
 
+/** Returns funds of which the hooks accept two thirds in one order. It tries the usual funds of an account first, and then small ones. */
 async function fundsThatCanBeUsedUp(trial: HooksTrial): Promise<number> {
   const { driver } = trial;
   const hook = fundsTakingHook(driver);
@@ -44,15 +50,18 @@ export async function competeForLastFunds(trial: HooksTrial): Promise<void> {
   const hook = fundsTakingHook(driver);
   const lastHook = trial.canReserve ? 'release' : 'post';
   const funds = await fundsThatCanBeUsedUp(trial);
-  /** A refusal must leave nothing that a repeat takes for a reservation, or that a release gives back. */
+  /**
+   * Repeats each reserve, and ends both orders. A refusal must leave nothing that the repeat takes for a hold, or that a release gives
+   * back.
+   */
   const conclude = async (orders: readonly Order[]): Promise<void> => {
     for (const order of orders) if (trial.canReserve) await trial.calls.once(hook, order);
     for (const order of orders.toReversed()) await endOrder(trial, order, lastHook);
   };
-  const compete = async (meet: (first: Call, second: Call) => Promise<unknown>): Promise<void> => {
+  const compete = async (sendBoth: (first: Call, second: Call) => Promise<unknown>): Promise<void> => {
     const first = largeOrder(trial, funds);
     const second = competitorOf(driver, first);
-    await meet([hook, first], [hook, second]);
+    await sendBoth([hook, first], [hook, second]);
     await conclude([first, second]);
   };
   await compete((first, second) => trial.calls.once(...first).then(() => trial.calls.once(...second)));

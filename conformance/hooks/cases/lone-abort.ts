@@ -1,6 +1,9 @@
 /**
- * If the kit finds no hold to release, it first sends a prepare of its own, so that a late one changes nothing. A TCC coordinator sends
- * the abort alone. Routes that need the kit's prepare keep all duties of hooks, so they get a warning, and no failure.
+ * A check for hooks that are the routes of an existing API. It sends the route `abort` for a new key, then `prepare`, and looks for a hold.
+ *
+ * If the kit finds no hold to release, it first sends a prepare of its own, so that a late one changes nothing. A TCC (try, confirm,
+ * cancel) coordinator sends the abort alone. Routes that need the kit's prepare keep all duties of hooks, so they get a warning, and no
+ * failure.
  */
 import { timeoutSignal } from '../../io/clock.ts';
 import { type Binding, Unfit } from '../../kit/hooks/binding.ts';
@@ -28,7 +31,7 @@ export async function tryLoneAbort(trial: HooksTrial): Promise<void> {
 }
 
 async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<void> {
-  const order = trial.driver.newOrder({});
+  const order = trial.driver.furtherOrder();
   const routes = new Routes(
     binding,
     await trial.driver.fixture.connection.start(),

@@ -1,6 +1,11 @@
 /**
- * One account gets more orders than a page of a list has. Then the case goes back to its first keys, and on to a new one. Only a wrong
- * response about a key fails: a new order may be refused by a limit that is meant, and the test's own ledger may read only one page.
+ * The case `hooks-many-orders`, which finds hooks that look a key up in only the first page of a list, or only among the latest orders.
+ *
+ * One account pays an order, releases one and reserves one. It then pays 110 more. Afterwards the first payment must still be found and not
+ * be made twice, the released key must stay closed, and the early hold must be posted.
+ *
+ * Only a wrong response about a key fails. Anything else is a warning: a new order may be refused by a limit that is meant, and the
+ * vendor's own `ledger.balance` may read only one page.
  */
 import { PAST_ORDERS } from '../../../properties/results/ledger-effort.ts';
 import type { RemarkDetails, RemarkName } from '../../../properties/results/remarks/index.ts';
@@ -14,21 +19,24 @@ import { RETRY_DELAYS_MS } from '../record/retries.ts';
 import { callUnchecked, endOrder, expectPromiseKept, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** Either hook may have moved the wrong amount. */
+/** The rules that a warning about the balance names. Either hook may have moved the wrong amount. */
 const RULES_OF_BALANCE = ['HOOK-RESERVE', 'HOOK-POST'];
-/** The account also has a first payment, an early reservation and a last payment, and a released key may be reserved by mistake. */
+/**
+ * The funds must also cover so many orders beside the many: the first payment, the early hold, the last payment, and the released key,
+ * which may be reserved by mistake.
+ */
 const OTHER_ORDERS = 4;
 const USUAL_AMOUNT = 1_901;
-/** The case must end within the limit of its test, or within its share of the option `timeout`. */
-const FOR_PAST = { mostMs: 120_000, shareOfTimeout: 0.1 } as const;
+/** The many payments stop early if they take longer than this. */
+const TIME_FOR_PAYMENTS = { mostMs: 120_000, shareOfTimeout: 0.1 } as const;
 
-const NO_PAST = 'an account with many orders, so hooks that read only one page of a list would pass';
+const WITHOUT_MANY_ORDERS = 'an account with many orders, so hooks that read only one page of a list would pass';
 
-/** How many payments the account may get. Ends the case if it may get none. */
+/** Returns how many payments the account may get. It ends the case if that is none, as at the sandbox of a real provider. */
 function allowedOrders(trial: HooksTrial): number {
   const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.findings.callsOtherMachine ? 0 : PAST_ORDERS);
   if (allowed > 0) return allowed;
-  trial.findings.gaps.add(`${NO_PAST}: allow its payments by \`ledger.pastOrders: ${PAST_ORDERS}\``);
+  trial.findings.gaps.add(`${WITHOUT_MANY_ORDERS}: allow its payments by \`ledger.pastOrders: ${PAST_ORDERS}\``);
   throw new NotApplicable(
     '`ledger.pastOrders` is 0, which is its default with `yesSandbox`, and for hooks that call another machine',
   );
@@ -36,6 +44,7 @@ function allowedOrders(trial: HooksTrial): number {
 
 class ManyOrders {
   private readonly trial: HooksTrial;
+  /** The account and the amount of every order of this case. */
   private readonly charge: Charge;
   private paidSoFar = 0;
 
@@ -47,11 +56,12 @@ class ManyOrders {
   async run(count: number): Promise<void> {
     const { trial } = this;
     const first = await endOrder(trial, await this.held(), 'post');
-    /** If this case is the first of its run, only that payment has shown where the hooks connect. */
+    /** This asks again, since the first payment may have shown that the hooks call another machine. */
     allowedOrders(trial);
     await trial.calls.untilDefinite('lookUp', first);
     const released = trial.canReserve ? await endOrder(trial, await this.held(), 'release') : undefined;
     const early = trial.canReserve ? await this.held() : undefined;
+    /** From here on, a wrong balance is only a warning. */
     trial.money.stopComparing();
     trial.driver.history.hasManyOrders = true;
     await this.payMany(count);
@@ -67,7 +77,7 @@ class ManyOrders {
     await this.warnOfBalance();
   }
 
-  /** A limit of the account may turn the ledger away too. */
+  /** Warns if the balance is wrong, or cannot be read. A rate limit of the account may turn the ledger away too. */
   private async warnOfBalance(): Promise<void> {
     try {
       const finding = await this.trial.money.findingIn(this.charge.account);
@@ -83,16 +93,18 @@ class ManyOrders {
     }
   }
 
+  /** Completes a sentence such as "post returned refused". */
   private get circumstance(): string {
     return `after ${this.paidSoFar} further orders of its account`;
   }
 
+  /** Adds one step to the report, which stands for all the payments so far. */
   private notePastOrders(): void {
     this.trial.driver.note('timer', `${this.paidSoFar} further orders of the same account are paid`);
   }
 
   private newOrder(): Order {
-    return this.trial.driver.newOrder({}, this.charge);
+    return this.trial.driver.furtherOrder({}, this.charge);
   }
 
   private async held(): Promise<Order> {
@@ -101,6 +113,7 @@ class ManyOrders {
     return order;
   }
 
+  /** Adds a warning or a note to the report, without failing the case. */
   private remark(name: RemarkName, what: string, details?: RemarkDetails): void {
     this.trial.remark(name, `after ${this.paidSoFar} further orders of one account, ${what}`, details);
   }
@@ -111,7 +124,7 @@ class ManyOrders {
     this.remark(name, what, { subject, rules: [`HOOK-${subject.toUpperCase()}`] });
   }
 
-  /** Whether the hook is done with the order. A post that refuses a reservation fails, and anything else only warns. */
+  /** Calls the hook, and returns whether it is done. A post that refuses a reserved order fails the case. Any other refusal only warns. */
   private async isDone(hook: HookName, order: Order): Promise<boolean> {
     const outcome = await callUnchecked(this.trial, hook, order);
     await expectPromiseKept(this.trial, { hook, order, outcome }, this.circumstance);
@@ -124,7 +137,7 @@ class ManyOrders {
     return outcome === 'done';
   }
 
-  /** Whether the order was paid. If not, it keeps no reservation that the kit could still release. */
+  /** Reserves and posts the order, and returns whether it was paid. An order that could not be reserved is released. */
   private async pay(order: Order): Promise<boolean> {
     if (!this.trial.canReserve || order.phase === 'held' || (await this.isDone('reserve', order)))
       return this.isDone('post', order);
@@ -132,13 +145,13 @@ class ManyOrders {
     return false;
   }
 
-  /** A report shows the calls for one of these orders only if that order has failed. */
+  /** Pays up to `count` orders. A report shows the calls for one of them only if that order has failed. */
   private async payMany(count: number): Promise<void> {
     const payNext = (): Promise<boolean> => {
       this.notePastOrders();
       return this.pay(this.newOrder());
     };
-    while (this.paidSoFar < count && this.trial.time.hasTimeLeft(FOR_PAST)) {
+    while (this.paidSoFar < count && this.trial.time.hasTimeLeft(TIME_FOR_PAYMENTS)) {
       if (!(await this.trial.driver.offRecord(payNext))) return;
       this.paidSoFar++;
     }
@@ -148,7 +161,7 @@ class ManyOrders {
       );
   }
 
-  /** A definite response is checked. The service may limit the rate of requests, so none is demanded. */
+  /** Looks the order up, and checks a definite response. The service may limit the rate of requests, so the lack of one only warns. */
   private async lookUp(order: Order): Promise<void> {
     for (const pause of RETRY_DELAYS_MS) {
       if (isDefinite((await this.trial.calls.once('lookUp', order)).outcome)) return;
@@ -157,6 +170,7 @@ class ManyOrders {
     this.warnOfResponse('lookUp', false, 'lookup gives no definite response');
   }
 
+  /** Sends each call for an old payment again: lookup must find it, and a post or a reserve must change nothing. */
   private async revisit(paid: Order): Promise<void> {
     const { trial } = this;
     await this.lookUp(paid);

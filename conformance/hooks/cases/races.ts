@@ -1,23 +1,27 @@
-/** A second call for the same key, while the first is at work. */
+/**
+ * Two cases in which a call is held at each pause point, while another hook is called for the same key. For example, `reserve` is held
+ * before its write, the `release` of its key runs to its end, and then `reserve` goes on. No hold may be left.
+ */
 import { alias } from '../../harness/search/faults.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { LATE_RESERVE, LOOKUP, OVERTAKING_RELEASE, RESERVE_WITH_RELEASE } from '../interruptions/table.ts';
 import type { CallRecord, CompletedCall, FaultPlan } from '../record/history.ts';
-import { RULE_OF } from '../record/judge.ts';
+import { RULE_OF } from '../record/violation.ts';
 import { endOrder, expectReleased, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { tryLoneAbort } from './lone-abort.ts';
 
-/** Delays the writes of a call at the provider, so that calls which begin together overlap. */
+/** A plan of faults that delays each write of a call at the provider, so that calls which begin together overlap. */
 export const DELAYED_WRITES: FaultPlan = (_, isWrite) => (isWrite ? alias('request-slow', '') : undefined);
 
-/** A released order gives its funds back, and a posted one does not. */
+/** At how many points a call is held. A released order gives its funds back, so a case can afford more of those than of posted ones. */
 const MOST_POINTS = { released: 24, posted: 10 } as const;
 
 const hasReleased = ({ hook, outcome }: CallRecord): boolean =>
   hook === 'release' && (outcome === 'done' || outcome === 'absent');
 
+/** Releases the orders of an attempt. The order that the concurrent calls were for must then have no hold. */
 async function expectNoHold(trial: HooksTrial, { called, rivals }: Attempt): Promise<void> {
   for (const { order } of [called, ...rivals].filter(hasReleased)) order.phase = 'released';
   await endOrder(trial, called.order, 'release');
@@ -27,6 +31,7 @@ async function expectNoHold(trial: HooksTrial, { called, rivals }: Attempt): Pro
   trial.verdict.pass(RULE_OF.release, 'no hold is left');
 }
 
+/** `hooks-release-meets-reserve`: a reserve is held while its release runs, and a release is held while its reserve runs. */
 export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
   for (const hook of ['reserve', 'release'] as const) {
     const interrupter = await Interrupter.of(trial, {
@@ -41,6 +46,7 @@ export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
   await tryLoneAbort(trial);
 }
 
+/** While the post is held, lookup may say "done" only if the effect exists already. */
 async function expectEffectIfDone(trial: HooksTrial, lookUp: CompletedCall): Promise<void> {
   const { order, outcome } = lookUp;
   if (outcome !== 'done' || (await trial.driver.count(order)).posted !== 0) return;
@@ -48,6 +54,7 @@ async function expectEffectIfDone(trial: HooksTrial, lookUp: CompletedCall): Pro
   trial.verdict.report({ hook: 'lookUp', code: 'hooks/done-without-effect', saw }, lookUp);
 }
 
+/** `hooks-lookup-meets-post`: a post is held while the lookup of its key runs. */
 export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
   const interrupter = await Interrupter.of(trial, {
     hook: 'post',

@@ -1,4 +1,10 @@
-/** Every fault of the provider at every request of each hook, in each state in which the kit calls that hook. */
+/**
+ * The cases that inject faults into the HTTP requests of a hook: `hooks-…-meets-faults`, `…-meets-silence` and `…-meets-outage`.
+ *
+ * For example, an order is reserved, and its `post` sends `POST /charges`. The provider makes the charge, but the reply is lost. The hook
+ * may return "unknown" or "done", but not "refused". The case then retries as the kit would, and expects exactly one charge. It does that
+ * for every fault, at every request, and in each state in which the kit calls the hook.
+ */
 import { preciseTime } from '../../io/clock.ts';
 import { NotApplicable, NotJudged } from '../../io/could-not-run.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
@@ -28,18 +34,19 @@ import {
 import { deliverLate, endOrder, expectReleased, heldOrder, newOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** So many requests of one call each meet the faults. */
+/** Each fault is tried at no more than so many requests of one call. */
 const MOST_REQUESTS = 6;
+/** How often an order is retried after a fault from which right hooks may never recover. */
 const TRIES_OF_OPEN_ORDER = 3;
 const BYPASSED =
   'no request of the hooks has passed the relay to your service, so none has met a fault. Take the URL inside createHooks, as in `createHooks = ({ providerUrl }) => { const client = new Client(providerUrl); … }`. A module or a command also gets that URL in FINALITY_PROVIDER_URL, or in the variable that its file names';
 
-/** Call this after an order was posted. */
+/** Ends the case without a verdict if the hooks have bypassed the relay to their service. Call this after an order was posted. */
 export function expectServiceInUse({ driver }: HooksTrial): void {
   if (driver.fixture.service !== undefined && !driver.hasUsedProviderUrl) throw new NotJudged(BYPASSED);
 }
 
-function withoutRequest({ driver }: HooksTrial): NotApplicable {
+function noRequestError({ driver }: HooksTrial): NotApplicable {
   const usesOtherProtocol = driver.fixture.relay?.asStore !== undefined;
   return new NotApplicable(
     usesOtherProtocol
@@ -48,29 +55,37 @@ function withoutRequest({ driver }: HooksTrial): NotApplicable {
   );
 }
 
+/** Returns the faults of those rows that apply to this hook in this trial. */
 const faultsOf = (trial: HooksTrial, hook: HookName, rows: readonly FaultRow[]): readonly Fault[] =>
   trial.driver.sendsRequests ? applicable(rows, trial, hook).map(({ fault }) => fault) : [];
 
-/** The hook has had its effect, and does not know. */
+/** Calls the hook, and loses the replies to its writes. The call has then had its effect, but the hooks cannot know that. */
 export async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<Order> {
   const [replyLost] = faultsOf(trial, hook, [REPLY_LOST]);
   await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? replyLost : undefined));
   return order;
 }
 
-type Ready = (trial: HooksTrial) => Promise<Order>;
+/** Makes a new order, and brings it into the state in which a call is to find it. */
+type MakeOrder = (trial: HooksTrial) => Promise<Order>;
 
-const STATES: Readonly<Record<HookName, readonly Ready[]>> = {
+/** For each hook, the states of an order in which the kit calls it. The usual state comes first. */
+const STATES_BEFORE_CALL: Readonly<Record<HookName, readonly MakeOrder[]>> = {
   reserve: [newOrder],
   post: [heldOrder, postedOrder],
   release: [heldOrder, newOrder, (trial) => withLostReply(trial, 'reserve', trial.driver.newOrder())],
   lookUp: [async (trial) => withLostReply(trial, 'post', await heldOrder(trial)), heldOrder, postedOrder],
 };
 
-const firstOf = (hook: HookName): Ready => STATES[hook][0] ?? newOrder;
-const endOf = (hook: HookName): 'release' | 'post' => (hook === 'reserve' || hook === 'release' ? 'release' : 'post');
+const usualStateOf = (hook: HookName): MakeOrder => STATES_BEFORE_CALL[hook][0] ?? newOrder;
+/** Returns the hook that ends an order after a call of this hook was interrupted. */
+const lastHookAfter = (hook: HookName): 'release' | 'post' =>
+  hook === 'reserve' || hook === 'release' ? 'release' : 'post';
 
-/** Where no records show what a call has done, the next hook must confirm its "done". */
+/**
+ * Checks a "done" that followed a fault, if no records show what the call has done. The next hook must then agree: a reserved order can be
+ * posted, a posted one is found, and a released one has no hold.
+ */
 async function confirmDone(trial: HooksTrial, { hook, order, outcome, sent }: CompletedCall): Promise<void> {
   if (outcome !== 'done' || hook === 'lookUp' || (await trial.driver.count(order)).isInferred !== true) return;
   if (sent.every(({ fault }) => fault === undefined)) return;
@@ -80,18 +95,20 @@ async function confirmDone(trial: HooksTrial, { hook, order, outcome, sent }: Co
   });
 }
 
-/** The kit releases a key whose reserve was unclear, and repeats any other hook. */
+/** Ends the order of an attempt as the kit would. The kit releases a key whose reserve was unclear, and retries any other hook. */
 async function conclude(trial: HooksTrial, { called }: Attempt): Promise<void> {
   const { hook, order, outcome } = called;
   /** No release follows "not now", so a request that is still on its way must reserve nothing. */
   if (hook === 'reserve' && outcome === 'not now') await deliverLate(trial);
   if (hook !== 'reserve') await confirmDone(trial, called);
-  await endOrder(trial, order, endOf(hook));
+  await endOrder(trial, order, lastHookAfter(hook));
+  /** A late reserve must not make a new hold. */
   if (hook === 'release') await trial.calls.once('reserve', order);
-  if (endOf(hook) === 'release') await expectReleased(trial, order, 'hooks/overtaken');
+  if (lastHookAfter(hook) === 'release') await expectReleased(trial, order, 'hooks/overtaken');
   else if (!trial.driver.hasProviderRecords) await trial.calls.untilDefinite('lookUp', order);
 }
 
+/** The other way to end an attempt at `reserve`: a duplicate of the call arrives, and must not make a second hold. */
 async function repeatReserve(trial: HooksTrial, { called }: Attempt): Promise<void> {
   const { order } = called;
   await confirmDone(trial, called);
@@ -99,24 +116,29 @@ async function repeatReserve(trial: HooksTrial, { called }: Attempt): Promise<vo
   await endOrder(trial, order, order.phase === 'posted' ? 'post' : 'release');
 }
 
-/** After these, right hooks may have to leave the order open. Whatever they do answer must still be true. */
+/**
+ * True if the request has failed for good, or the provider replays its error for every retry. Right hooks may then have to leave the order
+ * open, but whatever they respond must still be true.
+ */
 const mayStayOpen = ({ fault }: RequestRecord): boolean => fault?.declines === true || fault?.quirk === 'error-stored';
 
+/** Like `conclude`, after a quirk, which is a fault that only some providers have. */
 async function concludeAfterQuirk(trial: HooksTrial, attempt: Attempt): Promise<void> {
   const { hook, order, sent } = attempt.called;
   if (!sent.some(mayStayOpen)) return conclude(trial, attempt);
-  const last = endOf(hook);
+  const lastHook = lastHookAfter(hook);
   for (let tries = 0; tries < TRIES_OF_OPEN_ORDER; tries++) {
-    if (last === 'post' && (await trial.calls.once('lookUp', order)).outcome !== 'absent') continue;
-    if (isDefinite((await trial.calls.once(last, order)).outcome)) break;
+    if (lastHook === 'post' && (await trial.calls.once('lookUp', order)).outcome !== 'absent') continue;
+    if (isDefinite((await trial.calls.once(lastHook, order)).outcome)) break;
   }
   await trial.calls.checkBooks(order);
 }
 
+/** Tries each of these rows of the table of interruptions at each request of the hook. Returns the number of attempts. */
 async function tryRows(
   trial: HooksTrial,
   hook: HookName,
-  ready: Ready,
+  ready: MakeOrder,
   rows: readonly Interruption[],
   end = conclude,
 ): Promise<number> {
@@ -125,7 +147,12 @@ async function tryRows(
   return interrupter.tryEach(rows, MOST_REQUESTS);
 }
 
-export async function tryRequestFaults(trial: HooksTrial, hook: HookName, states = STATES[hook]): Promise<void> {
+/** `hooks-…-meets-faults`: the hook meets every fault of a request, in each of these states. */
+export async function tryRequestFaults(
+  trial: HooksTrial,
+  hook: HookName,
+  states = STATES_BEFORE_CALL[hook],
+): Promise<void> {
   /** Each kill costs a start, so kills come only in the usual state. */
   const withoutKills = REQUEST_FAULTS.filter(({ kind }) => kind !== 'kill');
   let attempts = 0;
@@ -133,18 +160,24 @@ export async function tryRequestFaults(trial: HooksTrial, hook: HookName, states
     attempts += await tryRows(trial, hook, ready, ready === states[0] ? REQUEST_FAULTS : withoutKills);
   if (hook === 'reserve') await tryRows(trial, hook, newOrder, REQUEST_FAULTS, repeatReserve);
   const quirks = applicable(PROVIDER_QUIRKS, trial, hook);
-  if (quirks.length > 0) attempts += await tryRows(trial, hook, firstOf(hook), quirks, concludeAfterQuirk);
-  if (attempts === 0) throw withoutRequest(trial);
+  if (quirks.length > 0) attempts += await tryRows(trial, hook, usualStateOf(hook), quirks, concludeAfterQuirk);
+  if (attempts === 0) throw noRequestError(trial);
 }
 
-/** A silence takes seconds, so it meets the requests of one state only. */
-export async function trySilence(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+/**
+ * `hooks-…-meets-silence`: no reply comes until the hooks give up, and the request arrives later. That takes seconds, so only one state is
+ * tried.
+ */
+export async function trySilence(trial: HooksTrial, hook: HookName, ready = usualStateOf(hook)): Promise<void> {
   if (applicable([SILENCE], trial, hook).length === 0) throw new NotApplicable('the file leaves out the fault "late"');
-  if ((await tryRows(trial, hook, ready, [SILENCE])) === 0) throw withoutRequest(trial);
+  if ((await tryRows(trial, hook, ready, [SILENCE])) === 0) throw noRequestError(trial);
 }
 
-/** What the first try has left in memory is gone at the second. */
-export async function acrossRestarts(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+/**
+ * A first try meets a late request or a lost reply. The hooks are then killed, so the retry cannot rely on what the first try has left in
+ * memory.
+ */
+export async function acrossRestarts(trial: HooksTrial, hook: HookName, ready = usualStateOf(hook)): Promise<void> {
   for (const fault of faultsOf(trial, hook, [LATE_REQUEST, REPLY_LOST])) {
     const order = await ready(trial);
     await trial.calls.once(hook, order, (index, isWrite) =>
@@ -152,32 +185,41 @@ export async function acrossRestarts(trial: HooksTrial, hook: HookName, ready = 
     );
     await trial.driver.kill();
     await trial.calls.once(hook, order);
-    await endOrder(trial, order, endOf(hook));
+    await endOrder(trial, order, lastHookAfter(hook));
   }
 }
 
-/** Hooks that pause between their own retries get fewer calls. */
-const isLongEnough = (calls: number, ms: number): boolean => calls >= 32 || ms > (calls < 12 ? 15_000 : 2_000);
+/** An outage should outlast a limit on tries or a circuit breaker. Hooks that wait between their own retries get fewer calls. */
+const OUTAGE = { mostCalls: 32, enoughCalls: 12, enoughMs: 2_000, mostMs: 15_000 } as const;
 
-/** All requests fail. If the hook reads too, then only its writes fail for as long again. */
-export async function tryOutage(trial: HooksTrial, hook: HookName, ready = firstOf(hook)): Promise<void> {
+const isOutageOver = (calls: number, ms: number): boolean =>
+  calls >= OUTAGE.mostCalls || ms > OUTAGE.mostMs || (calls >= OUTAGE.enoughCalls && ms > OUTAGE.enoughMs);
+
+/**
+ * `hooks-…-meets-outage`: all requests of many calls fail, and no response may be false. If the hook also reads, a second outage then fails
+ * only its writes. Once the provider is back, the order and a new one must succeed.
+ */
+export async function tryOutage(trial: HooksTrial, hook: HookName, ready = usualStateOf(hook)): Promise<void> {
   const [fault] = faultsOf(trial, hook, [UNAVAILABLE, REQUEST_LOST]);
   if (fault === undefined) throw new NotApplicable('the file leaves out the faults of an outage');
   const order = await ready(trial);
   const givesUp = { hook: hookFor(hook, order.call), code: 'hooks/gives-up' } as const;
   const requests: RequestRecord[] = [];
   for (const failsReads of [true, false]) {
-    for (let [calls, began] = [0, preciseTime()]; !isLongEnough(calls, preciseTime() - began); calls++) {
+    const began = preciseTime();
+    for (let calls = 0; !isOutageOver(calls, preciseTime() - began); calls++) {
       const plan: FaultPlan = (_, isWrite) => (isWrite || failsReads ? fault : undefined);
+      /** If the first two calls were right and a later one is wrong, the hook gives up after too many failures. */
       const { sent } = await trial.verdict.blaming(calls > 1 ? givesUp : undefined, () =>
         trial.calls.once(hook, order, plan),
       );
-      if (requests.push(...sent) === 0) throw withoutRequest(trial);
+      requests.push(...sent);
+      if (requests.length === 0) throw noRequestError(trial);
     }
     if (hook === 'lookUp' || requests.every(({ isWrite }) => isWrite)) break;
   }
   trial.driver.history.outageEndedAt = preciseTime();
-  await endOrder(trial, order, endOf(hook));
+  await endOrder(trial, order, lastHookAfter(hook));
   if (hook === 'post') await trial.calls.untilDefinite('lookUp', order);
   await postedOrder(trial);
 }

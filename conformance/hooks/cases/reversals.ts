@@ -1,68 +1,102 @@
-/** Compensations. To the kit each is a post with a parent, so it has the duties of a post. */
+/**
+ * The case `hooks-reverse`, for hooks that can undo a payment, as by a refund. A *reversal* is an order whose `parent` is that payment.
+ * The kit treats a reversal as a post, so this file calls `post` for it, and the driver sends that call to the hook `reverse`.
+ * A reversal has the duties of a post: it takes effect once for its key, and `lookup` finds it afterwards.
+ */
 import { NotApplicable } from '../../io/could-not-run.ts';
 import type { Order } from '../record/history.ts';
-import { endOrder, heldOrder, postedOrder, reversalOf } from '../trial/steps.ts';
+import { endOrder, furtherHeldOrder, postedOrder, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { declined } from './at-provider.ts';
 import { DELAYED_WRITES } from './races.ts';
 import { acrossRestarts, tryOutage, tryRequestFaults, trySilence, withLostReply } from './request-faults.ts';
 
-const ready = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, await postedOrder(trial));
+const CONCURRENT_COPIES = 3;
 
-const unsure = async (trial: HooksTrial): Promise<Order> => withLostReply(trial, 'post', await ready(trial));
+export async function reversals(trial: HooksTrial): Promise<void> {
+  await skipIfReverseIsForOtherBooks(trial);
+  await reverseTwoEqualPayments(trial);
+  const reversal = await reverseConcurrently(trial);
+  if (trial.driver.hasProviderRecords) await declineRefund(trial);
+  else if (!trial.seesBalances) trial.findings.gaps.add('what reverse does to the books: give a `ledger`');
+  const hasSentRequests = trial.driver.history.calls.some(({ order, sent }) => order === reversal && sent.length > 0);
+  if (hasSentRequests) await injectRequestFaults(trial);
+}
 
-/** A module does not declare `reverse` for the test, and may have written it for other routes, acts or books. */
+/** Makes a payment, and returns its reversal, for which no hook has been called yet. */
+const newReversal = async (trial: HooksTrial): Promise<Order> => reversalOf(trial, await postedOrder(trial));
+
+/** Returns a reversal that has taken effect, although the hooks cannot know, since the provider's reply was lost. */
+const reversalWithLostReply = async (trial: HooksTrial): Promise<Order> =>
+  withLostReply(trial, 'post', await newReversal(trial));
+
+/**
+ * A module may export a `reverse` that was written for another provider than the simulated one. Unless the user has asked for this test
+ * by the prefix `reversible:`, one reversal is tried without checks, and the case is skipped if the provider gets no refund.
+ */
+async function skipIfReverseIsForOtherBooks(trial: HooksTrial): Promise<void> {
+  const isInDoubt = trial.driver.hasProviderRecords && !trial.setup.program.isReversible;
+  if (isInDoubt && (await reversesElsewhere(trial)))
+    throw new NotApplicable('reverse does not use the refunds of the test provider; "reversible:" demands that');
+}
+
 async function reversesElsewhere(trial: HooksTrial): Promise<boolean> {
-  const order = await ready(trial);
-  const { sent, outcome, why } = await trial.driver.call('post', order);
+  const reversal = await newReversal(trial);
+  const { sent, outcome, why } = await trial.driver.call('post', reversal);
   if (sent.length > 0) return !sent.some(({ path }) => path.startsWith('/refunds'));
-  /** That may be a bug, or a provider that the test cannot reach. */
+  /** A failure without any request may be a bug, or may come from a provider that the test cannot reach. So it is no violation. */
   if (outcome === 'unknown')
     trial.remark(
       'reverse-not-tested',
       `reverse fails before any request to the test provider, and is not tested${why ? `: ${why}` : ''}`,
     );
-  return outcome !== 'done' || (await trial.driver.call('lookUp', order)).outcome === 'done';
+  if (outcome !== 'done') return true;
+  /** A reversal that is done without a request is in other books if lookup finds it. If lookup does not, the case goes on and fails. */
+  return (await trial.driver.call('lookUp', reversal)).outcome === 'done';
 }
 
-export async function reversals(trial: HooksTrial): Promise<void> {
-  if (trial.driver.hasProviderRecords && !trial.setup.program.isReversible && (await reversesElsewhere(trial)))
-    throw new NotApplicable('reverse does not use the refunds of the test provider; "reversible:" demands that');
-  const parent = await postedOrder(trial);
-  const twin = await endOrder(
-    trial,
-    await heldOrder(trial, { act: parent.call.act, compositeId: parent.call.compositeId }),
-    'post',
-  );
-  for (const order of [reversalOf(trial, parent), reversalOf(trial, twin)]) {
+/** Two payments have the same act and transaction id. Each is reversed after a restart, and retried. Each must be refunded exactly once. */
+async function reverseTwoEqualPayments(trial: HooksTrial): Promise<void> {
+  const first = await postedOrder(trial);
+  const { act, compositeId } = first.call;
+  const second = await endOrder(trial, await furtherHeldOrder(trial, { act, compositeId }), 'post');
+  for (const reversal of [reversalOf(trial, first), reversalOf(trial, second)]) {
     if (trial.canKill) await trial.driver.kill();
-    for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, order);
-    await trial.calls.once('post', order);
+    for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, reversal);
+    await trial.calls.once('post', reversal);
   }
-  const order = await ready(trial);
-  await trial.calls.together([1, 2, 3].map(() => ['post', order, DELAYED_WRITES]));
-  await endOrder(trial, order, 'post');
-  if (trial.driver.hasProviderRecords) await declineRefund(trial);
-  else if (!trial.seesBalances) trial.findings.gaps.add('what reverse does to the books: give a `ledger`');
-  const sendsRequests = trial.driver.history.calls.some((called) => called.order === order && called.sent.length > 0);
-  if (sendsRequests) await meetRequestFaults(trial);
 }
 
+/** Copies of one reversal run at the same time, and must make one refund. Returns that reversal. */
+async function reverseConcurrently(trial: HooksTrial): Promise<Order> {
+  const reversal = await newReversal(trial);
+  await trial.calls.together(Array.from({ length: CONCURRENT_COPIES }, () => ['post', reversal, DELAYED_WRITES]));
+  return endOrder(trial, reversal, 'post');
+}
+
+/** The provider declines a refund, so `reverse` must refuse. A second reversal of the same payment, with a new key, must then succeed. */
 async function declineRefund(trial: HooksTrial): Promise<void> {
   const payment = await postedOrder(trial);
-  await trial.calls.untilDefinite('post', Object.assign(reversalOf(trial, payment), { isDeclined: true } as const));
+  await trial.calls.untilDefinite('post', declined(reversalOf(trial, payment)));
   await endOrder(trial, reversalOf(trial, payment), 'post');
 }
 
-async function meetRequestFaults(trial: HooksTrial): Promise<void> {
-  await tryRequestFaults(trial, 'post', [ready]);
-  await acrossRestarts(trial, 'post', ready);
-  await trySilence(trial, 'post', ready);
-  const open = await unsure(trial);
+/** The requests of a reversal meet all the faults that those of a post meet in `request-faults.ts`. */
+async function injectRequestFaults(trial: HooksTrial): Promise<void> {
+  await tryRequestFaults(trial, 'post', [newReversal]);
+  await acrossRestarts(trial, 'post', newReversal);
+  await trySilence(trial, 'post', newReversal);
+
+  // A reply is lost, and the provider forgets the key overnight. The retry must not refund again.
+  const unconfirmed = await reversalWithLostReply(trial);
   if (trial.driver.hasProviderRecords) trial.driver.passDay();
-  await endOrder(trial, open, 'post');
-  if ((await trial.calls.once('lookUp', await unsure(trial))).sent.length > 0) {
-    await tryRequestFaults(trial, 'lookUp', [unsure]);
-    await trySilence(trial, 'lookUp', unsure);
+  await endOrder(trial, unconfirmed, 'post');
+
+  // If the lookup of a reversal asks the provider, its requests meet the faults too.
+  const lookUp = await trial.calls.once('lookUp', await reversalWithLostReply(trial));
+  if (lookUp.sent.length > 0) {
+    await tryRequestFaults(trial, 'lookUp', [reversalWithLostReply]);
+    await trySilence(trial, 'lookUp', reversalWithLostReply);
   }
-  await tryOutage(trial, 'post', ready);
+  await tryOutage(trial, 'post', newReversal);
 }

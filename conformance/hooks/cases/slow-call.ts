@@ -1,6 +1,9 @@
 /**
- * Minutes pass while a call is held at a relay, and concurrent calls follow. That finds a lock whose lease expires under its holder,
- * and a poll whose timeout is taken for a refusal. Hooks may give up: only a false definite response or a wrong balance fails.
+ * The case `hooks-slow-call`. Minutes pass while a call is held at a relay, and concurrent calls follow.
+ *
+ * For example, `post` takes a lock with a lease of 30 seconds, and is held before its write. The clocks jump by six minutes, a copy of the
+ * call gets the expired lock, and both calls pay. The case also finds a poll whose timeout is taken for a refusal. Hooks may give up: only
+ * a false definite response or a wrong balance fails.
  */
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
@@ -14,6 +17,7 @@ import { callUnchecked, endOrder, heldOrder, newOrder } from '../trial/steps.ts'
 import type { HooksTrial } from '../trial/trial.ts';
 import { clockOrWhyNot } from './time.ts';
 
+/** The gap and the remedy in the line under `Not tested` if this case cannot run. */
 export const WITHOUT_SLOW_CALL = 'minutes that pass during a call, in which a lease or a poll may run out';
 export const CHECK_SLOW_CALLS_YOURSELF = 'check that each write under a lease is fenced, and that a timeout throws';
 
@@ -21,18 +25,23 @@ const HOOKS_STOPPED =
   'the hooks gave no definite response any more, as happens after a jump if their clock disagrees with that of a server';
 const STOPPED_EARLY = `some slow calls, since the hooks stop working if their clock disagrees with a server's: ${CHECK_SLOW_CALLS_YOURSELF}`;
 
+/** The kinds of pause points that this case uses. */
 const AT_RELAYS: readonly PointKind[] = ['request', 'reply', ...IN_STORES];
+/** Each row is tried at no more than so many points of one call. */
 const MOST_POINTS = 6;
 
-/** Ends the case without blame. A jump may outlast a login or the tolerance of a signature, or leave a lease that is longer still. */
+/**
+ * Ends the case without blame. After a jump, right hooks may stop working: a login has expired, a signature looks too old, or a lease is
+ * longer than the jump.
+ */
 class HooksHaveStopped extends Error {}
 
 /**
- * Shows whether the hooks still work while their clock disagrees with that of a server. An order on an account of its own is reserved
- * before each jump and posted after it, since a job whose clock is far ahead may end all reservations during the jump.
- * No response is judged.
+ * Shows whether the hooks still work if a jump has moved their clock but not that of a server. A *canary* is an order on an account of its
+ * own, which is reserved before each jump and posted after it. If that fails, the jump itself has broken the hooks, and the case ends
+ * without blame. The responses for a canary are not checked.
  */
-class ControlOrders {
+class CanaryOrders {
   private readonly trial: HooksTrial;
   private reserved: Order | undefined;
 
@@ -40,10 +49,11 @@ class ControlOrders {
     this.trial = trial;
   }
 
+  /** Reserves the canary for the next jump. None is needed if all clocks move together. */
   async reserveNext(): Promise<void> {
     const { trial } = this;
     if (trial.driver.fixture.clock?.isSkewed !== true && !trial.driver.hasProviderRecords) return;
-    const order = trial.driver.newOrder({});
+    const order = trial.driver.furtherOrder();
     if (trial.canReserve) await this.expectDone('reserve', order);
     this.reserved = order;
   }
@@ -66,8 +76,9 @@ class ControlOrders {
 }
 
 /**
- * A call that takes the funds and runs out of time may cancel its order and refuse. That refusal is true if the balance has not
- * moved and the key stays refused. So the call is repeated, and a refusal of a key that has been accepted by then fails as usual.
+ * A call that takes the funds may cancel its order and refuse, once it has run out of time. That refusal is true if the balance has not
+ * moved and the key stays refused. So this allows the refusal and retries the call. If the retry is accepted, the earlier refusal fails as
+ * usual.
  */
 async function allowTrueRefusal(
   trial: HooksTrial,
@@ -79,14 +90,15 @@ async function allowTrueRefusal(
   if (all.some((each) => each.order === order && each.outcome === 'refused')) await callUnchecked(trial, hook, order);
 }
 
-/** The responses are checked only once it is known that the jump has not merely made the clocks disagree. */
-async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, controls: ControlOrders): Promise<void> {
+/** Checks the responses of an attempt, once the canary has shown that the hooks still work. Then it takes each order to an end. */
+async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, canaries: CanaryOrders): Promise<void> {
   const responses = [called, ...rivals];
   if (row?.delayMs !== undefined) {
-    await controls.postReserved();
-    await controls.reserveNext();
+    await canaries.postReserved();
+    await canaries.reserveNext();
     await allowTrueRefusal(trial, called, responses);
   }
+  /** The calls have been made already, so this only checks their responses. */
   await trial.calls.together(
     responses.map(({ hook, order }): Call => [hook, order]),
     async () => responses,
@@ -98,9 +110,9 @@ async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, con
   }
 }
 
-/** `onJudged` is called for each call during which minutes have passed, once its responses are checked. */
+/** Lets the minutes pass at each pause point of this hook. `onJudged` is called for each such call, once its responses are checked. */
 async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => void): Promise<void> {
-  const controls = new ControlOrders(trial);
+  const canaries = new CanaryOrders(trial);
   const interrupter = await Interrupter.of(
     trial,
     {
@@ -108,7 +120,7 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
       checks: 'no call',
       ready: () => (hook === 'reserve' ? newOrder(trial) : heldOrder(trial)),
       async conclude(attempt) {
-        await conclude(trial, attempt, controls);
+        await conclude(trial, attempt, canaries);
         if (attempt.row?.delayMs !== undefined && attempt.pause !== undefined) onJudged();
       },
     },
@@ -116,9 +128,9 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
   );
   /** The same concurrent calls come first without the minutes, so that a plain race is not blamed on a lease. */
   await interrupter.tryEach(RIVALS_OF_SLOW_CALL, MOST_POINTS);
-  await controls.reserveNext();
+  await canaries.reserveNext();
   await interrupter.tryEach(SLOW_CALL, MOST_POINTS);
-  await controls.postReserved();
+  await canaries.postReserved();
 }
 
 export async function slowCalls(trial: HooksTrial): Promise<void> {

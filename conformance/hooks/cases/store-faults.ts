@@ -1,4 +1,10 @@
-/** Pauses a call of one hook before each of its statements or writes to a store, and tries every rival and every fault there. */
+/**
+ * The cases `hooks-…-statements`. A call of one hook is held before each of its SQL statements, or each of its writes to another store, and
+ * meets each concurrent call and each fault there.
+ *
+ * For example, `post` is held before `UPDATE accounts …`, and a copy of the same call runs meanwhile. Afterwards the case retries the call
+ * as the kit would, and expects one payment and the right balance.
+ */
 import { NotApplicable, NotJudged } from '../../io/could-not-run.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
 import { type Attempt, endOtherOrders } from '../interruptions/interrupt.ts';
@@ -19,16 +25,20 @@ import type { HooksTrial } from '../trial/trial.ts';
 
 export const NO_STORE = 'only for hooks with a `database`, or with a `provider` that they reach without HTTP/1.1';
 
-/** Without a ledger the orders come out of the vendor's stock, which need cover only about 70. */
+/**
+ * At how many statements of one call each row is tried. Every attempt uses up an order. A ledger opens a new account for each, but without
+ * one the orders come out of the vendor's stock, which need cover only about 70.
+ */
 const MOST_POINTS = { withLedger: 40, without: 8 } as const;
 
-/** `hooks-last-funds` and `hooks-restart-between-tries` try the remaining rows. */
+/** The rows of the table of interruptions that these cases try. Kills and the race for the last funds have cases of their own. */
 const ALL_ROWS = [COPY, ...OTHER_ORDERS, OVERTAKING_RELEASE, LATE_RESERVE, ...STORE_FAULTS];
 
-/** A way through the code of a hook, by the state in which its call finds the order. */
-type Path = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readonly Interruption[]];
+/** The state in which a call finds its order, and the rows that are tried in that state. */
+type Scenario = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readonly Interruption[]];
 
-const PATHS: Readonly<Record<keyof Hooks, readonly Path[]>> = {
+/** The usual state of each hook gets all rows. A rarer state, such as a release without a hold, runs other code, and gets a few rows. */
+const SCENARIOS: Readonly<Record<keyof Hooks, readonly Scenario[]>> = {
   reserve: [
     [newOrder, ALL_ROWS],
     [heldOrder, [OVERTAKING_RELEASE, ...STORE_ERRORS]],
@@ -45,7 +55,10 @@ const PATHS: Readonly<Record<keyof Hooks, readonly Path[]>> = {
   reverse: [[async (trial) => reversalOf(trial, await postedOrder(trial)), ALL_ROWS]],
 };
 
-/** Repeats the call as the kit would, and takes its order to an end. */
+/**
+ * Retries the interrupted call as the kit would. A released order must then stay without a hold after a late reserve. Any other order is
+ * posted, and lookup must find it.
+ */
 async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
   const { hook, order } = attempt.called;
   await endOtherOrders(trial, attempt);
@@ -59,7 +72,7 @@ async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
   await trial.money.audit();
 }
 
-/** Throws if the work, which has just begun, sends nothing to some store. */
+/** Ends the case without a verdict if the work, which has just begun, bypasses the relay of some store. */
 export async function expectStoresInUse(trial: HooksTrial, work: Promise<unknown>): Promise<void> {
   const { fixture } = trial.driver;
   const [, ...steps] = await Promise.all([work, ...fixture.stores.map((store) => store.stepsOf(work))]);
@@ -68,13 +81,13 @@ export async function expectStoresInUse(trial: HooksTrial, work: Promise<unknown
 }
 
 export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
-  /** A driver that bypasses the relay may still use it for its first contact. */
+  /** A first call comes before the check, since a database client that bypasses the relay may still use it for its first contact. */
   await trial.calls.untilDefinite('lookUp', trial.driver.newOrder());
   await expectStoresInUse(trial, postedOrder(trial));
   if (trial.driver.fixture.stores.length === 0) throw new NotApplicable(NO_STORE);
   const most = trial.driver.accounts === undefined ? MOST_POINTS.without : MOST_POINTS.withLedger;
   let attempts = 0;
-  for (const [ready, rows] of PATHS[hook]) {
+  for (const [ready, rows] of SCENARIOS[hook]) {
     const situation = { hook, ready: () => ready(trial), conclude: (attempt: Attempt) => conclude(trial, attempt) };
     const interrupter = await Interrupter.of(trial, situation, IN_STORES);
     attempts += await interrupter.tryEach(rows, most);
@@ -82,7 +95,7 @@ export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Prom
   if (attempts > 0) return;
   if (trial.findings.whyServiceIsDirect !== null) throw new NotApplicable(trial.findings.whyServiceIsDirect);
   const why = `${hook.toLowerCase()} sends no statement through the relay`;
-  /** The line on the inside of the service says more. */
+  /** Another line under `Not tested` already says that the statements of such a service need a ledger. */
   const isLeftToService = trial.driver.fixture.service?.isStarted === true && trial.driver.accounts === undefined;
   if (!isLeftToService)
     trial.findings.gaps.add(

@@ -1,27 +1,34 @@
 /**
- * Time passes: a reservation must last for its `seconds`, and a key that has ended must stay known. Hooks that stop working when two
- * clocks disagree are not blamed, such as hooks that sign their requests with the time.
+ * The case `hooks-time`, which moves the clocks ahead. It checks two duties:
+ *
+ * - A hold must last as long as it was asked for. The case reserves for an hour, skips all but 45 seconds of that, and posts.
+ * - A key that was posted or released must stay known. The case skips a day, and then looks the key up and sends a late reserve.
+ *
+ * The clocks are *skewed* if only some of them can be moved, such as that of the hooks but not that of their database. Right hooks may stop
+ * working then, for example if they sign their requests with the time. So such hooks are not blamed.
  */
 
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { isDefinite, type Order } from '../record/history.ts';
-import type { Suspect } from '../record/judge.ts';
+import type { Suspect } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { whyJobsMustNotRunEarly, whyNoClockIn } from '../trial/may-skip.ts';
-import { callUnchecked, endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
+import { callUnchecked, endOrder, expectReleased, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** A line under `Not tested` begins so if no time was skipped. */
 export const WITHOUT_TIME = 'a release on a timeout, and keys that are forgotten after a day';
 
-/** One second short of whole minutes, so that hooks lose the most if they round down. */
+/** The length of the first hold: one second short of 61 minutes, so that hooks lose the most if they round down to minutes. */
 const HOLD_MS = 3_659_000;
 /** What is left of a reservation after the skip. It covers the calls that follow, and still exposes a fixed limit of one hour. */
 const LEFT_MS = 45_000;
+/** With less time left than this, a hold may rightly have expired, and the case has no verdict. */
 const LEAST_LEFT_MS = 10_000;
 const MORE_THAN_A_DAY_MS = 25 * 3_600_000;
-/** The extra minutes keep a reservation alive at first, if the hooks drop the whole days of its length. */
+/** Two days and ten minutes. If the hooks drop the whole days, the hold lasts long enough to be made, and then ends too early. */
 const LONG_HOLD_MS = 2 * 24 * 3_600_000 + 600_000;
+/** How often a late reserve is sent if it gets no definite response. */
 const LATE_TRIES = 3;
 
 const KILLED_IN_SKIP =
@@ -29,7 +36,10 @@ const KILLED_IN_SKIP =
 const CLOCKS_DISAGREE =
   'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
 
-/** It may start the hooks anew. */
+/**
+ * Returns the clock of the case, or the reason why no time may be skipped. It pays one order to see where the books are, and may restart
+ * the hooks.
+ */
 export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | string> {
   const { driver } = trial;
   const { clock } = driver.fixture;
@@ -38,7 +48,7 @@ export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | str
   const whyNot = await whyJobsMustNotRunEarly(driver, payment);
   if (whyNot !== undefined) return whyNot;
   await trial.calls.untilDefinite('lookUp', await payment);
-  await clock.rest();
+  await clock.untilIdle();
   return clock.whyNot ?? clock;
 }
 
@@ -47,23 +57,33 @@ function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
   return new NotApplicable(`no time can be skipped, since ${why}`);
 }
 
-/** A refused post is no sign of skew: by neither clock has the time of a reservation passed, unless the test has skipped a day. */
+/**
+ * Pays a new order, to see whether the hooks work at all with skewed clocks. A post that refuses a fresh hold counts as working, since skew
+ * does not excuse it: the checks that follow are to report that.
+ */
 async function worksDespiteSkew(trial: HooksTrial): Promise<boolean> {
-  const order = trial.driver.newOrder({});
+  const order = trial.driver.furtherOrder();
   const isReserved = !trial.canReserve || (await callUnchecked(trial, 'reserve', order)) === 'done';
   const outcome = isReserved ? await callUnchecked(trial, 'post', order) : 'unknown';
   if (outcome !== 'done') return outcome === 'refused' && trial.canReserve;
-  return (await trial.driver.call('lookUp', order)).outcome === 'done' && trial.money.isRightOnce(order);
+  return (await trial.driver.call('lookUp', order)).outcome === 'done' && trial.money.becomesRight(order);
 }
 
-/** Many books end old reservations only when their account is used again. The responses do not count, as the clocks may disagree. */
-async function anotherOrderComesAndGoes(trial: HooksTrial, { call: { act } }: Order): Promise<void> {
-  const other = trial.driver.newOrder({ act });
+/**
+ * Makes another order on the same account, since many books end old holds only when their account is used again. The responses are not
+ * checked.
+ */
+async function touchAccount(trial: HooksTrial, { call: { act } }: Order): Promise<void> {
+  const other = trial.driver.furtherOrder({ act });
   for (const hook of trial.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
     await callUnchecked(trial, hook, other);
 }
 
-async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<void> {
+/**
+ * Moves the clocks to `end`, and lets timers and jobs run meanwhile. `text` describes the skip in the report. The case ends without a
+ * verdict if skew has stopped the hooks.
+ */
+async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<void> {
   const { driver } = trial;
   await trial.money.compareAll();
   driver.note('timer', text);
@@ -73,15 +93,18 @@ async function skip(trial: HooksTrial, clock: HooksClock, end: number, text: str
   const meanwhile = driver.history.events.slice(eventsBefore);
   if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
     trial.findings.unmovedClocks.add(KILLED_IN_SKIP);
-  for (const line of clock.unmoved) trial.findings.unmovedClocks.add(line);
-  /** The clock of the harness's own provider stands still too. */
+  for (const line of clock.gaps) trial.findings.unmovedClocks.add(line);
+  /** The clock of the simulated provider never moves. */
   const isSkewed = clock.isSkewed || driver.hasProviderRecords;
   if (isSkewed && !(await driver.offRecord(() => worksDespiteSkew(trial))))
     throw withoutVerdict(trial, CLOCKS_DISAGREE);
 }
 
-/** Many services tidy up when they start. It is tried only with a ledger, whose balances show what the start has done. */
-async function restarted({ driver, canKill }: HooksTrial): Promise<boolean> {
+/**
+ * Restarts the hooks, since many services clean up when they start. It does so only with a ledger, whose balances show what the start has
+ * done. Returns whether it has restarted them.
+ */
+async function restartIfBalancesShow({ driver, canKill }: HooksTrial): Promise<boolean> {
   if (driver.accounts === undefined || !canKill) return false;
   await driver.kill();
   await driver.prepare();
@@ -89,7 +112,10 @@ async function restarted({ driver, canKill }: HooksTrial): Promise<boolean> {
   return true;
 }
 
-/** `since`: a time on the clock before which no open reservation was made. `holdMs`: how long the reservation must last. */
+/**
+ * Skips to 45 seconds before the end of the order's hold, and expects the balance to show the hold still, also after a restart. `since` is
+ * a time on the clock just before the hold was made, and `holdMs` is how long the hold must last.
+ */
 export async function almostExpire(
   trial: HooksTrial,
   clock: HooksClock,
@@ -100,19 +126,22 @@ export async function almostExpire(
   const [skipped, asked] = [Math.round((holdMs - LEFT_MS) / 1000), Math.ceil(order.call.holdMs / 1000)];
   const passed = `${skipped} s of a reservation for ${asked} s`;
   const step = `the clock moves on by ${skipped} s. The reservation was asked for ${asked} s`;
-  await skip(trial, clock, since + holdMs - LEFT_MS, step);
+  await skipAndCheckClocks(trial, clock, since + holdMs - LEFT_MS, step);
   const expectHeld = async (when: string): Promise<void> => {
     for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
-    await anotherOrderComesAndGoes(trial, order);
+    await touchAccount(trial, order);
     if (clock.now > since + holdMs - LEAST_LEFT_MS)
       throw new NotReached('the hooks were so slow that the reservation may rightly have expired');
     await trial.money.compareAll({ hook: 'reserve', code: 'hooks/hold-ends-early' }, when);
   };
   await expectHeld(`After ${passed}`);
-  if (await restarted(trial)) await expectHeld(`After ${passed}, and a restart`);
+  if (await restartIfBalancesShow(trial)) await expectHeld(`After ${passed}, and a restart`);
 }
 
-/** `blame` is given once the same calls have gone well before the day passed. */
+/**
+ * Expects the hooks to know that this key has ended: lookup finds a payment, and a late reserve changes nothing. The second round of these
+ * calls, after the day, passes `blame`, which then becomes the code of any violation.
+ */
 async function expectKnown(trial: HooksTrial, order: Order, blame?: Suspect['code']): Promise<void> {
   const isPosted = order.phase === 'posted';
   if (isPosted)
@@ -130,16 +159,17 @@ async function expectKnown(trial: HooksTrial, order: Order, blame?: Suspect['cod
   );
 }
 
+/** Returns two released orders of the same account: one that was held, and one whose release came without a reserve. */
 async function releasedOrders(trial: HooksTrial, { call: { act } }: Order): Promise<readonly Order[]> {
   if (!trial.canReserve) return [];
-  const wasHeld = await endOrder(trial, await heldOrder(trial, { act }), 'release');
+  const wasHeld = await endOrder(trial, await furtherHeldOrder(trial, { act }), 'release');
   await expectReleased(trial, wasHeld, 'hooks/hold-left');
-  return [wasHeld, await endOrder(trial, trial.driver.newOrder({ act }), 'release')];
+  return [wasHeld, await endOrder(trial, trial.driver.furtherOrder({ act }), 'release')];
 }
 
 /**
- * The hooks may decline a reservation for days. If they accept one, it must last at least as long as a usual reservation.
- * The result is its order once that is posted, or no order if the hooks have declined.
+ * Reserves for two days, skips almost `usualMs`, and posts. The hooks may decline so long a hold, but if they accept it, it must last at
+ * least as long as a usual one. Returns the posted order, or no order if the hooks have declined.
  */
 async function postAfterLongReservation(
   trial: HooksTrial,
@@ -147,7 +177,7 @@ async function postAfterLongReservation(
   usualMs: number,
 ): Promise<readonly Order[]> {
   const since = clock.now;
-  const order = trial.driver.newOrder({ holdMs: LONG_HOLD_MS });
+  const order = trial.driver.furtherOrder({ holdMs: LONG_HOLD_MS });
   if ((await callUnchecked(trial, 'reserve', order)) !== 'done') {
     await callUnchecked(trial, 'release', order);
     return [];
@@ -161,25 +191,29 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   if (typeof clock === 'string') throw withoutVerdict(trial, clock);
   const since = clock.now;
   trial.driver.beginTrace();
-  const order = await heldOrder(trial, { holdMs: HOLD_MS });
+  const order = await furtherHeldOrder(trial, { holdMs: HOLD_MS });
   const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
   await expectKnown(trial, await endOrder(trial, order, 'post'));
-  /** A restart ends the timers that a post or a release has started. So orders of both kinds end after the last restart before the day. */
+  /**
+   * These orders end after the last restart before the day. So a timer that their post or release has started is still running, and can
+   * fire.
+   */
   const laterOrders = [
     ...(reservesInLedger ? await postAfterLongReservation(trial, clock, order.call.holdMs) : []),
     ...(await releasedOrders(trial, order)),
   ];
   for (const each of laterOrders) await expectKnown(trial, each);
-  const abandoned = reservesInLedger ? await heldOrder(trial, {}) : undefined;
-  await skip(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
-  await restarted(trial);
-  /** It may have expired by now, and its money must come back exactly once either way. */
+  /** This hold is neither posted nor released before the day passes. */
+  const abandoned = reservesInLedger ? await furtherHeldOrder(trial) : undefined;
+  await skipAndCheckClocks(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
+  await restartIfBalancesShow(trial);
+  /** The abandoned hold may have expired by now. Its money must come back exactly once either way. */
   if (abandoned !== undefined) await callUnchecked(trial, 'release', abandoned);
   await trial.money.afterCalls();
   await trial.money.compareAll(undefined, 'After a day in which only the jobs and timers of the hooks could change it');
   for (const each of [order, ...laterOrders]) {
-    await anotherOrderComesAndGoes(trial, each);
+    await touchAccount(trial, each);
     await expectKnown(trial, each, 'hooks/forgets-key');
   }
 }

@@ -1,7 +1,10 @@
 /**
- * Before a report blames an interruption, a *control run* repeats the same calls and amounts without it: one after the other, in hooks
- * that have just started, on fresh keys and accounts. If the control fails too, the report shows that simpler run. If the control
- * cannot run, the report has no `Cause`.
+ * Before a report blames an interruption, a *control run* repeats the same calls and amounts without it: one after the other, in hooks that
+ * have just started, on new keys and accounts.
+ *
+ * For example, a case finds two payments after a concurrent copy of `post`. If the control, which sends the two posts in a row, finds one
+ * payment, the report blames the race. If it finds two as well, the hooks are not idempotent at all, and the report shows that simpler run.
+ * If the control cannot run, the report has no `Cause`.
  */
 import { sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
@@ -12,12 +15,16 @@ import { MAX_LAG_MS, RETRY_DELAYS_MS, TIMEOUT_MS } from '../record/retries.ts';
 import { callUnchecked, expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** A further repeat in a row shows nothing new. */
+/** The control makes the same call at most so often in a row, since a further repeat shows nothing new. */
 const MOST_REPEATS = 2;
 
-/** The orders of the control, each of which stands for an order of the failed run. */
+/** A *twin* is the order of the control that stands for an order of the failed run. It has the same amount, and a new key. */
 export class Twins {
   readonly byOriginal = new Map<Order, Order>();
+  /**
+   * Orders that shared an account get twins that share a new one. This map is for the accounts of a ledger, and the next for those that are
+   * only a name in the act.
+   */
   private readonly accounts = new Map<TestAccount, TestAccount>();
   private readonly accountNames = new Map<unknown, unknown>();
   private readonly trial: HooksTrial;
@@ -26,6 +33,7 @@ export class Twins {
     this.trial = trial;
   }
 
+  /** Returns the twin of this order, which is made at the first use. */
   of(original: Order): Order {
     const twin = this.byOriginal.get(original) ?? this.make(original);
     this.byOriginal.set(original, twin);
@@ -45,11 +53,11 @@ export class Twins {
     if (charge !== undefined) {
       const account = this.accounts.get(charge.account) ?? newAccount(charge.account.funds);
       this.accounts.set(charge.account, account);
-      return driver.newOrder({ holdMs }, { ...charge, account });
+      return driver.furtherOrder({ holdMs }, { ...charge, account });
     }
-    /** The sample of a file has only one account, and so has the measurement of the free funds. */
-    if (freeFunds !== undefined || setup.books.sampleAct !== undefined) return driver.newOrder({ act, holdMs });
-    const twin = driver.newOrder({ holdMs });
+    /** Hooks with a sample act have only the account in that act, and the measured funds are those of one account too. */
+    if (freeFunds !== undefined || setup.books.sampleAct !== undefined) return driver.furtherOrder({ act, holdMs });
+    const twin = driver.furtherOrder({ holdMs });
     const account = this.accountNames.get(act.account) ?? twin.call.act.account;
     this.accountNames.set(act.account, account);
     twin.call = { ...twin.call, act: { ...act, account } };
@@ -57,7 +65,10 @@ export class Twins {
   }
 }
 
-/** The calls for all orders of the story that has failed. */
+/**
+ * Returns the calls that the control repeats: all calls for the failed order, for the other orders of its trace, and for the payments that
+ * they reverse.
+ */
 export function callsToRepeat(history: History, order: Order | undefined): readonly CallRecord[] {
   const ofTrace = history.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
   const orders = new Set([order, ...ofTrace].flatMap((each) => [each, each?.parent]));
@@ -68,6 +79,10 @@ export function callsToRepeat(history: History, order: Order | undefined): reado
   });
 }
 
+/**
+ * Checks the measured funds after a call, if the case measures them. A difference counts only if it outlasts the time that a balance may
+ * lag.
+ */
 async function expectFreeFunds(trial: HooksTrial, { hook }: CallRecord, twin: Order): Promise<void> {
   const name = hookFor(hook, twin.call);
   if (name === 'lookUp' || (await trial.freeFunds?.mismatch(name)) === undefined) return;
@@ -80,8 +95,10 @@ async function expectFreeFunds(trial: HooksTrial, { hook }: CallRecord, twin: Or
     );
 }
 
+/** Repeats one call of the failed run for its twin, and checks the response and the books. */
 export async function repeat(trial: HooksTrial, called: CallRecord, twin: Order): Promise<void> {
   const { hook } = called;
+  /** The original was the suite's own post of a released key, so the control makes the same check for a hold that is left. */
   if (isProbe(called)) {
     const wasHeld = trial.driver.history.calls.some(
       ({ order, phaseBefore }) => order === twin && phaseBefore === 'held',
@@ -90,12 +107,12 @@ export async function repeat(trial: HooksTrial, called: CallRecord, twin: Order)
     twin.phase = 'released';
     return;
   }
-  /** The other order may have got the last funds this time. */
+  /** The twin has no hold if another order has got the last funds this time. The kit would not post it then. */
   const lacksReservation = hook === 'post' && trial.canReserve && twin.parent === undefined && twin.phase === 'new';
   if (lacksReservation) return;
   if (called.wasDeclined) twin.isDeclined = true;
   const hasEnded = twin.phase === 'posted' || twin.phase === 'released';
-  /** Only these calls must come to a definite response. */
+  /** A repeat of a reserve or a post that is done may stay unclear, since the kit would not wait for it. */
   const mustBeDefinite =
     hook === 'lookUp' || hook === 'release' || (!hasEnded && !(hook === 'reserve' && twin.phase === 'held'));
   await (mustBeDefinite ? trial.calls.untilDefinite(hook, twin) : trial.calls.once(hook, twin));
@@ -103,7 +120,7 @@ export async function repeat(trial: HooksTrial, called: CallRecord, twin: Order)
   await expectFreeFunds(trial, called, twin);
 }
 
-/** Throws if the hooks do not work at all any more, as when the interruption has left a lock on all their books. */
+/** Restarts the hooks, and waits until they respond. It throws if they do not, as when the interruption has left a lock on all their books. */
 async function startAnew(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
   if (trial.canKill) await driver.kill();
@@ -122,7 +139,11 @@ export async function prepareControl({ driver, money }: HooksTrial): Promise<voi
   money.startOver();
 }
 
-async function control(trial: HooksTrial, counterexample: Counterexample, twins: Twins): Promise<void> {
+async function repeatWithoutInterruption(
+  trial: HooksTrial,
+  counterexample: Counterexample,
+  twins: Twins,
+): Promise<void> {
   const { driver } = trial;
   const calls = callsToRepeat(driver.history, counterexample.order);
   await prepareControl(trial);
@@ -138,11 +159,11 @@ export async function explainViolation(trial: HooksTrial): Promise<void> {
   if (counterexample === undefined) return;
   const twins = new Twins(trial);
   const isTwin = (order: Order | undefined): boolean => [...twins.byOriginal.values()].some((twin) => twin === order);
-  const result = await trial.verdict.runControl(() => control(trial, counterexample, twins));
+  const result = await trial.verdict.runControl(() => repeatWithoutInterruption(trial, counterexample, twins));
   const simpler = result.counterexamples.find(({ order }) => isTwin(order));
   if (result.hasPassed) trial.verdict.blameInterruption(counterexample);
   else if (simpler !== undefined) trial.verdict.showSimpler(counterexample, simpler);
-  /** The next cases may need the funds. */
+  /** The holds of the control are released, since the next cases may need the funds. */
   for (const twin of twins.byOriginal.values())
     if (twin.phase === 'held') await callUnchecked(trial, 'release', twin).catch(() => {});
 }

@@ -1,6 +1,10 @@
 /**
- * The experiment of `provider/host-choice.ts` for hooks that have started. Every trial passes through it at its end, whether the trial
- * plays a named case, a generated schedule or a stored failure.
+ * Finds out whether the vendor's service needs its own address in the HTTP header `Host`. The relay first passes on the header of the
+ * hooks, which names the relay, and some services refuse that.
+ *
+ * So if the service has served no order by the end of a trial, this file places one order with each value of the header. If only the
+ * service's own address works, the relay sends that from then on, and the trial is played again. `../provider/host-choice.ts` keeps the
+ * result.
  */
 import { NotReached } from '../../io/could-not-run.ts';
 import type { CallRecord } from '../record/history.ts';
@@ -10,17 +14,23 @@ import { prepareControl } from './control-run.ts';
 
 const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
 
-/** A lookup or a release may succeed although the service has turned it away, since both accept that a key is unknown. */
+/**
+ * True if the service has accepted a reserve or a post. A lookup or a release does not count: both accept that a key is unknown, so they
+ * may succeed although the service has turned them away.
+ */
 const isServed = ({ hook, outcome, sent }: CallRecord): boolean =>
   (hook === 'reserve' || hook === 'post') && outcome === 'done' && sent.some(({ status = 500 }) => status < 300);
 
-/** Whether the service serves one order without a fault, in hooks that have just started. The order is paid only if `reserve` shows nothing. */
+/**
+ * Restarts the hooks, and returns whether the service serves one new order. The order is only reserved and released, unless `reserve` sends
+ * the service nothing, in which case it is paid.
+ */
 async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<boolean> {
   const { driver } = trial;
   async function placeOrder(): Promise<boolean> {
     await prepareControl(trial);
     await driver.fixture.restartAt(providerUrl);
-    const order = driver.newOrder({});
+    const order = driver.furtherOrder();
     const reserve = trial.canReserve ? await driver.call('reserve', order) : undefined;
     if (reserve === undefined || (reserve.outcome === 'done' && !isServed(reserve)))
       return isServed(await driver.call('post', order));
@@ -35,17 +45,21 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
   const { fixture, setup } = trial.driver;
   const { relay, provider } = fixture;
   if (relay?.http.keepsHost !== true || !trial.canKill) return false;
-  const works = (): Promise<boolean> => servesOrder(trial, relay.url);
+  const servesOneOrder = (): Promise<boolean> => servesOrder(trial, relay.url);
+  /** A service may hang up on a wrong `Host`. That problem is set aside during the experiment, so that the order is not ended by it. */
   const { problem } = provider;
   provider.problem = undefined;
-  const worksWithHostOfHooks = await works();
+  const worksWithHostOfHooks = await servesOneOrder();
   provider.problem = problem;
-  if (!worksWithHostOfHooks) return triesOwnHost(trial.driver, works);
+  if (!worksWithHostOfHooks) return triesOwnHost(trial.driver, servesOneOrder);
   setup.backends.vendorService?.host.keepHostOfHooks();
   return false;
 }
 
-/** Withdraws the verdict of a trial that has had the wrong `Host`. The runner plays a trial that ends with this error once more. */
+/**
+ * Withdraws the verdict of a trial that has had the wrong `Host`, and lets later cases run again. The runner plays a trial that ends with
+ * `NotReached` once more.
+ */
 export function playAgain(trial: HooksTrial): never {
   trial.withdrawFailures();
   trial.hopeless = null;

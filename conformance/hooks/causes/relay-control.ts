@@ -1,6 +1,9 @@
 /**
- * The relay to a vendor's service cannot carry every request unharmed. So before a report blames a call that has failed without a fault,
- * two control runs repeat the calls on fresh keys: one through the relay, and one without it.
+ * Makes sure that the harness's own relay is not the reason for a failure. The relay to a vendor's service changes the address of each
+ * request, which breaks hooks that sign that address, for example.
+ *
+ * So before a report blames a call that has failed without any fault, two control runs repeat the calls on new keys: one through the relay,
+ * and one without it. If only the second works, the violation is withdrawn, and the report says what to change.
  */
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { FailedCall } from '../record/counterexample.ts';
@@ -11,6 +14,9 @@ import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
 import { playAgain, ruleOutHost } from './host-control.ts';
 
+/**
+ * Returns the advice for hooks that fail only through the relay. `keepsHost` is true if the relay passes the `Host` header of the hooks on.
+ */
 function whatToDo(keepsHost: boolean): string {
   const usual = keepsHost
     ? 'The relay has another port than the service. Let the hooks take the address only from `providerUrl`, also for signatures, and let the service accept that address'
@@ -21,6 +27,7 @@ function whatToDo(keepsHost: boolean): string {
 class RelayControl {
   private readonly trial: HooksTrial;
   private readonly failed: FailedCall;
+  /** The orders of the control runs, which may still have holds. */
   private readonly orders: Order[] = [];
 
   constructor(trial: HooksTrial, failed: FailedCall) {
@@ -28,7 +35,7 @@ class RelayControl {
     this.failed = failed;
   }
 
-  /** Whether the calls work in hooks that have just started with this URL. */
+  /** Restarts the hooks with this URL, repeats the calls, and returns whether they work. */
   async passesAt(providerUrl: string): Promise<boolean> {
     const { trial, failed } = this;
     const twins = new Twins(trial);
@@ -42,12 +49,13 @@ class RelayControl {
     return hasPassed;
   }
 
+  /** Releases the holds that the control runs have made, since the next cases may need the funds. */
   async releaseAll(): Promise<void> {
     const reservations = this.orders.splice(0).filter(({ parent }) => this.trial.canReserve && parent === undefined);
     for (const order of reservations) await this.release(order).catch(() => {});
   }
 
-  /** A reserve without a definite response may have reserved too. Hooks that have never worked get only one try. */
+  /** Releases an order unless it is paid. A reserve without a definite response may have made a hold too, but such hooks get only one try. */
   private async release(order: Order): Promise<unknown> {
     const { trial } = this;
     if (order.phase === 'held') return callUnchecked(trial, 'release', order);
@@ -63,7 +71,7 @@ export async function ruleOutRelay(trial: HooksTrial): Promise<void> {
   const failed = trial.verdict.failedWithoutFault;
   const { fixture } = driver;
   const { relay, service } = fixture;
-  /** Only the relay refuses live keys and hosts, so after its refusal nothing may go past it. */
+  /** Only the relay refuses the keys and hosts of a production system. So after any problem at the relay, no request may go past it. */
   const mayGoOn = (): boolean => fixture.problem === undefined;
   if (relay === undefined || service === undefined || !trial.canKill) return;
   if (failed === undefined || !mayGoOn()) return ruleOutHost(trial);
@@ -73,8 +81,10 @@ export async function ruleOutRelay(trial: HooksTrial): Promise<void> {
   if (mayGoOn()) await control.releaseAll();
   if (!failsOnlyAtRelay) return;
   const passesAtRelay = (): Promise<boolean> => control.passesAt(relay.url).finally(() => control.releaseAll());
+  /** The service may only need its own address in the `Host` header. If that helps, the runner plays the case again. */
   if (await triesOwnHost(driver, passesAtRelay)) playAgain(trial);
   trial.withdrawFailures();
+  /** This makes the runner skip the remaining cases. */
   trial.hopeless = `the hooks do not work through the relay: see the message of ${trial.options.name}`;
   throw new NotJudged(
     `a call fails through the relay at \`providerUrl\`, and works without the relay. Through the relay, ${failed.saw} ${whatToDo(relay.http.keepsHost)}`,

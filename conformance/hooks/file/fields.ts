@@ -1,6 +1,8 @@
 /**
- * The fields of an effects file that the suite for hooks obeys. One file may serve `test effects` too, so any other field that
- * `file.ts` lets pass is named under `Not tested`. A field that is added to the format is therefore named until it is listed here.
+ * Finds the fields of an effects file that the suite for hooks does not obey. One file may also serve `finality test effects`, so such a
+ * field is no error, but a line under `Not tested` names it. For example, a file with `"depth": 3` gives the pointer `/depth`.
+ *
+ * The table lists the fields that are obeyed. So a field that is added to the format is named as ignored until it is listed here.
  */
 
 import { VERBS } from '../../harness/effects-file/spec.ts';
@@ -16,20 +18,25 @@ export const OBEYED_FIELDS = {
   database: ['kind', 'env', 'setup', 'server', 'ignore'],
   redis: ['kind', 'env', 'password'],
   mock: ['env', 'key', 'preset', 'routes', 'replies', 'webhook', 'has'],
-  /** Also a provider at which no effect is counted. */
+  /** This row is also for a provider at which no effect is counted. */
   upstream: ['env', 'upstream'],
   'effect at a mock': ['at', ...VERBS, 'same', 'answer', 'states', 'refusal', 'amount', 'currency', 'balance', 'fenced', 'unique', 'optional', 'without'],
   'own effect': ['do', 'prepare', 'commit', 'abort', 'list', 'through'],
   'own route': ['call', 'body', 'form', 'bind', 'id', 'absent', 'run', 'sql', 'each', 'where', 'count', 'state', 'held', 'stands', 'gone', 'at'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
+/** Returns the JSON pointer of each field of `written` that is not obeyed. `written` is the part of the user's file at `place`. */
 const fieldsBeyond = (obeyed: readonly string[], place: string, written: unknown): readonly string[] =>
   Object.keys(isObject(written) ? written : {}).flatMap((field) => (obeyed.includes(field) ? [] : `${place}/${field}`));
 
-/** Only the routes of an existing API are sent with the file's `headers` and `key`. */
+/**
+ * Adds `field` to the obeyed fields if the hooks are the routes of an existing API. Only those are sent with the file's `headers` and
+ * `key`.
+ */
 const withBinding = ({ binding }: HooksFile, obeyed: readonly string[], field: string): readonly string[] =>
   binding === undefined ? obeyed : [...obeyed, field];
 
+/** An entry of `services` may be a store (`isInstalled`), a program of the vendor (`isOwn`), a provider that runs already, or a mock. */
 function ignoredInService(file: HooksFile, name: string, written: object): readonly string[] {
   const place = `/services/${name}`;
   if (isInstalled(written))
@@ -38,6 +45,7 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
   if (isOwn(written)) return fieldsBeyond(withBinding(file, OBEYED_FIELDS.program, 'headers'), place, written);
   if (file.provided === undefined) return fieldsBeyond(OBEYED_FIELDS.upstream, place, written);
   const { has = [] } = file.spec.services.find((each) => each.name === name) ?? {};
+  /** `has` lists the faults that only this provider has, such as a capture that stays pending. */
   const otherQuirks = has.filter((quirk) => !OBEYED_QUIRKS.some((each) => each === quirk));
   return [
     ...fieldsBeyond(OBEYED_FIELDS.mock, place, written),
@@ -45,6 +53,9 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
   ];
 }
 
+/**
+ * An effect with `at` happens at the mock of that provider. Any other is in the program's own books, and has a route for each of its verbs.
+ */
 function ignoredInEffect(name: string, written: Readonly<Record<string, unknown>>): readonly string[] {
   const place = `/effects/${name}`;
   if (written.at !== undefined) return fieldsBeyond(OBEYED_FIELDS['effect at a mock'], place, written);
@@ -54,7 +65,7 @@ function ignoredInEffect(name: string, written: Readonly<Record<string, unknown>
   return [...fieldsBeyond(obeyed, place, written), ...inRoutes];
 }
 
-/** As JSON pointers. */
+/** Returns the JSON pointers of all ignored fields. */
 export function ignoredFields(file: HooksFile): readonly string[] {
   const { written } = file.spec;
   const { serve, redis } = written.version === 3 ? {} : written;

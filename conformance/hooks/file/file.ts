@@ -1,4 +1,13 @@
-/** What an effects file says about hooks: which program or API they are, and what keeps the books. */
+/**
+ * Reads an *effects file* as hooks. Such a JSON or YAML file describes a program, its stores, its providers and the effect that it makes.
+ * It may be one of three things:
+ *
+ * - a program that serves the hooks itself (`run`), with its database, ledger and invariants;
+ * - an existing HTTP API (`serve`), whose routes `prepare`, `commit`, `abort` and `list` are used as the hooks (`bind.ts`);
+ * - no program at all, but the preset of a provider such as Stripe, whose routes are used as the hooks.
+ *
+ * The harness's reader parses the file into a `Spec`. This file refuses what cannot work for hooks, with the place and a remedy.
+ */
 
 import type { DocumentKind, LineOf } from '../../../model/files/document.ts';
 import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
@@ -24,12 +33,13 @@ import { type Bound, bind } from './bind.ts';
 export type Source = SourceOf<HooksFile>;
 
 export interface HooksFile extends Described {
+  /** The parsed file. Its `ownServices` are the vendor's programs, `installed` the stores, and `services` the providers. */
   readonly spec: Spec;
-  /** With a binding: the act of tests. */
+  /** The act that the tests use, if routes are the hooks. It has the example values of the first route. */
   readonly sample?: Bound['sample'];
-  /** The effect that the program lists. */
+  /** The effect in the program's own books, which its `list` shows. */
   readonly own: Effect | undefined;
-  /** The effect that is counted at a provider. */
+  /** The effect at the mock of a provider. */
   readonly provided: Effect | undefined;
   /** The URL of the vendor's service, if that runs already. */
   readonly upstream?: string | undefined;
@@ -37,9 +47,13 @@ export interface HooksFile extends Described {
   readonly service?: (OwnService & { readonly run: string }) | undefined;
 }
 
+/** The reader for tests. */
 export const HOOKS_FILE: DocumentKind<HooksFile> = { ...EFFECTS_FILE, read: readHooksFile };
 
-/** The sidecar runs one process of the hooks, and starts nothing else. So it refuses the fields that only a test obeys. */
+/**
+ * The reader for `finality sidecar`, which runs the hooks in production. The sidecar starts one process of the hooks and nothing else, so
+ * it refuses the fields that only a test obeys.
+ */
 export const SIDECAR_FILE: DocumentKind<HooksFile> = {
   ...HOOKS_FILE,
   read(value, lineOf) {
@@ -56,6 +70,7 @@ export const SIDECAR_FILE: DocumentKind<HooksFile> = {
   },
 };
 
+/** Returns the JSON pointer of the first field that only a test obeys, if there is one. */
 function firstFieldOfTests(spec: Spec): string | undefined {
   const [program, ...further] = spec.ownServices;
   const [database] = databasesOf(spec);
@@ -67,7 +82,7 @@ function firstFieldOfTests(spec: Spec): string | undefined {
   ][0];
 }
 
-/** All that the sidecar gets of a file. No sample is in it. */
+/** Returns all that the sidecar gets of a file. No example value is in it, so none can be paid in production. */
 export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   const { run, server, env, passEnv, cwd } = spec;
   const services = spec.services.map(({ name, env }) => ({ name, env }));
@@ -75,13 +90,18 @@ export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   return { spec: { run, server, env, passEnv, cwd, services, database }, binding, urlIn };
 }
 
-const IDLE = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'clock'] as const;
-const LATER = ['commit', 'abort', 'list'] as const;
+/** The fields at the top of a file that only `finality test effects` has a use for. */
+const UNUSED_FIELDS = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'clock'] as const;
+/** The routes that are used after the first, which is `prepare`, or `do` for hooks that cannot reserve. */
+const LATER_VERBS = ['commit', 'abort', 'list'] as const;
 
 const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =>
   bound.ok ? parsed({ ...file, ...bound.value }) : bound;
 
-/** In a file without a program, the sidecar is the program that calls. Undefined if the file has one. */
+/**
+ * The harness's reader demands a program. So a file without one gets the sidecar as its program. Returns undefined if the file has a
+ * program.
+ */
 function withSidecarAsProgram(file: unknown): object | undefined {
   if (!isObject(file)) return undefined;
   const sidecar = { run: 'finality sidecar' };
@@ -92,17 +112,21 @@ function withSidecarAsProgram(file: unknown): object | undefined {
   return { ...file, services: { sidecar, ...services } };
 }
 
-/** The kit knows one program and one database. In version 3 each is a service, which has its own folder and variables. */
+/**
+ * Version 3 of the format (`isSystem`) lists several services, each with its own folder and variables. The kit knows one program and one
+ * database, so this moves those of the first service to the top.
+ */
 function asOneProgram(spec: Spec): Spec & Pick<Described['spec'], 'database'> {
   if (!spec.isSystem) return spec;
   const [{ env, cwd = spec.cwd }] = spec.ownServices;
   return { ...spec, env: { ...spec.env, ...env }, cwd, database: databasesOf(spec)[0] };
 }
 
+/** True if a command or a variable has a placeholder such as `{NAME.url}`, without which no program could find that store or service. */
 const isMentioned = (name: string, { env, ownServices }: Spec): boolean =>
   JSON.stringify([env, ownServices]).includes(`{${name}.`);
 
-function unfitStore(store: InstalledService, spec: Spec, isBare: boolean): Parsed<never> | undefined {
+function refusalOfStore(store: InstalledService, spec: Spec, hasNoProgram: boolean): Parsed<never> | undefined {
   const place = pointerOf(store.place);
   if (isBroker(store))
     return refused(place, 'The suite for hooks starts no broker.', 'Remove it, or use `finality test effects`.');
@@ -112,21 +136,21 @@ function unfitStore(store: InstalledService, spec: Spec, isBare: boolean): Parse
       'For hooks the harness creates nothing on your server.',
       'Run it yourself, or remove "server".',
     );
-  if (isBare && isDatabase(store))
+  if (hasNoProgram && isDatabase(store))
     return refused(place, 'The file names no program that could use it.', 'Add one with "run", or remove it.');
   if (!spec.isSystem || isMentioned(store.name, spec)) return undefined;
   return refused(place, 'Nothing leads the hooks to this database.', 'Add "env", with the variable for its URL.');
 }
 
-/** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call. */
-function unfitOwnService(spec: Spec): Parsed<never> | undefined {
+/** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call, and a third is refused. */
+function refusalOfOwnService(spec: Spec): Parsed<never> | undefined {
   if (spec.written.version !== 3) return undefined;
   const [program, service, further] = spec.ownServices;
   for (const { name } of spec.ownServices) {
     const written = spec.written.services[name] ?? {};
-    const idle = ['faults', 'mcp', ...(name === program.name ? [] : ['replicas'])].find((field) => field in written);
-    if (idle !== undefined)
-      return refused(`/services/${name}/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
+    const unused = ['faults', 'mcp', ...(name === program.name ? [] : ['replicas'])].find((field) => field in written);
+    if (unused !== undefined)
+      return refused(`/services/${name}/${unused}`, `Hooks have no use for "${unused}".`, 'Remove it.');
   }
   if (service === undefined) return undefined;
   if (further !== undefined || service.kind !== 'server')
@@ -143,7 +167,8 @@ function unfitOwnService(spec: Spec): Parsed<never> | undefined {
   );
 }
 
-function unfitProvider({ services, ownServices }: Spec): Parsed<never> | undefined {
+/** Hooks call either mocks of providers, or one real service of the vendor. That service is an `upstream` if it runs already. */
+function refusalOfProvider({ services, ownServices }: Spec): Parsed<never> | undefined {
   const hasOwnService = ownServices.length > 1 || services.some(({ upstream }) => upstream !== undefined);
   for (const service of services) {
     const place = `/services/${service.name}`;
@@ -166,16 +191,20 @@ function unfitProvider({ services, ownServices }: Spec): Parsed<never> | undefin
   return undefined;
 }
 
+/** Returns the vendor's service: its URL if it runs already, or its command, folder and variables if the test starts it. */
 function vendorsServiceIn({ services, ownServices, env, cwd }: Spec): Pick<HooksFile, 'upstream' | 'service'> {
   const [, own] = ownServices;
   const service = own && { ...own, run: own.run ?? '', env: { ...env, ...own.env }, cwd: own.cwd ?? cwd };
   return { upstream: services[0]?.upstream, service };
 }
 
-function unfitLedger({ ledger, installed }: Spec): Parsed<never> | undefined {
+const hasExactlyOne = (run: string | undefined, sql: string | undefined): boolean => Boolean(run) !== Boolean(sql);
+
+function refusalOfLedger({ ledger, installed }: Spec): Parsed<never> | undefined {
   for (const name of ledger === undefined ? [] : (['open', 'balance'] as const)) {
     const { run, sql } = ledger?.[name] ?? {};
-    if (!run === !sql) return refused(`/ledger/${name}`, 'It needs either "run" or "sql".', 'Give one of them.');
+    if (!hasExactlyOne(run, sql))
+      return refused(`/ledger/${name}`, 'It needs either "run" or "sql".', 'Give one of them.');
     if (sql !== undefined && !installed.some(isDatabase))
       return refused(`/ledger/${name}`, '"sql" needs a database.', 'Add a service with "kind": "postgres" or "mysql".');
   }
@@ -186,45 +215,52 @@ function unfitLedger({ ledger, installed }: Spec): Parsed<never> | undefined {
     : refused('/ledger/act', `It has no {${missing}}.`, `Give one field the value "{${missing}}".`);
 }
 
-function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
-  const withSidecar = withSidecarAsProgram(value);
-  const isBare = withSidecar !== undefined;
-  const read = readSpec(withSidecar ?? value, lineOf, { isOfHooks: true });
-  if (!read.ok) return read;
-  const spec = asOneProgram(read.value);
-  const idle = IDLE.find((name) => name in spec);
-  if (idle !== undefined) return refused(`/${idle}`, `Hooks have no use for "${idle}".`, 'Remove it.');
-  const [unfitOfStores] = spec.installed.flatMap((store) => unfitStore(store, spec, isBare) ?? []);
-  const unfit = unfitOfStores ?? unfitOwnService(spec) ?? unfitProvider(spec) ?? unfitLedger(spec);
-  if (unfit !== undefined) return unfit;
-  if (spec.actions.length > 0)
-    return refused('/actions', 'Hooks have no use for "actions".', 'See docs/guides/existing-service.md.');
-  for (const [name, { run, sql, ...more }] of Object.entries(spec.written?.always ?? {}))
-    if (
-      Object.keys(more).some((field) => field !== 'at' || sql === undefined) ||
-      /\{(order|key)\}/.test(run ?? sql ?? '') ||
-      !run === !sql
-    )
+/** Each invariant must be one command, or one query with an optional `at` that names its database. */
+function refusalOfInvariants({ written }: Spec): Parsed<never> | undefined {
+  for (const [name, { run, sql, ...more }] of Object.entries(written?.always ?? {})) {
+    const hasOtherField = Object.keys(more).some((field) => field !== 'at' || sql === undefined);
+    const isForOneOrder = /\{(order|key)\}/.test(run ?? sql ?? '');
+    if (hasOtherField || isForOneOrder || !hasExactlyOne(run, sql))
       return refused(
         `/always/${name}`,
         'For hooks an invariant is one command or query for all orders.',
         'Give only "run" or "sql", without {order} or {key}.',
       );
+  }
+  return undefined;
+}
+
+function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
+  const withSidecar = withSidecarAsProgram(value);
+  const hasNoProgram = withSidecar !== undefined;
+  const read = readSpec(withSidecar ?? value, lineOf, { isOfHooks: true });
+  if (!read.ok) return read;
+  const spec = asOneProgram(read.value);
+  const unused = UNUSED_FIELDS.find((name) => name in spec);
+  if (unused !== undefined) return refused(`/${unused}`, `Hooks have no use for "${unused}".`, 'Remove it.');
+  const [ofStores] = spec.installed.flatMap((store) => refusalOfStore(store, spec, hasNoProgram) ?? []);
+  const refusal = ofStores ?? refusalOfOwnService(spec) ?? refusalOfProvider(spec) ?? refusalOfLedger(spec);
+  if (refusal !== undefined) return refusal;
+  if (spec.actions.length > 0)
+    return refused('/actions', 'Hooks have no use for "actions".', 'See docs/guides/existing-service.md.');
+  const ofInvariants = refusalOfInvariants(spec);
+  if (ofInvariants !== undefined) return ofInvariants;
   const [own, ...moreOwn] = spec.effects.filter(({ at }) => at === undefined);
   const [provided, ...moreProvided] = spec.effects.filter(({ at, optional }) => at !== undefined && optional !== true);
   const [second] = [...moreOwn, ...moreProvided];
   if (second !== undefined)
     return refused(`/effects/${second.name}`, 'Hooks carry out one effect.', 'Keep one, and one at its provider.');
   const file = { spec, own, provided, ...vendorsServiceIn(read.value) };
-  if (isBare) return withPreset(file);
+  if (hasNoProgram) return withPreset(file);
   if (spec.server === undefined || own === undefined) return parsed(file);
-  const lacks = lackIn(own);
+  const lacks = whatRoutesLack(own);
   if (lacks !== undefined)
     return refused(`/effects/${own.name}`, `As hooks it needs ${lacks}.`, 'See docs/guides/existing-service.md.');
-  return withBinding(file, bind(spec, own, spec.key, LATER));
+  return withBinding(file, bind(spec, own, spec.key, LATER_VERBS));
 }
 
-function lackIn(effect: Effect): string | undefined {
+/** Says what the routes of an existing API lack in order to serve as hooks, if they lack anything. */
+function whatRoutesLack(effect: Effect): string | undefined {
   const meaning = [...MEANING_NAMES, 'graphql', 'headers'].find((name) => effect.routes.some((route) => name in route));
   if (meaning !== undefined) return `plain requests whose status says what happened, without "${meaning}"`;
   const list = routeOf(effect, 'list');
@@ -234,11 +270,15 @@ function lackIn(effect: Effect): string | undefined {
   return list.held === undefined ? '"state" and "held" in its "list", to tell a hold from a payment' : undefined;
 }
 
+/** For a file without a program, the hooks are the routes that the preset of its provider has. */
 function withPreset(file: HooksFile): Parsed<HooksFile> {
   const { preset, env, key } = file.spec.services.find(({ name }) => name === file.provided?.at) ?? {};
   if (preset === undefined || env === undefined)
     return refused('', 'The file names no program.', 'Add "serve" or "run", or give its service "preset" and "env".');
   const { hooks } = PRESETS[preset];
   if (hooks === undefined) return refused('', `The preset ${preset} has no hooks.`, 'Add "serve" or "run".');
-  return withBinding({ ...file, urlIn: env }, bind(file.spec, { name: preset, ...hooks }, key, [...LATER, 'read']));
+  return withBinding(
+    { ...file, urlIn: env },
+    bind(file.spec, { name: preset, ...hooks }, key, [...LATER_VERBS, 'read']),
+  );
 }

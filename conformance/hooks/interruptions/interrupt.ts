@@ -1,4 +1,10 @@
-/** One call that is held at one pause point, and meets one row of the table there. */
+/**
+ * One *attempt*: a call is held at one pause point, meets one row of the table there, and goes on.
+ *
+ * For the row `rival-copy` at the statement `UPDATE accounts`, this file starts `post` and waits until the relay holds that statement. It
+ * then sends the copy, which is the *rival*, and waits until the copy has ended or is blocked by a lock. It lets the first call go on, and
+ * checks both responses.
+ */
 
 import { catchUp } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
@@ -9,6 +15,7 @@ import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { CONNECTION_CUT, type Interruption } from './table.ts';
 
+/** A pause point, with its source: the relay or the watcher of files that can hold a call there. */
 export interface PausePlace {
   readonly source: PausePoints;
   readonly point: Point;
@@ -18,26 +25,30 @@ export interface PausePlace {
 export interface CallHandling {
   /** Whose responses are checked against the books. The default is `all calls`. The case deals with the other responses itself. */
   readonly checks?: 'all calls' | 'the paused call' | 'no call';
-  /** Makes a further order of the same account, which is ready for a call of this hook. */
+  /** Makes a further order of the same account, which is ready for a call of this hook. It replaces the usual way to make one. */
   otherOrder?(hook: HookName): Promise<Order>;
+  /** Is called when the call has reached its pause point. */
   onPause?(): void;
+  /** Is called as soon as a concurrent call has its response, at which time the paused call may still be held. */
   onRivalResponse?(rival: CompletedCall): Promise<void>;
 }
 
 export interface Attempt {
+  /** The call that was to be held. */
   readonly called: CompletedCall;
   /** The concurrent calls. They were not made if the call has ended before its pause point. */
   readonly plannedRivals: readonly Call[];
+  /** The concurrent calls that were made, with their responses. */
   readonly rivals: readonly CompletedCall[];
-  /** The call that has written last, and so could overwrite the others. */
+  /** The call that has ended last, and so could overwrite what the others wrote. */
   readonly lastWriter: Call;
-  /** Absent, like `pause`, if nothing has interrupted the call. */
+  /** This field and `pause` are absent if nothing has interrupted the call. */
   readonly row?: Interruption;
   readonly pause?: Pause;
 }
 
-/** `send` makes the calls, and resolves with their responses in the same order. */
-export async function checked(
+/** Runs `send`, which makes the calls and resolves with them in the same order. Then it checks those responses that the case wants checked. */
+export async function sendAndCheck(
   trial: HooksTrial,
   { checks = 'all calls' }: CallHandling,
   calls: readonly Call[],
@@ -49,6 +60,7 @@ export async function checked(
   await trial.calls.together(calls.slice(0, count), async () => (await send()).slice(0, count));
 }
 
+/** Returns the concurrent calls of the row, and prepares their orders. That must happen first, since the paused call may hold a lock. */
 async function rivalsOf(
   trial: HooksTrial,
   [hook, order]: Call,
@@ -56,7 +68,7 @@ async function rivalsOf(
   handling: CallHandling,
 ): Promise<readonly Call[]> {
   const usualOtherOrder = async (next: HookName): Promise<Order> => {
-    const other = trial.driver.newOrder({ act: order.call.act });
+    const other = trial.driver.furtherOrder({ act: order.call.act });
     if (next !== 'reserve' && trial.canReserve) await trial.calls.untilDefinite('reserve', other);
     return other;
   };
@@ -66,31 +78,31 @@ async function rivalsOf(
   return row.rivals?.({ trial, hook, order, forOtherOrder: async (next) => [next, await otherOrder(next)] }) ?? [];
 }
 
-/** The paused call goes on once its rivals have ended, or wait for it. */
+/** Makes the concurrent calls. The paused call goes on once they have ended, or are blocked by it. */
 async function race(
   { driver }: HooksTrial,
-  open: Promise<CompletedCall>,
+  openCall: Promise<CompletedCall>,
   pause: Pause,
   planned: readonly Call[],
   { areRivalsSequential = false }: Interruption,
   handling: CallHandling,
 ): Promise<Pick<Attempt, 'rivals' | 'lastWriter'>> {
-  const ask = async (rival: Call): Promise<CompletedCall> => {
-    const answered = await driver.call(...rival);
-    await handling.onRivalResponse?.(answered);
-    return answered;
+  const callRival = async (rival: Call): Promise<CompletedCall> => {
+    const completed = await driver.call(...rival);
+    await handling.onRivalResponse?.(completed);
+    return completed;
   };
   const callSequentially = async (): Promise<readonly CompletedCall[]> => {
-    const answered: CompletedCall[] = [];
-    for (const rival of planned) answered.push(await ask(rival));
-    return answered;
+    const completed: CompletedCall[] = [];
+    for (const rival of planned) completed.push(await callRival(rival));
+    return completed;
   };
   let haveRivalsEnded = false;
-  const racing = (areRivalsSequential ? callSequentially() : Promise.all(planned.map(ask))).finally(() => {
+  const racing = (areRivalsSequential ? callSequentially() : Promise.all(planned.map(callRival))).finally(() => {
     haveRivalsEnded = true;
   });
   const resumed = pause.untilOthersWait(() => haveRivalsEnded).finally(() => pause.resume());
-  const [rivals, called] = await Promise.all([racing, open, resumed]);
+  const [rivals, called] = await Promise.all([racing, openCall, resumed]);
   const last = rivals.reduce((latest, each) => ((each.endedAt ?? 0) > (latest.endedAt ?? 0) ? each : latest), called);
   return { rivals, lastWriter: [last.hook, last.order] };
 }
@@ -103,8 +115,12 @@ async function delay({ driver }: HooksTrial, order: Order, ms: number): Promise<
   await driver.fixture.clock?.jump(ms);
 }
 
+/** Kills the hooks while their call is held. The held step then never reaches its server. */
 async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
-  /** The call must have left before the kill, and the `close` of a function must have begun before its driver sees the cut. */
+  /**
+   * `catchUp` lets pending callbacks run. The call must have been sent before the kill. And hooks in this process must have begun to close
+   * before their database client sees the cut.
+   */
   await catchUp();
   await driver
     .kill()
@@ -112,6 +128,7 @@ async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
     .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
 }
 
+/** Makes the call, and lets it meet the row at this place. If the call ends before it gets there, the attempt has no `row`. */
 export async function interrupt(
   trial: HooksTrial,
   call: Call,
@@ -123,13 +140,15 @@ export async function interrupt(
   const [hook, order] = call;
   const plannedRivals = await rivalsOf(trial, call, row, handling);
 
+  /** Records where the call is held and what happens there, for the report. */
   function announce(pause: Pause): void {
     const text = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) ${pause.text}, and ${row.text}`;
     driver.note('fault', text);
     for (const [, each] of [call, ...plannedRivals]) each.pauseText = withNames(driver.history, text);
   }
 
-  async function applyRow(pause: Pause, open: Promise<CompletedCall>): Promise<Partial<Attempt>> {
+  /** Carries the row out while the call is held. `suspect` marks the call that is blamed if the balance turns out to be wrong. */
+  async function applyRow(pause: Pause, openCall: Promise<CompletedCall>): Promise<Partial<Attempt>> {
     /** The provider's server reports a fault together with its request. */
     const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
     if (isReportedByProvider) driver.fixture.beforeFault();
@@ -140,7 +159,7 @@ export async function interrupt(
         if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
         pause.resume();
       };
-      const raced = await race(trial, open, { ...pause, resume }, plannedRivals, row, handling);
+      const raced = await race(trial, openCall, { ...pause, resume }, plannedRivals, row, handling);
       driver.accounts?.suspect(...raced.lastWriter);
       return raced;
     }
@@ -149,21 +168,21 @@ export async function interrupt(
     else pause.resume(row);
     if (!isReportedByProvider) {
       driver.accounts?.suspect(hook, order);
-      Object.assign(await open, { storeFault: row.fault });
+      Object.assign(await openCall, { storeFault: row.fault });
     }
     if (row.needsRestart === true) await driver.kill();
     return {};
   }
 
   let attempt: Attempt | undefined;
-  await checked(trial, handling, [call, ...plannedRivals], async () => {
-    const open = driver.call(hook, order);
-    /** A moment of time does not wait for the call, whose failure is awaited only below. */
-    open.catch(() => {});
-    const pause = await source.pause(point, open);
+  await sendAndCheck(trial, handling, [call, ...plannedRivals], async () => {
+    const openCall = driver.call(hook, order);
+    /** The call may fail before it is awaited below, which must not count as an unhandled rejection. */
+    openCall.catch(() => {});
+    const pause = await source.pause(point, openCall);
     if (pause !== undefined) handling.onPause?.();
-    const outcome = pause && { row, pause, ...(await applyRow(pause, open)) };
-    attempt = { called: await open, plannedRivals, rivals: [], lastWriter: call, ...outcome };
+    const outcome = pause && { row, pause, ...(await applyRow(pause, openCall)) };
+    attempt = { called: await openCall, plannedRivals, rivals: [], lastWriter: call, ...outcome };
     return [attempt.called, ...attempt.rivals];
   });
   return attempt as Attempt;

@@ -1,7 +1,16 @@
 /**
- * The loop of all cases that interrupt a call. It watches two usual calls to find their pause points. Then, for each row of `table.ts`
- * and each point, it makes a new order, interrupts its call there, and lets the case take the order to an end. A row is tried only
- * at the kinds of points in its `at`, so a case must select rows for every kind.
+ * The loop of all cases that interrupt a call. It first watches two calls without interruption, to find their pause points. Then, for each
+ * row of `table.ts` and each point, it makes a new order, interrupts its call there, and lets the case take the order to an end. Each such
+ * round is an *attempt*.
+ *
+ *     const interrupter = await Interrupter.of(trial, {
+ *       hook: 'post',
+ *       ready: () => heldOrder(trial),
+ *       conclude: ({ called }) => endOrder(trial, called.order, 'post'),
+ *     });
+ *     await interrupter.tryEach([COPY, KILL], 10);
+ *
+ * A row is tried only at the kinds of points in its `at`, so a case must select rows for every kind.
  */
 import { preciseTime } from '../../io/clock.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
@@ -10,45 +19,48 @@ import { type PausePoints, POINT_KINDS, type PointKind, type Step } from '../pau
 import { type Call, kitHookOf, type Order } from '../record/history.ts';
 import { mayBeLockedOut, TIMEOUT_MS } from '../record/retries.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { type Attempt, type CallHandling, checked, interrupt, type PausePlace } from './interrupt.ts';
+import { type Attempt, type CallHandling, interrupt, type PausePlace, sendAndCheck } from './interrupt.ts';
 import { applicable, canHappenAt, type Interruption } from './table.ts';
 
-/** A call of one hook, with the state in which the call finds its order. */
+/** What a case tells the loop: the hook to interrupt, how an order is prepared for it, and how the order is ended. */
 export interface Situation extends CallHandling {
   readonly hook: keyof Hooks;
-  /** Makes a new order, and brings it into that state. */
+  /** Makes a new order, and brings it into the state in which the call is to find it. */
   ready(): Promise<Order>;
   /** Takes the orders of an attempt to an end, and checks what the attempt has left. */
   conclude(attempt: Attempt): Promise<unknown>;
 }
 
-/** The steps that a usual call takes at one kind of pause points. */
-interface Found {
+/** The steps that an uninterrupted call takes at one source of pause points, such as its statements at one database. */
+interface StepsAtSource {
   readonly source: PausePoints;
   readonly steps: readonly (Step & PausePlace)[];
 }
 
-/** A test runner gives a case five minutes, and one wait for the locks of a dead client may take a minute and a half. */
+/**
+ * Faults and kills stop once the case has waited so long for the locks of lost connections. One such wait may take a minute and a half, and
+ * a test runner gives a case five minutes.
+ */
 const MOST_RECOVERY_MS = 150_000;
 const SLOW_RECOVERY =
   'some faults and kills in the store, since it keeps the locks of a lost connection for long: shorten their lease for the test, as by transactionLifetimeLimitSeconds in MongoDB';
 
-/** A case with a slow service must still end within the limit of its test, or within its share of the option `timeout`. */
-const IN_SERVICE = { mostMs: 150_000, shareOfTimeout: 0.1 } as const;
+/** The points inside the vendor's service are tried only so long, so that a case with a slow service still ends in time. */
+const TIME_IN_SERVICE = { mostMs: 150_000, shareOfTimeout: 0.1 } as const;
 const SLOW_SERVICE =
   'some races and faults inside your service, for which the time of a case was too short: start a faster build of the service, or give a longer `timeout`';
 
 export class Interrupter {
   private readonly trial: HooksTrial;
   private readonly situation: Situation;
-  private found: readonly Found[] = [];
+  private stepsBySource: readonly StepsAtSource[] = [];
 
   private constructor(trial: HooksTrial, situation: Situation) {
     this.trial = trial;
     this.situation = situation;
   }
 
-  /** Finds the pause points of these kinds. */
+  /** Finds the pause points of these kinds, and returns the loop over them. */
   static async of(
     trial: HooksTrial,
     situation: Situation,
@@ -59,31 +71,34 @@ export class Interrupter {
     return interrupter;
   }
 
-  /** The same pause points, for rows whose calls are handled in another way. */
+  /** Returns a loop over the same pause points, whose calls are made and checked in another way. */
   handledAs(handling: CallHandling): Interrupter {
     const interrupter = new Interrupter(this.trial, { ...this.situation, ...handling });
-    interrupter.found = this.found;
+    interrupter.stepsBySource = this.stepsBySource;
     return interrupter;
   }
 
-  /** Each row is tried at no more than `most` points, since each attempt uses up an order. Returns the number of attempts. */
+  /** Tries each row at no more than `mostPoints` points, since each attempt uses up an order. Returns the number of attempts. */
   async tryEach(
     rows: readonly Interruption[],
-    most: number,
+    mostPoints: number,
     kinds: readonly PointKind[] = POINT_KINDS,
   ): Promise<number> {
     const { trial, situation } = this;
+    /** For each row so far, the places at which the hooks have retried by themselves. Only those get the rows with `afterRetryOf`. */
     const retried = new Map<Interruption, PausePlace[]>();
     let attempts = 0;
     for (const row of applicable(rows, trial, situation.hook)) {
-      const places = row.afterRetryOf ? (retried.get(row.afterRetryOf) ?? []) : await this.placesFor(row, most, kinds);
+      const places = row.afterRetryOf
+        ? (retried.get(row.afterRetryOf) ?? [])
+        : await this.placesFor(row, mostPoints, kinds);
       retried.set(row, []);
       for (const place of places) {
         if (row.rivals === undefined && trial.time.lockedOutMs > MOST_RECOVERY_MS) {
           trial.findings.gaps.add(SLOW_RECOVERY);
           break;
         }
-        if (place.source.isInService === true && !trial.time.hasTimeLeft(IN_SERVICE)) {
+        if (place.source.isInService === true && !trial.time.hasTimeLeft(TIME_IN_SERVICE)) {
           trial.findings.gaps.add(SLOW_SERVICE);
           continue;
         }
@@ -93,6 +108,7 @@ export class Interrupter {
         if (attempt.pause === undefined) trial.findings.gaps.add(notAlwaysReached(place));
         await situation.conclude(attempt);
         const ms = preciseTime() - began;
+        /** An attempt that takes so long after a lost connection has waited for that connection's locks. */
         if (ms > TIMEOUT_MS && mayBeLockedOut(trial.driver.history, began)) trial.time.lockedOutMs += ms;
         attempts++;
       }
@@ -104,32 +120,34 @@ export class Interrupter {
     return [kitHookOf(this.situation.hook), await this.situation.ready()];
   }
 
-  /** A step counts only if both calls take it. That leaves out the work of a first call, and most of a background job's. */
+  /** Keeps the steps that both of two calls take. That leaves out the extra work of a first call, and most of a background job's. */
   private async findPoints(sources: readonly PausePoints[]): Promise<void> {
-    const first = await this.usualCall(sources);
-    const second = await this.usualCall(sources);
+    const first = await this.observeUsualCall(sources);
+    const second = await this.observeUsualCall(sources);
     const usualMs = Math.min(first.ms, second.ms);
-    const all = sources.map((source, index): Found => {
+    const all = sources.map((source, index): StepsAtSource => {
       const labelsOfFirst = first.steps[index]?.map(({ label }) => label) ?? [];
       const common =
         second.steps[index]?.filter(({ label }) => label === undefined || labelsOfFirst.includes(label)) ?? [];
       const steps = common.map(({ label, isWrite, continuesWrite }, position) => {
+        /** The point is the nth step with this label, so that it is found again although a later call takes other steps before it. */
         const nth = common.slice(0, position + 1).filter((each) => each.label === label).length;
         return { isWrite, continuesWrite, source, point: { nth, label, usualMs } };
       });
       return { source, steps };
     });
-    this.found = all.filter(({ steps }) => steps.length > 0);
+    this.stepsBySource = all.filter(({ steps }) => steps.length > 0);
   }
 
-  private async usualCall(
+  /** Makes one call without an interruption. Returns how long it took, and its steps at each source. */
+  private async observeUsualCall(
     sources: readonly PausePoints[],
   ): Promise<{ ms: number; steps: readonly (readonly Step[])[] }> {
     const { trial, situation } = this;
     const call = await this.newCall();
     const usual = { ms: 0, steps: [] as readonly (readonly Step[])[] };
     const attempts: Attempt[] = [];
-    await checked(trial, situation, [call], async () => {
+    await sendAndCheck(trial, situation, [call], async () => {
       const began = preciseTime();
       const open = trial.driver.call(...call);
       const [called, ...steps] = await Promise.all([open, ...sources.map((source) => source.stepsOf(open))]);
@@ -141,27 +159,32 @@ export class Interrupter {
     return usual;
   }
 
+  /**
+   * Chooses the places at which this row is tried. If there are more than `mostPoints`, each source gets an equal share, and `Not tested`
+   * says so.
+   */
   private async placesFor(
     row: Interruption,
-    most: number,
+    mostPoints: number,
     kinds: readonly PointKind[],
   ): Promise<readonly PausePlace[]> {
     const { trial, situation } = this;
-    const candidates = this.found
+    const candidates = this.stepsBySource
       .map(({ source, steps }) => ({ source, steps: steps.filter(({ isWrite }) => isWrite || !row.before) }))
       .filter(({ steps }) => steps.length > 0);
-    const best = await trial.pausePoints.bestFor(
+    const bestKinds = await trial.pausePoints.bestFor(
       row.kind,
       candidates.map(({ source }) => source.kind),
     );
     const fitting = candidates.filter(
-      ({ source }) => best.includes(source.kind) && kinds.includes(source.kind) && canHappenAt(row, source),
+      ({ source }) => bestKinds.includes(source.kind) && kinds.includes(source.kind) && canHappenAt(row, source),
     );
     if (row.before === 'the first write') return fitting[0]?.steps.slice(0, 1) ?? [];
-    const mostOfEach = Math.ceil(most / fitting.length);
+    const mostPerSource = Math.ceil(mostPoints / fitting.length);
     return fitting.flatMap(({ source, steps }) => {
-      if (steps.length > mostOfEach && source.kind !== 'moment') trial.findings.gaps.add(tooManySteps(situation.hook));
-      return chosenPoints(steps, mostOfEach).flatMap((number) => steps[number - 1] ?? []);
+      if (steps.length > mostPerSource && source.kind !== 'moment')
+        trial.findings.gaps.add(tooManySteps(situation.hook));
+      return chosenPoints(steps, mostPerSource).flatMap((number) => steps[number - 1] ?? []);
     });
   }
 }

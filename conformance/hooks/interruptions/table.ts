@@ -1,7 +1,9 @@
 /**
- * Everything that can happen to a call while it is held at a pause point: a concurrent call, a kill, a lost request, a lost reply or an
- * error. A case selects rows of this table, and `loop.ts` tries each row at each point. Saved schedules have the names of the rows, so
- * the names are permanent.
+ * The table of *interruptions*: everything that can happen to a call while it is held at a pause point. Each row is a concurrent call, a
+ * kill, a lost request, a lost reply or an error. A case selects rows, and `loop.ts` tries each row at each point.
+ *
+ * For example, the row `rival-copy` holds `post` before a statement, sends the same call again, and then lets the first go on. A *rival* is
+ * such a concurrent call. Saved schedules have the names of the rows, so the names never change.
  */
 
 import { CALL_FAULTS, type CallFaultName } from '../../harness/search/faults.ts';
@@ -23,20 +25,24 @@ export interface PausedCall {
   readonly trial: HooksTrial;
   readonly hook: HookName;
   readonly order: Order;
-  /** A call of this hook for a new order of the same account. */
+  /** Makes a new order of the same account, and returns a call of this hook for it. */
   forOtherOrder(hook: HookName): Promise<Call>;
 }
 
+/**
+ * One row of the table. A row with `rivals` makes concurrent calls, one with `fault` injects that fault, and one with neither kills the
+ * hooks.
+ */
 export interface Interruption extends StepFault {
   readonly name: string;
   readonly kind: InterruptionKind;
-  /** Continues "the call is stopped, and". */
+  /** The row in a report. It continues "the call is stopped, and". */
   readonly text: string;
   /** The hooks whose calls can meet the interruption. */
   readonly hooks: readonly (keyof Hooks)[];
   /** The kinds of pause points at which it can happen. */
   readonly at: readonly PointKind[];
-  /** Without this, the row is tried before every step. */
+  /** Limits the row to the steps that write. Without this, the row is tried before every step. */
   readonly before?: 'each write' | 'the first write';
   /** The row is tried only at the points where the hooks have retried by themselves after this earlier row. */
   readonly afterRetryOf?: Interruption;
@@ -48,6 +54,7 @@ export interface Interruption extends StepFault {
   rivals?(paused: PausedCall): Promise<readonly Call[]>;
   /** Each concurrent call begins once the one before it has ended. Otherwise all begin at once. */
   readonly areRivalsSequential?: boolean;
+  /** Returns false if the row makes no sense for these hooks. `paused` is the hook whose call is held. */
   applies?(trial: HooksTrial, paused: keyof Hooks): boolean;
 }
 
@@ -59,12 +66,14 @@ const ALL_HOOKS = [...WRITES, 'lookUp'] as const;
 type RivalRow = Pick<Interruption, 'name' | 'text'> & Partial<Interruption>;
 const rival = (row: RivalRow): Interruption => ({ kind: 'concurrent call', hooks: WRITES, at: POINT_KINDS, ...row });
 
+/** Finds hooks that check a key and write it in two steps. */
 export const COPY = rival({
   name: 'rival-copy',
   text: 'a copy of the call runs meanwhile',
   rivals: async ({ hook, order }) => [[hook, order]],
 });
 
+/** These find a lost update of the account's balance. */
 export const OTHER_ORDERS: readonly Interruption[] = (['reserve', 'post', 'release'] as const).map((hook) =>
   rival({
     name: `rival-${hook}`,
@@ -106,8 +115,8 @@ export const LAST_FUNDS = rival({
 });
 
 /**
- * The next rows let calls pile up behind the paused call. Hooks with one thread are paused as a whole, and then find all those calls
- * waiting at once, however slowly the calls were sent.
+ * A *crowd* is so many concurrent calls, which pile up behind the paused call. Hooks with one thread are paused as a whole, and then find
+ * all those calls waiting at once, however slowly the calls were sent.
  */
 const CROWD = 4;
 
@@ -130,28 +139,32 @@ export const CROWDS: readonly Interruption[] = [
   }),
 ];
 
-const pair = (first: HookName, second: HookName): Interruption =>
+/** Returns a row in which two calls for one further key pile up behind the paused call, and so reach the hooks together. */
+const callsOfOtherKey = (first: HookName, second: HookName): Interruption =>
   rival({
     name: `${first}-with-${second}`,
     text: `the ${first} and the ${second} of another key run meanwhile`,
     hooks: ['reserve'],
     before: 'the first write',
-    /** The provider's records need to know whose request each is, and requests need not name their key. */
+    /** The simulated provider must know which call has sent each request, and could not tell these calls from the paused one. */
     applies: ({ driver }) => !driver.hasProviderRecords,
     async rivals({ trial }) {
-      const order = trial.driver.newOrder({});
+      const order = trial.driver.furtherOrder();
       return [first, second].map((hook) => [hook, order]);
     },
   });
 
-export const RESERVE_WITH_RELEASE: readonly Interruption[] = [pair('reserve', 'release'), pair('release', 'reserve')];
+export const RESERVE_WITH_RELEASE: readonly Interruption[] = [
+  callsOfOtherKey('reserve', 'release'),
+  callsOfOtherKey('release', 'reserve'),
+];
 
 // Minutes that pass during a call. No schedule draws these rows.
 
 /** Few leases and few deadlines of a poll are longer than five minutes. */
 const DELAY_MINUTES = 6;
 
-/** The concurrent calls that follow the minutes. */
+/** The concurrent calls that follow the jump of the clocks in the rows of `SLOW_CALL`. */
 export const RIVALS_OF_SLOW_CALL: readonly Interruption[] = [
   rival({
     name: 'rival-order-and-copy',
@@ -170,7 +183,10 @@ export const RIVALS_OF_SLOW_CALL: readonly Interruption[] = [
   }),
 ];
 
-/** Before a write, a lease expires while its holder is at work. Before a reply, the deadline of a poll passes. */
+/**
+ * The same rows with the jump. Before a write, it lets a lease expire while its holder is at work. Before a reply, it lets the deadline of
+ * a poll pass.
+ */
 export const SLOW_CALL: readonly Interruption[] = RIVALS_OF_SLOW_CALL.map((row) => ({
   ...row,
   name: `minutes-pass, then ${row.name}`,
@@ -199,7 +215,10 @@ function faultRow(name: string, at: readonly PointKind[], fault: Fault): FaultRo
   return { name, kind: kindOfFault(fault), text: fault.text, hooks: ALL_HOOKS, at, fault };
 }
 
-/** Drivers and HTTP clients hide a single fault by retrying, so their retries meet a fault too. */
+/**
+ * Returns a row in which the step meets `first`, and the hooks' own retries of it meet `then`. Database and HTTP clients hide a single
+ * fault by retrying, so the hooks would otherwise never see an error.
+ */
 const alsoAtRetries = (first: FaultRow, then: FaultRow = first): FaultRow => ({
   ...first,
   name: `${first.name}, then ${then.name}`,
@@ -233,18 +252,19 @@ const STORE_REPLY_LOST = faultRow('statement-reply-lost', IN_STORES, {
   text: 'the store carries that out, but its reply is lost',
 });
 
+/** This row and the next are for an *opaque* store, such as Redis, whose protocol the harness does not read. */
 const CONNECTIONS_CUT: Interruption = {
   ...alsoAtRetries(CONNECTION_CUT),
   name: 'connections-cut',
   at: ['store write'],
 };
-const CUT_WITHOUT_READER: Interruption = { ...CONNECTION_CUT, at: ['store write'] };
+const CUT_AT_OPAQUE_STORE: Interruption = { ...CONNECTION_CUT, at: ['store write'] };
 
 /** The fewest rows that show an error to the hooks in every kind of store. */
 export const STORE_ERRORS: readonly Interruption[] = [
   STATEMENT_ERROR,
-  CUT_WITHOUT_READER,
-  { ...CONNECTIONS_CUT, afterRetryOf: CUT_WITHOUT_READER },
+  CUT_AT_OPAQUE_STORE,
+  { ...CONNECTIONS_CUT, afterRetryOf: CUT_AT_OPAQUE_STORE },
 ];
 
 export const STORE_FAULTS: readonly Interruption[] = [
@@ -270,7 +290,10 @@ export const WRITE_ERROR: Interruption = {
 
 // Lost requests, lost replies, errors and kills at a request to the provider
 
-/** `without` of an effects file leaves the row out by this name. */
+/**
+ * Returns the row for one of the harness's faults of an HTTP request, with the fields of `instead` changed. The user can leave the row out
+ * by this name.
+ */
 export const atRequest = (name: CallFaultName, instead: Partial<Fault> = {}): FaultRow => ({
   ...faultRow(name, ['request'], { ...CALL_FAULTS[name], ...instead }),
   applies: ({ setup }) => setup.limits.allowsFault(name),
@@ -311,7 +334,10 @@ export const REQUEST_FAULTS: readonly Interruption[] = [
   ]),
 ];
 
-/** What only some providers do, such as leaving a capture pending. An effects file asks for each by `has`. */
+/**
+ * A *quirk* is what only some providers do, such as leaving a capture pending. It is tried only if the user has said that the provider has
+ * it.
+ */
 export const PROVIDER_QUIRKS: readonly Interruption[] = OBEYED_QUIRKS.map((quirk) => {
   const declines = quirk === 'pending-fails' || quirk === 'needs-action' || quirk === 'hold-expired';
   return {
@@ -321,13 +347,13 @@ export const PROVIDER_QUIRKS: readonly Interruption[] = OBEYED_QUIRKS.map((quirk
   };
 });
 
-/** A silence takes seconds, so it has cases of its own. */
+/** No reply comes until the hooks give up. That takes seconds, so this row has cases of its own. */
 export const SILENCE = atRequest('late', {
   reply: 'silence',
   text: 'no reply comes, and the request is still on its way',
 });
 
-/** The rows that a schedule from fast-check can have in a store. */
+/** The rows that a schedule from the library fast-check can have at a statement. */
 export const SCHEDULED_IN_STORES: readonly Interruption[] = [
   COPY,
   ...OTHER_ORDERS,
@@ -342,7 +368,7 @@ export const FAULTS_IN_STORES: Readonly<Record<string, { readonly text: string }
   SCHEDULED_IN_STORES.map(({ name, text }) => [name, { text: `the call is stopped, and ${text}` }]),
 );
 
-/** The rows that a call of this hook can meet in this trial. */
+/** Returns those of the rows that a call of this hook can meet in this trial. */
 export function applicable<Row extends Interruption>(
   rows: readonly Row[],
   trial: HooksTrial,
@@ -353,5 +379,6 @@ export function applicable<Row extends Interruption>(
     .filter(({ kind }) => kind !== 'kill' || trial.canKill);
 }
 
+/** True if the row can happen at the pause points of this source. */
 export const canHappenAt = ({ at, fault }: Interruption, source: PausePoints): boolean =>
   at.includes(source.kind) && (fault === undefined || source.canHave?.(fault) !== false);

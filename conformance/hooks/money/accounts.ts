@@ -1,4 +1,10 @@
-/** The accounts of one case in the vendor's `ledger`. It opens them, gives each order its act, and knows which orders they have had. */
+/**
+ * The accounts of one case in the vendor's `ledger`, which is the user's pair of functions `open` and `balance`. This file opens accounts,
+ * gives each order the act that takes money from its account, and reads balances.
+ *
+ * For example, a new order for 1,901 leads to `ledger.open({ account: 'test-3f9a…', funds: 1000000 })`, and gets the act `{ amount: 1901,
+ * currency: 'EUR', account: 'test-3f9a…' }`.
+ */
 import { randomBytes } from 'node:crypto';
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotJudged } from '../../io/could-not-run.ts';
@@ -15,7 +21,7 @@ const NAME_PREFIX = 'test-';
 
 export type AccountId = string | number;
 
-/** The `ledger` of a test or of a file, on the books of one fixture. */
+/** The user's `ledger`, with the data folder and the URLs of one fixture filled in. */
 export interface BoundLedger {
   readonly maxFunds?: number | undefined;
   readonly pastOrders?: number | undefined;
@@ -25,11 +31,13 @@ export interface BoundLedger {
 }
 
 export interface TestAccount {
+  /** What the account has when it is opened. */
   readonly funds: number;
-  /** With the amount of each. */
+  /** The orders of the account, each with its amount. */
   readonly orders: Map<Order, number>;
+  /** Absent until the account is first needed, and opened. */
   id?: Promise<AccountId>;
-  /** The first call that has met a rival or a fault since the balance was last right. */
+  /** The first call that was interrupted since the balance was last right. It is blamed if the balance is wrong. */
   suspect?: { readonly hook: HookName; readonly order: Order } | undefined;
 }
 
@@ -41,7 +49,10 @@ export interface Charge {
   readonly amount: number;
 }
 
-/** The hooks may still be making their tables, and a replica may not have the account yet. */
+/**
+ * Retries a function of the ledger for three seconds: the hooks may still be creating their tables, and a replica may not have the account
+ * yet. `hint` ends the message of the last error.
+ */
 async function withRetries<T>(name: string, work: () => Promise<T>, hint = ''): Promise<T> {
   for (const deadline = preciseTime() + MAX_LAG_MS; ; await sleep(RETRY_MS)) {
     const isLastTry = preciseTime() > deadline;
@@ -54,23 +65,28 @@ async function withRetries<T>(name: string, work: () => Promise<T>, hint = ''): 
   }
 }
 
-/** Acts are JSON, which has no bigint. What a driver returns for an insert is no id. */
+/**
+ * Returns the id of the account if `ledger.open` has returned one. So 7 gives 7, and 7n gives "7", since acts are JSON. An object such as
+ * `{ rowCount: 1 }`, which a database client returns for an insert, is no id.
+ */
 function idIn(returned: unknown): AccountId | undefined {
   if (typeof returned === 'bigint') return String(returned);
   return typeof returned === 'number' || (typeof returned === 'string' && returned !== '') ? returned : undefined;
 }
 
 export class Accounts {
-  /** An order has had an act that the ledger did not make, so nothing says what is due. */
+  /** True once an order has had an act that the ledger did not make. No balance can be predicted from then on. */
   hasForeignAct = false;
+  /** How large the accounts and the orders are. */
   readonly scale: Scale;
   /** Whether the balances have `free`. The first balance decides that. */
   hasFree: boolean | undefined;
   private readonly ledger: BoundLedger;
   private readonly charges = new Map<Order, Charge>();
+  /** For each new order, the work that opens its account and gives it its act. */
   private readonly unprepared: (() => Promise<void>)[] = [];
   private preparing: Promise<void> = Promise.resolve();
-  /** Until then, a failure is a mistake in the ledger's own functions. */
+  /** True once a new account has shown the right balance. Until then, a failure is a mistake in the ledger's own functions. */
   isOpeningChecked = false;
 
   constructor(ledger: BoundLedger) {
@@ -78,7 +94,10 @@ export class Accounts {
     this.scale = new Scale(ledger.maxFunds);
   }
 
-  /** What an order of this usual amount takes from the account, which is a new one unless it is given. */
+  /**
+   * Returns what an order takes from the account: the usual amount, or less if accounts are small. The account is a new one unless it is
+   * given.
+   */
   chargeOf(usualAmount: number, account = newAccount(this.scale.funds)): Charge {
     return { account, amount: this.scale.amountFor(usualAmount) };
   }
@@ -87,7 +106,10 @@ export class Accounts {
     return this.charges.get(order);
   }
 
-  /** The order gets its act at the next `prepare`. Without a charge, it has the act of an earlier order. */
+  /**
+   * Registers a new order, which gets its act at the next `prepare`. Without a charge, the order shares the account and the amount of the
+   * earlier order whose act it has.
+   */
   add(order: Order, charge = this.chargeWith(order.call.act)): void {
     if (charge === undefined) {
       this.hasForeignAct = true;
@@ -102,18 +124,19 @@ export class Accounts {
     });
   }
 
-  /** Opens the accounts of all new orders at once, since none can be opened while a stopped call has a lock. */
+  /** Opens the accounts of all new orders. That must happen before a call is held, since the held call may have a lock that `open` needs. */
   prepare(): Promise<void> {
     for (const work of this.unprepared.splice(0)) this.preparing = this.preparing.then(work);
     return this.preparing;
   }
 
-  /** For a case that goes on with new orders although an account could not be opened. */
+  /** Lets a case go on with new orders although an account could not be opened. */
   forgetFailure(): void {
     this.unprepared.length = 0;
     this.preparing = Promise.resolve();
   }
 
+  /** Marks an interrupted call as the one to blame if its account turns out to be wrong. */
   suspect(hook: HookName, order: Order): void {
     const account = this.of(order)?.account;
     if (account !== undefined) account.suspect ??= { hook, order };
@@ -123,7 +146,7 @@ export class Accounts {
     return this.read(await this.idOf(account));
   }
 
-  /** Opens the account of this order in other books too, and returns the act that the order has there. */
+  /** Opens the account of this order in the ledger of another fixture too, and returns the act that the order has there. */
   async openAlsoIn(ledger: BoundLedger, order: Order): Promise<Order['call']['act']> {
     const charge = this.of(order);
     if (charge === undefined) return order.call.act;
@@ -136,6 +159,7 @@ export class Accounts {
   }
 
   private read(id: AccountId): Promise<Balance> {
+    /** `open` may have returned a number that is no id, such as a count of rows. The error then says so. */
     const isIdInDoubt = !this.isOpeningChecked && !String(id).startsWith(NAME_PREFIX);
     const hint = `. \`ledger.open\` has returned ${id}, which was taken for the account's id: if it is none, return nothing`;
     const readOnce = async (): Promise<Balance> => {
@@ -162,7 +186,7 @@ export class Accounts {
     return id;
   }
 
-  /** A mistake in the ledger's own functions must not be blamed on a hook. */
+  /** Expects a new account to show exactly its funds, so that a mistake in the ledger's own functions is not blamed on a hook. */
   private async checkOpening(id: AccountId, funds: number): Promise<void> {
     for (const deadline = preciseTime() + MAX_LAG_MS; ; await sleep(RETRY_MS)) {
       const isLastTry = preciseTime() > deadline;
@@ -175,6 +199,7 @@ export class Accounts {
     }
   }
 
+  /** Returns the act as the hooks will get it, which is after a trip through JSON. */
   private actOf(id: AccountId, amount: number): Order['call']['act'] {
     try {
       const act = JSON.parse(JSON.stringify(this.ledger.act(id, amount)) ?? 'null');

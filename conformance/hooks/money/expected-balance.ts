@@ -1,4 +1,9 @@
-/** What an account must show after the responses that its orders have got, and how a vendor's balance is read. All of it is pure. */
+/**
+ * Computes the balance that an account must show from the responses that its orders have got, and reads the balance that a vendor returns.
+ * All functions are pure.
+ *
+ * For example, an account opens with 1,000. After a hold of 300 and a payment of 200, it must show `{ free: 500, held: 300, paid: 200 }`.
+ */
 
 import { excerpt } from '../../../model/excerpt.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
@@ -12,39 +17,41 @@ const PARTS = ['free', 'held', 'paid'] as const;
 export type Balance = { readonly free?: number; readonly held?: number; readonly paid?: number };
 export type ExpectedBalance = Balance & { readonly free: number };
 
-/** The money of one order. */
+/** Where the money of one order is, as far as the responses tell. */
 export interface Position {
   readonly amount: number;
   readonly state: 'none' | 'held' | 'paid' | 'released';
-  /** The hook whose call may or may not have had its effect. */
+  /** The hook whose call has had no definite response, and so may or may not have had its effect. No balance is compared while this is set. */
   readonly uncertainCall?: 'reserve' | 'post' | 'release';
   readonly isRefund?: boolean;
 }
 
+/** Returns the position of an order after one more response. An order that is paid or released stays so. */
 export function positionAfter(before: Position, { hook, outcome }: Pick<CompletedCall, 'hook' | 'outcome'>): Position {
   const { uncertainCall, ...certain } = before;
   const { state } = before;
-  /** The test posts a released key to see whether a reservation is left, and has its own verdict on that. */
-  if (state === 'released' && hook === 'post' && outcome === 'done') return { ...before, uncertainCall: hook };
+  const uncertain = (call: NonNullable<Position['uncertainCall']>): Position => ({ ...before, uncertainCall: call });
+  /** A response of one hook does not settle what an unclear call of another hook has done. */
+  const isOtherHookUncertain = uncertainCall !== undefined && uncertainCall !== hook;
+  /** The suite posts a released key to see whether a hold is left. If that succeeds, another check fails, and the balance is not compared. */
+  if (state === 'released' && hook === 'post' && outcome === 'done') return uncertain(hook);
   if (state === 'paid' || state === 'released') return before;
   switch (hook) {
     case 'reserve':
-      if (state === 'held' || (uncertainCall ?? hook) !== hook || outcome === 'not now') return before;
-      if (outcome === 'unknown') return { ...before, uncertainCall: hook };
+      if (state === 'held' || isOtherHookUncertain || outcome === 'not now') return before;
+      if (outcome === 'unknown') return uncertain(hook);
       return outcome === 'done' ? { ...certain, state: 'held' } : certain;
     case 'post':
-      if (outcome === 'refused' && state === 'none' && (uncertainCall ?? hook) === hook) return certain;
-      return outcome === 'done' ? { ...certain, state: 'paid' } : { ...before, uncertainCall: hook };
+      if (outcome === 'refused' && state === 'none' && !isOtherHookUncertain) return certain;
+      return outcome === 'done' ? { ...certain, state: 'paid' } : uncertain(hook);
     case 'release':
-      return outcome === 'done' || outcome === 'absent'
-        ? { ...certain, state: 'released' }
-        : { ...before, uncertainCall: hook };
+      return outcome === 'done' || outcome === 'absent' ? { ...certain, state: 'released' } : uncertain(hook);
     case 'lookUp':
       return outcome === 'done' && uncertainCall === 'post' ? { ...certain, state: 'paid' } : before;
   }
 }
 
-/** Books may count payments before or after their refunds, so `paid` is left out once there is one. */
+/** Adds up the positions of an account's orders. Books may count `paid` before or after refunds, so it is left out once there is a refund. */
 export function expectedBalance(funds: number, positions: readonly Position[]): ExpectedBalance {
   const sumOf = (wanted: Position['state'], ofRefunds = false): number =>
     positions
@@ -54,7 +61,10 @@ export function expectedBalance(funds: number, positions: readonly Position[]): 
   return { free: funds - held - paid + refunded, held, ...(refunded === 0 && { paid }) };
 }
 
-/** Continues "the account". Undefined if the balance is as it is due. */
+/**
+ * Returns undefined if the balance is as expected, and otherwise words that continue "the account", such as "has free 400. Expected free
+ * 500".
+ */
 export function differenceOf(found: Balance, expected: ExpectedBalance): string | undefined {
   const compared = PARTS.filter((part) => found[part] !== undefined && expected[part] !== undefined);
   const textOf = (balance: Balance): string => compared.map((part) => `${part} ${balance[part]}`).join(', ');
@@ -73,7 +83,14 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
   lookUp: { free: 0, held: 0, paid: 0 },
 };
 
-/** What this hook must have moved to leave such a balance. `amount` is 0 if nothing was to be moved. Undefined if the parts disagree. */
+/** No case repeats a call more often. So a difference of 100 times the amount is an amount in the wrong unit, and not 100 repeats. */
+const MOST_REPEATS = 8;
+
+/**
+ * Says how this hook must have erred to leave such a balance. After a release of 100, `free` that is 100 too high gives "too much", and
+ * `free` that is 7 too high gives "another amount". The result is undefined if the parts of the balance disagree. `amount` is 0 if the hook
+ * was to move nothing.
+ */
 export function movedBy(
   hook: keyof Hooks,
   amount: number,
@@ -82,17 +99,19 @@ export function movedBy(
 ): Circumstances['moved'] {
   if (expected.free < 0) return 'more than the funds';
   const differences = PARTS.map((part) => ({ part, by: Number(found[part]) - Number(expected[part]) })).filter(
-    ({ by }) => by,
+    ({ by }) => by !== 0 && !Number.isNaN(by),
   );
-  /** An amount in the wrong unit is a multiple too, but no run has so many repeats. */
-  const isOtherAmount = differences.some(({ by }) => by % amount !== 0 || Math.abs(by) > 8 * amount);
+  const isOtherAmount = differences.some(({ by }) => by % amount !== 0 || Math.abs(by) > MOST_REPEATS * amount);
   if (amount > 0 && isOtherAmount) return 'another amount';
   const excesses = differences.map(({ part, by }) => by * DIRECTIONS[hook][part]);
   if (excesses.every((excess) => excess > 0)) return 'too much';
   return excesses.every((excess) => excess < 0) ? 'too little' : undefined;
 }
 
-/** It throws a sentence if the value is no balance. `hadFree`: an earlier balance of the same ledger had that part. */
+/**
+ * Reads what `ledger.balance` has returned. So `{ free: "500", held: 300n, paid: null }` gives `{ free: 500, held: 300, paid: 0 }`. It
+ * throws an error with advice if the value is no balance. `hadFree` says that an earlier balance of the same ledger had `free`.
+ */
 export function balanceIn(value: unknown, hadFree = false): Balance {
   const fields: Readonly<Record<string, unknown>> = Object(value);
   const missing = PARTS.filter((part) => fields[part] === undefined);

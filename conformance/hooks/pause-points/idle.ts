@@ -1,10 +1,15 @@
-/** Waits in which only the time counts that the hooks sleep, so that a busy machine does not cut them short. */
+/**
+ * Waits until the hooks have nothing left to do. For example, a held call may go on once a concurrent call is blocked, and the only sign of
+ * that is that the hooks send nothing and use no processor time.
+ *
+ * These waits count the polls that find the hooks asleep, and not the time that has passed. So a busy machine does not cut them short.
+ */
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 
-/** Hooks that spin on a lock, or that always compute, never sleep. */
+/** Every wait ends after so long, since hooks that spin on a lock, or that always compute, never sleep. */
 const LONGEST_WAIT_MS = 1_500;
 
-/** Resolves once the hooks were not busy at so many looks, which are 20 ms apart, or once `isOver` says so. */
+/** Resolves once so many polls, which are 20 ms apart, have found the hooks not busy, or once `isOver` returns true. */
 export async function untilIdle(
   polls: number,
   isBusy: () => boolean | Promise<boolean>,
@@ -17,13 +22,14 @@ export async function untilIdle(
   }, LONGEST_WAIT_MS);
 }
 
+/** The time between two polls of a relay's traffic. */
 export const POLL_MS = 4;
 /** A call that sends nothing for so long waits for something in its own process, such as the only connection of its pool. */
 const QUIET_MS = 60;
-/** Hooks that send so much while another call is paused are waiting in a loop. */
+/** Hooks that send so many messages while another call is held are waiting in a loop, and will not become quiet. */
 const POLLING_TRAFFIC = 48;
 
-/** A slow call has longer gaps between its steps. */
+/** Returns how long a call must be quiet to count as blocked. A call that usually takes longer has longer gaps between its steps. */
 export const quietTimeFor = (usualMs: number): number => QUIET_MS + 2 * usualMs;
 
 /** What passes one relay. */
@@ -53,7 +59,10 @@ export async function untilQuiet(
   return true;
 }
 
-/** A job goes on for as long as its steps follow each other at once. Returns whether the job has ended by the deadline. */
+/**
+ * Waits for the end of a background job, which goes on for as long as its steps follow each other at once. Returns whether it has ended by
+ * the deadline.
+ */
 export async function untilJobEnds(relay: Traffic, deadline: number): Promise<boolean> {
   do {
     if (await untilQuiet(relay, 2 * POLL_MS)) return true;

@@ -1,6 +1,10 @@
 /**
- * A *pause point* is a place inside a call of a hook at which the harness can hold that call: a request to a service or its reply, a
- * statement, a write to another store or to a file, or, as the last resort, a moment of time. Each kind implements `PausePoints`.
+ * A *pause point* is a place inside a call of a hook at which the harness can hold that call: a request to a service or its reply, an SQL
+ * statement, a write to another store or to a file, or, as the last resort, a moment of time. Each source of such points implements
+ * `PausePoints`.
+ *
+ * For example, the relay to a database lists the steps of a `post` as `BEGIN`, `UPDATE accounts …` and `COMMIT`. It can then hold the next
+ * `post` before `COMMIT`, and let it go on with or without a fault.
  */
 import type { Fault } from '../record/history.ts';
 
@@ -19,7 +23,7 @@ export interface Step {
   readonly isWrite: boolean;
   /** The step only continues the write before it, as a further write to one file or in one transaction does. */
   readonly continuesWrite: boolean;
-  /** A job has sent the step, so no call is held there. */
+  /** A background job has sent the step, so no call is held there. */
   readonly isOfJob?: boolean;
 }
 
@@ -31,7 +35,7 @@ export interface Point {
   readonly usualMs: number;
 }
 
-/** What happens to a step, and to the hooks' own retries of that step. */
+/** The fault that a held step meets when it goes on, and the fault that the hooks' own retries of that step meet. */
 export interface StepFault {
   readonly fault?: Fault | undefined;
   readonly faultOfRetries?: Fault | undefined;
@@ -41,7 +45,7 @@ export interface StepFault {
 export interface Pause {
   /** Continues the name of the call in a report: `is stopped before "COMMIT"`. */
   readonly text: string;
-  /** Resolves once the other open calls are blocked, or once `haveEnded` says so. */
+  /** Resolves once the concurrent calls are blocked by this one, or once `haveEnded` returns true. */
   untilOthersWait(haveEnded: () => boolean): Promise<void>;
   /** Lets the call go on. Without a fault, the step takes place as usual. */
   resume(stepFault?: StepFault): void;
@@ -53,9 +57,9 @@ export interface PausePoints {
   readonly kind: PointKind;
   /** The steps are those of the vendor's service, which takes them for a request of the hooks. */
   readonly isInService?: boolean;
-  /** The steps of a call that has just begun. */
+  /** Resolves with the steps that a call takes here. The call must have just begun. */
   stepsOf(call: Promise<unknown>): Promise<readonly Step[]>;
-  /** Holds a call that has just begun. Undefined if the call ends before the point. */
+  /** Holds a call that has just begun at this point. Resolves with undefined if the call ends before it gets there. */
   pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined>;
   /** False for a fault that cannot happen here, although it can at other points of this kind. */
   canHave?(fault: Fault): boolean;

@@ -1,6 +1,8 @@
 /**
- * Passes requests of HTTP/1.1 on to the vendor's service. It streams both bodies, and changes only the fields of
- * `relayed-fields.ts`. Which request meets which fault is decided in `provider-server.ts`.
+ * Forwards requests of HTTP/1.1 to the vendor's service, and their replies back. It streams both bodies, and changes only the header fields
+ * that `relayed-fields.ts` names. So the hooks should behave as they do without it, also with uploads, trailers and event streams.
+ *
+ * It injects no fault. `provider-server.ts` decides those, and tells this relay by a `Delivery` whether the hooks are to get the reply.
  */
 import { type ClientRequest, type IncomingMessage, request as plain, type ServerResponse } from 'node:http';
 import { request as secure } from 'node:https';
@@ -12,7 +14,10 @@ import { OwnLinks } from './own-links.ts';
 import { type Field, fieldsIn, fieldsOfRequest, fieldsOfResponse, without } from './relayed-fields.ts';
 import { secretsHider } from './url-secrets.ts';
 
-/** A service may send its header first, and do the work before the end of the body. A body that takes longer is a stream. */
+/**
+ * If a reply meets a fault, the relay still reads its body for so long, since a service may send its header first and do the work
+ * afterwards.
+ */
 const REPLY_MS = 1_000;
 
 export interface StreamedReply {
@@ -21,10 +26,10 @@ export interface StreamedReply {
 }
 
 /**
- * What becomes of the reply. The hooks get a `streamed` reply as it is. A `spoilt` reply meets a fault, so only its beginning is read.
- * The same holds for the reply to a `late` request, whose caller has gone on.
+ * What becomes of the reply. The hooks get a `streamed` reply as it is. A `faulted` reply is lost or replaced, so only its beginning is
+ * read. The same holds for the reply to a `late` request, whose caller has gone on.
  */
-export type Delivery = 'streamed' | 'spoilt' | 'late';
+export type Delivery = 'streamed' | 'faulted' | 'late';
 
 const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
@@ -46,14 +51,19 @@ function headersOf(fields: readonly Field[]): RawReply['headers'] {
 
 export class HttpRelay {
   /**
-   * With the `Host` of the hooks, the service's links and the hooks' signatures name the relay, and so fit each other. Any other
-   * service may be a virtual host, which needs its own name.
+   * True if the service gets the `Host` header as the hooks have sent it. The service's links and the hooks' signatures then both name the
+   * relay, and so fit each other. That is the default only on loopback, since any other service may be a virtual host, which needs its own
+   * name.
    */
   keepsHost: boolean;
+  /** Notices a reply with a link that would lead the hooks past the relay. */
   readonly ownLinks: OwnLinks;
-  /** A fault in its store may end the service, or make it hang up. The hooks then see a broken connection, as they would without the relay. */
+  /**
+   * If this is true, a service that hangs up is no error of the run, since a fault in its store may have caused that. The hooks then see a
+   * broken connection, as they would without the relay.
+   */
   mayBreakOff = false;
-  /** The replies whose header the hooks have, and whose body still flows. */
+  /** How many replies have given the hooks their header, while their body still flows. */
   openStreams = 0;
   private readonly service: URL;
   private readonly relay: URL;
@@ -70,13 +80,19 @@ export class HttpRelay {
     this.withoutSecrets = secretsHider(directUrl);
   }
 
-  /** What a report may show of a path. The path of the service's URL may hold a credential. */
+  /**
+   * Returns the path as a report may show it. The path of the service's URL may hold a credential, so with the URL `/t/s3cr3t`, the path
+   * `/t/s3cr3t/charges` gives `/charges`.
+   */
   shown(path: string): string {
     const prefix = this.service.pathname.replace(/\/$/, '');
     return this.withoutSecrets(path.startsWith(prefix) ? path.slice(prefix.length) : path) || '/';
   }
 
-  /** `beginning` is what was read of the request's body. Undefined if the connection ends before the reply. */
+  /**
+   * Sends the request to the service, and returns its reply, or undefined if the connection ends first. `beginning` is the part of the
+   * request's body that was read already.
+   */
   async forward(
     request: IncomingMessage,
     beginning: Buffer,
@@ -95,35 +111,40 @@ export class HttpRelay {
     return { status, headers: headersOf(without(fields, /^trailer$/i)), body };
   }
 
+  /**
+   * Resolves once the header of the reply has arrived. With `endsWithCaller`, the request is aborted if the hooks hang up. It throws for
+   * the key or the host of a production system.
+   */
   private send(request: IncomingMessage, beginning: Buffer, endsWithCaller: boolean) {
     const { service, signal } = this;
-    const { method, url: path = '', headers: given, socket: caller } = request;
-    refuseIfLive(service, { headers: given, url: path });
-    const host = this.keepsHost ? (given.host ?? this.relay.host) : service.host;
+    const { method, url: path = '', headers: incomingHeaders, socket: caller } = request;
+    refuseIfLive(service, { headers: incomingHeaders, url: path });
+    const host = this.keepsHost ? (incomingHeaders.host ?? this.relay.host) : service.host;
     const headers = fieldsOfRequest(request, beginning, host).flat();
     const options = { method, path, headers, agent: false, signal, maxHeaderSize: MAX_HEADER_BYTES };
     return new Promise<IncomingMessage | undefined>((resolve, reject) => {
-      const sent = (service.protocol === 'https:' ? secure : plain)(service.origin, options, resolve);
+      const outgoing = (service.protocol === 'https:' ? secure : plain)(service.origin, options, resolve);
       const stop = (): void => {
         resolve(undefined);
-        sent.destroy();
+        outgoing.destroy();
       };
       /** A whole request arrives even if its caller leaves at once, as it would without the relay. */
       const onLeave = (): void =>
-        void (sent.writableEnded && !sent.writableFinished ? sent.once('finish', stop) : stop());
+        void (outgoing.writableEnded && !outgoing.writableFinished ? outgoing.once('finish', stop) : stop());
       if (endsWithCaller) caller.once('close', onLeave);
-      sent.on('error', (error) => (this.mayBreakOff ? resolve(undefined) : reject(noAnswerFrom(service, error))));
-      sent.once('close', () => {
+      outgoing.on('error', (error) => (this.mayBreakOff ? resolve(undefined) : reject(noAnswerFrom(service, error))));
+      outgoing.once('close', () => {
         caller.off('close', onLeave);
         /** The service may respond without reading the whole request. */
-        request.unpipe(sent).resume();
+        request.unpipe(outgoing).resume();
       });
-      if (beginning.length > 0) sent.write(beginning);
-      else if (!request.readableEnded) sent.flushHeaders();
-      passRest(request, sent);
+      if (beginning.length > 0) outgoing.write(beginning);
+      else if (!request.readableEnded) outgoing.flushHeaders();
+      passRest(request, outgoing);
     });
   }
 
+  /** Writes the service's reply to the hooks as it comes. Only a body in chunks can have trailers. */
   private pipe(reply: IncomingMessage, fields: readonly Field[], response: ServerResponse): void {
     const { statusCode: status = 0, statusMessage } = reply;
     const { method, httpVersion } = response.req;

@@ -1,4 +1,7 @@
-/** Notices a response that links to the service's own address. Hooks that follow such a link leave the relay. */
+/**
+ * Notices a response that links to the service's own address, such as `{ "next": "http://localhost:3000/charges?page=2" }`. Hooks that
+ * follow such a link bypass the relay, so that request meets no fault. The report then says so under `Not tested`.
+ */
 import type { IncomingMessage } from 'node:http';
 import { brotliDecompressSync, constants, unzipSync } from 'node:zlib';
 import { escapedForRegExp } from './url-secrets.ts';
@@ -7,7 +10,7 @@ import { escapedForRegExp } from './url-secrets.ts';
 const SEARCHED_BYTES = 2 ** 18;
 const NAMES_OF_LOOPBACK = ['localhost', '127.0.0.1', '[::1]', '0.0.0.0'];
 
-/** The bytes may be only the beginning of a compressed body. */
+/** Returns the body as a string, and unpacks it if it is compressed. The bytes may be only the beginning of the body. */
 function decoded(bytes: Buffer, encoding: string | undefined): string {
   const maxOutputLength = 64 * SEARCHED_BYTES;
   try {
@@ -23,17 +26,18 @@ function decoded(bytes: Buffer, encoding: string | undefined): string {
 }
 
 export class OwnLinks {
+  /** True once any response has had such a link. */
   wasSeen = false;
   private readonly link: RegExp;
 
   constructor({ hostname, port }: URL) {
     const names = NAMES_OF_LOOPBACK.includes(hostname) ? NAMES_OF_LOOPBACK : [hostname];
     const ofPort = port === '' ? '(:80|:443)?' : `:${port}`;
-    /** JSON may have a backslash before each slash. */
+    /** Matches `//HOST:PORT`, also as JSON writes it, with a backslash before each slash. */
     this.link = new RegExp(`/\\\\?/(${names.map(escapedForRegExp).join('|')})${ofPort}(?![\\w.:-])`, 'i');
   }
 
-  /** Call this when the body begins to flow. `fields` are the values of the header, as the hooks get them. */
+  /** Searches one response. Call this when its body begins to flow. `fields` are the values of its header, as the hooks get them. */
   watch(response: IncomingMessage, fields: readonly string[]): void {
     this.wasSeen ||= fields.some((value) => this.link.test(value));
     if (this.wasSeen) return;

@@ -14,7 +14,7 @@ import { isHopByHop } from '../../harness/mocks/forwarding.ts';
 
 export type Field = [name: string, value: string];
 
-/** Node lists names and values in turn. */
+/** Pairs up Node's flat list of names and values. */
 export const fieldsIn = (list: readonly string[]): Field[] =>
   list.flatMap((name, index): Field[] => (index % 2 === 0 ? [[name, list[index + 1] ?? '']] : []));
 
@@ -27,7 +27,10 @@ const endToEnd = ({ rawHeaders, headers }: IncomingMessage): Field[] =>
 /** Node sends any other method in chunks, unless the request has a length. */
 const USUALLY_WITHOUT_BODY = /^(GET|HEAD|DELETE|OPTIONS|TRACE)$/;
 
-/** A body that has arrived as a whole gets a length, since some servers cannot read chunks. Only chunks can have trailers. */
+/**
+ * Returns the fields that say where the body of a request ends. A body that has arrived as a whole gets a length, since some servers cannot
+ * read chunks. Only chunks can have trailers.
+ */
 function framingOf(request: IncomingMessage, beginning: Buffer): Field[] {
   const { headers, method = '', readableEnded, rawTrailers } = request;
   if (headers['content-length'] !== undefined) return [['Content-Length', headers['content-length']]];
@@ -46,10 +49,16 @@ export function fieldsOfRequest(request: IncomingMessage, beginning: Buffer, hos
 
 const isWithin = (hostname: string, domain: string): boolean => `.${hostname}`.endsWith(`.${domain}`);
 
-/** A jar drops a cookie with such a name unless it has `Secure`. Such a cookie keeps `Secure`, which jars such as tough-cookie accept on loopback. */
+/**
+ * A client drops a cookie with such a name unless it has `Secure`. So such a cookie keeps `Secure`, which clients such as tough-cookie
+ * accept on loopback.
+ */
 const NEEDS_SECURE = /^\s*__(Host|Secure|Http)-/i;
 
-/** A cookie jar would drop a cookie for the service's domain, and may not send a secure cookie to the relay, which has no TLS. */
+/**
+ * Removes the attributes with which a client would not send the cookie to the relay: the service's `Domain`, and `Secure`, since the relay
+ * has no TLS.
+ */
 function cookieForRelay(cookie: string, service: URL, relay: URL): string {
   const losesSecure = service.protocol === 'https:' && !NEEDS_SECURE.test(cookie);
   function excludesRelay(attribute: string): boolean {

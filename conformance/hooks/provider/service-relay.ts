@@ -1,7 +1,11 @@
 /**
- * The port at `providerUrl` if the vendor has a service. The first bytes of a connection decide its way. HTTP/1.1 goes to the
- * `ProviderServer`, where each request is a pause point. Anything else, such as gRPC, goes through the relay for a store without a
- * reader, where each write is a pause point.
+ * The port at `providerUrl` if the hooks call a service of the vendor. It looks at the first bytes of each connection, and chooses one of
+ * two routes:
+ *
+ * - HTTP/1.1, such as `POST /charges HTTP/1.1`, goes to the `ProviderServer`, where each request is a pause point. `HttpRelay` then
+ *   forwards it.
+ * - Anything else, such as gRPC or a WebSocket, is passed on as bytes by a `WriteRelay`. Each write is then a pause point, as at a store
+ *   whose protocol the harness does not read.
  */
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
@@ -14,13 +18,19 @@ import { HttpRelay } from './http-relay.ts';
 import type { ProviderServer } from './provider-server.ts';
 import { addressOf } from './vendor-service.ts';
 
-/** The first line of a request may arrive in pieces. */
+/**
+ * Matches the first line of an HTTP/1 request, or its beginning, since the line may arrive in pieces: "POST /a HTTP/1.1", "POST /a HT" and
+ * "PO".
+ */
 const HTTP_1 = /^([A-Z-]+ \S+ HTTP\/1\.|[A-Z-]+( \S*( [HTP/1]*)?)?$)/;
 const WEBSOCKET = /^upgrade: *websocket/im;
 const HTTP_2 = 'PRI * HTTP/2.0';
 const TLS_HANDSHAKE = '\x16';
 
-/** The hooks get a URL without TLS, so the relay adds TLS, unless the hooks speak it themselves. */
+/**
+ * Connects to the service. The hooks get a URL without TLS, so the relay adds TLS for an https service, unless the hooks speak it
+ * themselves.
+ */
 function connectionTo(service: URL, firstBytes: string): Socket {
   const address = addressOf(service);
   if (service.protocol !== 'https:' || firstBytes.startsWith(TLS_HANDSHAKE)) return connect(address);
@@ -31,14 +41,17 @@ function connectionTo(service: URL, firstBytes: string): Socket {
   });
 }
 
-/** The login and the path stay as they were written. `localhost` stays too, since a service may accept only that name in `Host`. */
+/**
+ * Returns the URL for the hooks: `https://user@pay.example/v1` gives `http://user@127.0.0.1:PORT/v1`. `localhost` stays, since a service
+ * may accept only that name in `Host`.
+ */
 function throughRelay(directUrl: string, port: number): string {
   const hostname = new URL(directUrl).origin.match(/^http:\/\/localhost(:|$)/) ? 'localhost' : '127.0.0.1';
   return directUrl.replace(/^https?:\/\/([^/?#]*@)?[^/?#]*/i, (_, login = '') => `http://${login}${hostname}:${port}`);
 }
 
 export class ServiceRelay {
-  /** For the hooks. */
+  /** The `providerUrl` of the hooks. */
   readonly url: string;
   readonly http: HttpRelay;
   private readonly bytes: WriteRelay;
@@ -61,26 +74,27 @@ export class ServiceRelay {
     this.byteStore = new OpaqueStore({ relay: bytes, directUrl, noun: 'service' }, user);
     this.provider = provider;
     this.service = new URL(directUrl);
-    provider.leadTo(this.http, bytes);
+    provider.forwardTo(this.http, bytes);
   }
 
+  /** Starts to listen. `user` stands for the hooks, and `end` aborts all open requests. */
   static async open(
     directUrl: string,
     provider: ProviderServer,
     user: StoreUser,
     end: AbortSignal,
   ): Promise<ServiceRelay> {
-    const bytes = await WriteRelay.listening((near) => relay.accept(near));
+    const bytes = await WriteRelay.listening((client) => relay.accept(client));
     const relay: ServiceRelay = new ServiceRelay(directUrl, bytes, provider, user, end);
     return relay;
   }
 
-  /** The writes of the hooks as the pause points of a store, once the hooks have sent anything but HTTP/1.1. */
+  /** The writes of the hooks as the pause points of a store. It is undefined until the hooks have sent anything but HTTP/1.1. */
   get asStore(): Store | undefined {
     return this.bytes.traffic > 0 ? this.byteStore : undefined;
   }
 
-  /** Whether the service may end or hang up at any time, which is then no problem of the set-up. */
+  /** Set this while faults may end the service or make it hang up. The hooks then see a broken connection, and the run goes on. */
   set mayBreakOff(may: boolean) {
     this.http.mayBreakOff = may;
     this.bytes.mayBeDown = may;
@@ -91,27 +105,31 @@ export class ServiceRelay {
     for (const socket of this.silent) socket.destroy();
   }
 
-  private accept(near: Socket): void {
-    const hangUp = (): void => void near.destroy();
-    this.silent.add(near);
-    near.setNoDelay().on('error', hangUp).on('end', hangUp);
-    near.once('close', () => this.silent.delete(near));
-    near.once('data', (bytes: Buffer) => {
-      this.silent.delete(near);
-      near.off('end', hangUp).pause().unshift(bytes);
-      this.lead(near, bytes.toString('latin1'));
-      near.resume();
+  /** Waits for the first bytes, and puts them back, so that the chosen route reads the whole stream. */
+  private accept(client: Socket): void {
+    const hangUp = (): void => void client.destroy();
+    this.silent.add(client);
+    client.setNoDelay().on('error', hangUp).on('end', hangUp);
+    client.once('close', () => this.silent.delete(client));
+    client.once('data', (bytes: Buffer) => {
+      this.silent.delete(client);
+      client.off('end', hangUp).pause().unshift(bytes);
+      this.route(client, bytes.toString('latin1'));
+      client.resume();
     });
   }
 
-  private lead(near: Socket, firstBytes: string): void {
+  private route(client: Socket, firstBytes: string): void {
     const [header = ''] = firstBytes.split('\r\n\r\n', 1);
-    if (HTTP_1.test(header) && !WEBSOCKET.test(header)) this.provider.take(near);
-    else if (this.isRefused(firstBytes)) near.destroy();
-    else this.bytes.pass(near, connectionTo(this.service, firstBytes));
+    if (HTTP_1.test(header) && !WEBSOCKET.test(header)) this.provider.take(client);
+    else if (this.isRefused(firstBytes)) client.destroy();
+    else this.bytes.pass(client, connectionTo(this.service, firstBytes));
   }
 
-  /** The opening of a WebSocket is checked like any other request. Of another protocol, only plain text can be read. */
+  /**
+   * Returns true, and ends the case, if the connection has the key or the host of a production system. That can be seen in the opening of a
+   * WebSocket, and in other protocols only as far as they are plain text.
+   */
   private isRefused(firstBytes: string): boolean {
     const field = (name: string): string => new RegExp(`^${name}: *(.*)`, 'im').exec(firstBytes)?.[1] ?? '';
     const headers = { authorization: field('authorization'), host: field('host') };

@@ -1,4 +1,11 @@
-/** The vendor's own service as the provider. It runs already, or the harness starts it. Nothing is known of its routes. */
+/**
+ * Starts or finds the vendor's own service, which the hooks call in place of a simulated provider. The suite knows nothing of its routes. A
+ * `ServiceSource` says how each case gets the service, and there are three:
+ *
+ * - `runningService`, for `provider: 'http://localhost:3000'`: it runs already.
+ * - `sharedService`, for `provider: { run: 'node server.js' }`: the harness starts one process, which the cases share.
+ * - `serviceForEachCase`, for a service in an effects file: each case starts its own process.
+ */
 import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts';
 import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
@@ -9,20 +16,22 @@ import { Program } from '../../kit/hooks/program.ts';
 import { HostChoice } from './host-choice.ts';
 import { secretsHider } from './url-secrets.ts';
 
-/** How a command of the service is started on this port, with the URLs of the stores and the clock of the case. */
+/** Returns how the command of the service is started on this port, with the URLs of the stores and the clock of the case. */
 export type LaunchOf = (command: string, port: number) => Launch;
 
 /** The process of a service that the harness has started. Its port stays the same. */
 export interface ServiceProcess {
   /** Starts the service again if it has ended. */
   ensureRunning(): Promise<unknown>;
-  /** Only between two calls, while no reservation of the case is needed any more. */
+  /** Kills the service, and starts it in another way. Call this only between two calls, while no hold of the case is needed any more. */
   restart(launchOf: LaunchOf): Promise<unknown>;
+  /** True if the process is computing at this moment. */
   isBusy(): boolean;
 }
 
+/** The service as one case has it. */
 export interface VendorService {
-  /** For the test's own functions and commands. No fault is injected there. */
+  /** The URL that bypasses the relay. The user's `ledger` and `always` get it, so that they meet no fault. */
   readonly directUrl: string;
   /** The harness has started the service, so the service has the clock of the case. */
   readonly isStarted: boolean;
@@ -36,8 +45,9 @@ export interface ServiceRequest {
 }
 
 export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
-  /** Cases that may share the service's books take turns under this name whenever one of them skips time. */
+  /** The name of the lock that keeps a case which skips time apart from all other cases of this service. */
   readonly lockName: string;
+  /** Remembers for the whole run which `Host` header the service accepts. */
   readonly host: HostChoice;
   /** The host of a service that is not on this machine. */
   readonly remoteHost?: string | undefined;
@@ -48,8 +58,8 @@ export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
 
 const CONNECT_MS = 10_000;
 const HOW_TO_LISTEN = 'it must listen on 127.0.0.1, at the port in the variable PORT';
-/** The next test or schedule usually begins within so long, and then needs no new start. */
-const LINGER_MS = 300;
+/** A shared service keeps running for so long after its last case. The next case usually begins by then, and needs no new start. */
+const KEEP_ALIVE_MS = 300;
 
 export function addressOf({ protocol, hostname, port }: URL): TcpAddress {
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (protocol === 'https:' ? 443 : 80) };
@@ -79,7 +89,7 @@ const urlOnceStarted = (program: Program): Promise<string> =>
 
 const isComputing = (program: Program | undefined): boolean => program?.pid !== undefined && isBusy(program.pid);
 
-/** The service of an effects file, which gets the folder and the stores of its case. */
+/** Each case starts the service anew, with the data folder and the stores of that case. */
 export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
   isStarted: true,
   lockName: command,
@@ -107,21 +117,26 @@ export const serviceForEachCase = (command: string, fixedPort: number | undefine
   },
 });
 
+/** Two starts with the same description are alike, so a running process can serve for both. */
 const descriptionOf = ({ env }: Launch): string => JSON.stringify([env, process.cwd()]);
 
-/** One process serves all cases that would start it in the same way. Its port stays the same, so that a ledger may keep its client. */
+/**
+ * One process serves all cases that would start it in the same way. Its port stays the same, so that the user's ledger may keep its client.
+ */
 class SharedService {
   private readonly port = freePort();
   private running: { readonly program: Program; readonly launch: string } | undefined;
   private stopping: Promise<unknown> | undefined;
+  /** How many cases have the service open. */
   private users = 0;
-  private linger: NodeJS.Timeout | undefined;
+  private keepAliveTimer: NodeJS.Timeout | undefined;
 
   async open(command: string, { launchOf, skipsTime }: ServiceRequest): Promise<VendorService> {
     const port = await this.port;
     let launch = launchOf(command, port);
     let isClosed = false;
-    clearTimeout(this.linger);
+    clearTimeout(this.keepAliveTimer);
+    /** A process that was kept alive is replaced if this case needs other variables, such as those of a clock. */
     if (this.users++ === 0 && this.running?.launch !== descriptionOf(launch)) this.stop();
     const ensureRunning = async (): Promise<string> => {
       await this.stopping;
@@ -138,9 +153,9 @@ class SharedService {
     const close = async (): Promise<void> => {
       isClosed = true;
       if (--this.users > 0) return;
-      /** The clock of the case ends with the case. */
+      /** A process whose clock was moved cannot serve another case. */
       if (skipsTime) this.stop();
-      else this.linger = setTimeout(() => this.stop(), LINGER_MS);
+      else this.keepAliveTimer = setTimeout(() => this.stop(), KEEP_ALIVE_MS);
       await this.stopping;
     };
     const directUrl = await ensureRunning().catch((error: unknown) => close().then(() => Promise.reject(error)));
@@ -156,7 +171,7 @@ class SharedService {
 
 const sharedServices = new Map<string, SharedService>();
 
-/** The service of the option `provider: { run }`. */
+/** All suites of this process that have the same command share one `SharedService`. */
 export const sharedService = (command: string): ServiceSource => ({
   isStarted: true,
   lockName: `${command} in ${process.cwd()}`,

@@ -1,4 +1,8 @@
-/** Delivers the events of a mock to the hooks, signed and in order, and again until they are acknowledged. No event gets a fault. */
+/**
+ * Delivers the webhooks of a mock to the hooks, as the real provider would: signed, in order, and again until they are acknowledged. For
+ * example, a capture that was pending succeeds, and the hooks get `payment_intent.succeeded` before their next call. No webhook gets a
+ * fault.
+ */
 import type { Service, Spec } from '../../harness/effects-file/spec.ts';
 import type { News } from '../../harness/mocks/ledger.ts';
 import type { WebhookEvent } from '../../harness/mocks/presets/preset.ts';
@@ -8,29 +12,34 @@ import { jsonText } from '../../io/exact-json.ts';
 import { fetchText } from '../../kit/hooks/wire.ts';
 import { TIMEOUT_MS } from '../record/retries.ts';
 
-/** An event usually comes between two calls. A hook that waits for its event gets it after so long. */
+/** An event is usually delivered between two calls. But a hook may wait for its event, and then gets it after so long. */
 const DELAY_MS = 100;
-/** Only the refusals between calls count, since a handler may fail for the fault that a call is meeting. */
+/**
+ * An event is given up after so many failed deliveries. Only those between calls count, since during a call the handler may fail for that
+ * call's fault.
+ */
 const MOST_REFUSALS = 5;
 
+/** An event that is not acknowledged yet. */
 interface Waiting extends WebhookEvent {
   readonly service: Service;
   refusals: number;
 }
 
+/** The hooks of the current trial, as the sender of webhooks sees them. */
 export interface Receiver {
-  /** Starts the hooks if they were killed. */
+  /** Resolves with the base URL of the hooks. It starts them if they were killed. */
   url(): Promise<string>;
-  /** On the clock of the hooks, in ms since 1970. */
+  /** Returns the time on the clock of the hooks, in ms since 1970. A signature must have that time. */
   now(): number;
   isInCall(): boolean;
-  /** Told of each delivery, as a sentence. */
+  /** Is told of each delivery, as a sentence. */
   delivered(text: string): void;
   neverAcknowledged(text: string): void;
 }
 
 export class Webhooks {
-  /** Absent between two trials. */
+  /** undefined | It is undefined between two trials, and no event is sent then. */
   receiver: Receiver | undefined;
   private readonly spec: Spec;
   private readonly nonce: string;
@@ -38,11 +47,16 @@ export class Webhooks {
   private delivering: Promise<void> = Promise.resolve();
   private count = 0;
 
+  /** `spec` is the parsed effects file, and `nonce` makes the ids of the events unique to the run. */
   constructor(spec: Spec, nonce: string) {
     this.spec = spec;
     this.nonce = nonce;
   }
 
+  /**
+   * Queues the events for a change at the mock. `news.thing` is the hold or payment that has changed, and its effect names the provider in
+   * `at`.
+   */
   post(news: News): void {
     const service = this.spec.services.find(({ name }) => name === news.thing.call.effect.at);
     if (service?.webhook === undefined || this.receiver === undefined) return;

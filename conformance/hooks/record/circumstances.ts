@@ -1,41 +1,52 @@
-/** What had happened to an order before its violation, as a pure function of the history. The report chooses its advice by this. */
+/**
+ * Finds what had happened to an order before its violation, as pure functions of the history. The report chooses its cause and its fix by
+ * the result. For example, a second payment after `{ after: 'lost reply', at: 'provider' }` gets the advice to send an idempotency key. The
+ * same violation after `{ after: 'concurrent copy' }` gets advice about locking.
+ */
 
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { type CallRecord, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
 import { PHASE_AFTER } from './judge.ts';
 
-type Interrupted = Pick<Circumstances, 'after' | 'at'>;
+type Interruption = Pick<Circumstances, 'after' | 'at'>;
 
-function rivalryOf({ hook, order, overlaps }: CallRecord): Interrupted | undefined {
+/** Says which calls ran at the same time as this one, if any did. A `rival` is such a concurrent call. */
+function concurrencyOf({ hook, order, overlaps }: CallRecord): Interruption | undefined {
   const ofKey = overlaps.filter((other) => other.order === order);
   if (ofKey.length === 0) return overlaps.length === 0 ? undefined : { after: 'rival of another key' };
   return { after: ofKey.every((other) => other.hook === hook) ? 'concurrent copy' : 'rival of its key' };
 }
 
-function interruptionOf(called: CallRecord): Interrupted | undefined {
+/** Says what has interrupted this call, if anything has. A jump of the clocks counts first, then a fault, a kill, and a concurrent call. */
+function interruptionOf(called: CallRecord): Interruption | undefined {
   const { storeFault, wasKilled, sent, overlaps } = called;
   if ([called, ...overlaps].some(({ wasDelayed }) => wasDelayed)) return { after: 'slow call' };
-  /** A mere delay only makes calls overlap. */
+  /** A request that is only delayed has met no fault. The delay just makes calls overlap. */
   const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
   if (requestFault?.quirk !== undefined) return { after: 'unusual reply', at: 'provider' };
   if (requestFault !== undefined)
     return { after: requestFault.effect === 'late' ? 'late request' : kindOfFault(requestFault), at: 'provider' };
   if (storeFault !== undefined) return { after: kindOfFault(storeFault), at: 'store' };
-  return wasKilled ? { after: 'kill', at: 'store' } : rivalryOf(called);
+  return wasKilled ? { after: 'kill', at: 'store' } : concurrencyOf(called);
 }
 
 /** Whether anything but plain calls has happened in the trial, also to earlier orders. */
 export const hasInterruption = ({ calls, kills }: History): boolean =>
   kills > 0 || calls.some((called) => interruptionOf(called) !== undefined);
 
+/** Returns the calls of a trace that the kit could have made, which leaves out the suite's probes. */
 const callsIn = (events: readonly HistoryEvent[]): readonly CallRecord[] =>
   events.flatMap((event) => (event.type === 'call' && !isProbe(event.called) ? event.called : []));
 
+/** True if time has passed in the current trace. */
 export const hasWaited = ({ events }: History): boolean =>
   events.some((event) => event.type === 'note' && event.kind === 'timer');
 
-/** For a violation that needs an interruption. The interruptions of the order itself count first. */
+/**
+ * Describes a violation that does not happen without an interruption. It names the last interrupted call of the blamed hook for this order,
+ * or else the last of any hook.
+ */
 export function interruptedBy({ events }: History, blamed: keyof Hooks, order: Order | undefined): Circumstances {
   const interrupted = callsIn(events).filter((called) => interruptionOf(called) !== undefined);
   const ofOrder = interrupted.filter((called) => called.order === order);
@@ -51,7 +62,7 @@ export function interruptedBy({ events }: History, blamed: keyof Hooks, order: O
   return { after: hasRestarted && interrupted.length === 0 ? 'restart' : 'unknown' };
 }
 
-/** For a violation that needs no interruption: how the last call of the blamed hook has found its order. */
+/** Describes a violation that needs no interruption, by the state in which the last call of the blamed hook has found its order. */
 export function withoutInterruption({ calls }: History, blamed: keyof Hooks, order: Order | undefined): Circumstances {
   const ofOrder = calls.filter((each) => each.order === order && !isProbe(each));
   const last = ofOrder.findLast(({ hook, order: { call } }) => hookFor(hook, call) === blamed);

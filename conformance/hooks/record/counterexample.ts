@@ -2,7 +2,7 @@
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Check } from '../../harness/trial.ts';
 import type { History, Order } from './history.ts';
-import { RULE_OF, reasonFor, type Violation } from './judge.ts';
+import { RULE_OF, reasonFor, type Violation } from './violation.ts';
 
 export interface Counterexample {
   readonly violation: Violation;

@@ -1,4 +1,10 @@
-/** What the suite keeps of the calls of hooks, and of the requests that these send to their provider. */
+/**
+ * The *history* of a case: its orders, every call of a hook, and every request that those calls have sent to the provider. The driver and
+ * the provider's server write it. The judge and the report read it.
+ *
+ * A post that meets a lost reply adds one `CallRecord` with the outcome "unknown". Its `sent` has one `RequestRecord` for `/charges`, with
+ * the fault, and with the `Change` that has made the payment.
+ */
 
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { CallFault, Quirk } from '../../harness/search/faults.ts';
@@ -6,36 +12,46 @@ import type { Heard } from '../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import type { Entry } from './provider-books.ts';
 
-/** One reservation and its effect. */
+/** One reservation and its payment, under one idempotency key. */
 export interface Order {
+  /** What a report calls the order in place of its key, such as `key-1`. */
   readonly name: string;
+  /** The arguments of its calls: the key, the act (amount, currency and account), and how long the hold must last. */
   call: HookCall;
-  /** What the kit would know of it. */
+  /**
+   * What the kit would know of the order from the responses so far. `posting` and `releasing` mean that the call has begun, and was not
+   * done yet.
+   */
   phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
-  /** The provider refuses whatever is new for it. */
+  /** The simulated provider refuses each new hold or payment for this order. */
   isDeclined?: true;
-  /** One of its requests has failed for good, although a new one might succeed. */
+  /** One of the order's requests has failed for good, although a new request might succeed. */
   hasFailedAtProvider?: true;
   /** This hook may refuse the order, as when another order competes for its funds. */
   mayBeRefusedAt?: HookName;
-  /** Where a call for it or for its rival was stopped, and what happened there, as a sentence. */
+  /** Where a call for this order was held and what happened there, as the first sentence of a report. */
   pauseText?: string;
-  /** What came between its reserve and its post. */
+  /** What has come between the reserve and the post, and may have ended the hold. */
   outlived?: 'a kill' | 'a wait';
-  /** The one that the kit would keep: of the first `post` or `lookUp` that was done. */
+  /** The hooks' own id of the effect, from the first `post` or `lookUp` that was done. */
   reference?: string;
-  /** The order whose effect it reverses. */
+  /** Only a reversal, such as a refund, has this: the order whose payment it undoes. */
   parent?: Order;
 }
 
+/** A call that is still to be made. */
 export type Call = readonly [hook: HookName, order: Order];
 
-/** To the kit, a reverse is a post with a parent. */
+/** Returns the hook by which the kit makes this call. To the kit, a reverse is a post of an order with a parent. */
 export const kitHookOf = (hook: keyof Hooks): HookName => (hook === 'reverse' ? 'post' : hook);
 
-/** With `silence`, no reply comes for seconds. The other replies are errors of a database. */
+/**
+ * What happens to one request or statement. `effect` says whether the server carries it out: `now`, `late` or `never`. `reply` says what
+ * the hooks get: the `true` reply, `none` (a broken connection), a `cut` one, an HTTP status, `silence` for seconds, or one of three errors
+ * of a store.
+ */
 export interface Fault extends CallFault<'silence' | 'conflict' | 'lock timeout' | 'I/O error'> {
-  /** One of the faults under `has` of an effects file, which the mock carries out. */
+  /** A fault that only some providers have, such as a capture that stays pending. The mock carries it out. */
   readonly quirk?: Quirk;
   /** The request fails for good, so a refusal is true. */
   readonly declines?: boolean;
@@ -44,17 +60,17 @@ export interface Fault extends CallFault<'silence' | 'conflict' | 'lock timeout'
 type FaultKind = 'kill' | 'lost request' | 'lost reply' | 'error';
 export type InterruptionKind = 'concurrent call' | FaultKind;
 
-/** An error in the place of the reply to a request that took effect is a lost reply too. */
+/** Classifies a fault for reports. An error in place of the reply to a request that took effect is a lost reply too. */
 export function kindOfFault({ kills, effect, reply }: Fault): FaultKind {
   if (kills) return 'kill';
   if (effect === 'now') return 'lost reply';
   return effect === 'late' || reply === 'none' ? 'lost request' : 'error';
 }
 
-/** The fault that a call's request with this index meets. */
+/** Returns the fault for a request of a call, if it gets one. `index` counts the requests of that call from 0. */
 export type FaultPlan = (index: number, isWrite: boolean) => Fault | undefined;
 
-/** What a request has done to an entry of the provider. */
+/** What a request has done to a hold, payment or refund at the simulated provider. */
 export interface Change {
   readonly entry: Entry;
   readonly to: Entry['state'];
@@ -62,21 +78,23 @@ export interface Change {
   readonly isOwn: boolean;
 }
 
+/** One HTTP request that a call has sent to the provider. */
 export interface RequestRecord {
   readonly path: string;
   fault: Fault | undefined;
-  /** Of the provider's true reply. */
+  /** The status of the provider's real reply, which a fault may have kept from the hooks. */
   status?: number;
   /** The request was late, and has arrived by now. */
   hasArrivedLate?: true;
   readonly isWrite: boolean;
   readonly changes: Change[];
-  /** A call for another order has sent the same path and key. */
+  /** A call for another order has sent the same path and idempotency key, so the hooks take the two orders for one. */
   readonly isShared: boolean;
   /** The other calls of the same key that were open. Nothing shows which of the calls has sent the request. */
   readonly otherSenders: readonly CallRecord[];
 }
 
+/** One call of a hook. It gets the fields of `Heard`, which are the `outcome`, the `reference` and any exception, once it has a response. */
 export interface CallRecord extends Partial<Heard> {
   readonly hook: HookName;
   readonly order: Order;
@@ -86,11 +104,13 @@ export interface CallRecord extends Partial<Heard> {
   plan: FaultPlan | undefined;
   /** The calls that were open at the same time. */
   readonly overlaps: CallRecord[];
+  /** The requests that the call has sent to the provider. */
   readonly sent: RequestRecord[];
+  /** Resolves with the response. */
   readonly ended: Promise<unknown>;
-  /** In real ms. */
+  /** When the response came, in ms of real time. */
   endedAt?: number;
-  /** The time for its response was over before one came. */
+  /** The call has run into its timeout. */
   hasTimedOut?: true;
   /** The fault that one of its statements, or one of its writes to a store, has met. */
   storeFault?: Fault | undefined;
@@ -101,6 +121,7 @@ export interface CallRecord extends Partial<Heard> {
 
 export type CompletedCall = CallRecord & Heard;
 
+/** One step of a report. */
 export type HistoryEvent =
   | { readonly type: 'call'; readonly called: CallRecord }
   | { readonly type: 'response'; readonly called: CompletedCall }
@@ -121,32 +142,36 @@ export type HistoryEvent =
 
 export interface History {
   readonly orders: Order[];
-  /** In the order in which they began. */
+  /** All calls of the case, in the order in which they began. */
   readonly calls: CallRecord[];
-  /** Only those of the present story. A case has a story for each situation that it brings about. */
+  /** The current *trace*: the steps since the case last began a new experiment. A report shows only these. */
   readonly events: HistoryEvent[];
-  /** When the provider came back after many failures in a row, in real ms. */
+  /** When the provider came back after many failures in a row, in ms of real time. */
   outageEndedAt?: number;
-  /** When a store that may keep the locks of a lost connection has last lost one, in real ms. */
+  /** When a connection to a store was last lost, in ms of real time. The store may keep the locks of that connection for a while. */
   connectionLostAt?: number;
   /** One account has had more orders than a page of a list has. */
   hasManyOrders?: true;
+  /** How often the hooks were killed. */
   kills: number;
 }
 
-/** What shows the reservations and the effects of each key. With `answers`, only the responses of the hooks do. */
+/**
+ * What shows the holds and effects of each key: the built-in test provider, the mock of a real provider, or the user's own `list`. With
+ * `answers`, nothing does, and the suite has only the responses of the hooks.
+ */
 export const RECORDS = ['test provider', 'mock', 'list', 'answers'] as const;
 export type Records = (typeof RECORDS)[number];
 
-/** The test posts a released key to see whether a reservation is left. The kit never makes that call. */
+/** A *probe* is a post of a released key, by which the suite sees whether a hold is left. The kit never makes that call. */
 export const isProbe = ({ hook, phaseBefore }: CallRecord): boolean => hook === 'post' && phaseBefore === 'released';
 
 export const isDefinite = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
 
-/** The hook that was called, as docs/hooks.md spells it. */
+/** Returns the name of the hook as reports and docs/hooks.md spell it, such as `lookup` or `reverse`. */
 export const nameOf = ({ hook, order }: CallRecord): string => hookFor(hook, order.call).toLowerCase();
 
-/** Keeps of an answer what the kit would. */
+/** Updates the order by a response, as the kit would: its phase, and the reference of its hold or effect. */
 export function applyResponse({ hook, order, outcome, reference }: CompletedCall): void {
   if (hook === 'release' && (outcome === 'done' || outcome === 'absent')) order.phase = 'released';
   if (outcome !== 'done') return;
@@ -156,16 +181,16 @@ export function applyResponse({ hook, order, outcome, reference }: CompletedCall
     Object.assign(order, { phase: 'posted', reference: order.reference ?? reference ?? '' });
 }
 
-/** The holds and effects that stand for an order. Undefined if they cannot be seen. */
+/** How many holds and effects exist for one order. A number is undefined if the books do not show it. */
 export interface Count {
   readonly held: number | undefined;
   readonly posted: number | undefined;
-  /** Holds that have ended. */
-  readonly gone?: number | undefined;
-  /** No books were read: it follows from the responses so far. */
+  /** How many holds of the order have ended. */
+  readonly endedHolds?: number | undefined;
+  /** No books were read, so `posted` only follows from the responses so far. */
   readonly isInferred?: boolean;
   /** A post was done, and the ledger does not show its payment yet. */
   readonly isMissingInLedger?: boolean;
-  /** What `list` shows of them. */
+  /** The records that the user's `list` shows for the order. */
   readonly items?: readonly unknown[];
 }

@@ -1,134 +1,67 @@
 /**
- * The duties of hooks, as functions of what was called, what was answered and what the books hold.
+ * The duties of hooks, as pure functions. Each returns a `Violation`, or undefined if the hooks have kept the duty.
  *
- * Hooks with their own books and no `list` are judged by their responses alone. Retries of a `post` must give the same reference, and a
- * `post` after `release` must not be done, which `expectReleased` in `steps.ts` tries.
- * If a post fails and nothing shows whether its hold existed, both `reserve` and `post` are named.
+ * - `judgeResponse` compares one response with the holds and effects of its key, before and after the call.
+ * - `judgeBooks` checks those counts between calls.
+ * - `judgeReference` finds a second effect where no books can be read.
+ * - `judgeLastTry` names the bug of a hook that never gives a definite response.
+ *
+ * For example, `post` returns "refused" after its reply was lost, and the books have one effect. `judgeResponse` then returns
+ * `hooks/unclear-as-refusal`. `test/conformance/hooks/record/judge.txt` has more such calls, with the real results.
  */
 
-import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
-import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
-import { type Thrown, thrownText } from '../../io/thrown.ts';
-import { asText } from '../../io/values.ts';
-import { type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
-import {
-  type CallRecord,
-  type Change,
-  type CompletedCall,
-  type Count,
-  type History,
-  nameOf,
-  type Order,
-} from './history.ts';
+import { thrownText } from '../../io/thrown.ts';
+import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
+import type { CallRecord, CompletedCall, Count, History, Order } from './history.ts';
+import { type Code, callText, type Violation } from './violation.ts';
 
-export type Code = Extract<ReasonCode, `hooks/${string}`>;
-
-export interface Violation {
-  readonly hook: keyof Hooks;
-  readonly code: Code;
-  /** With the values that show it. */
-  readonly saw: string;
-  readonly thrown?: Thrown;
-  readonly moved?: Circumstances['moved'] | undefined;
-  /** An invariant has found it. That stays broken, so no control run can tell anything. */
-  readonly isOfInvariant?: true;
-}
-
-/** A hook, and what it has done wrong if a later call fails. */
-export type Suspect = Pick<Violation, 'hook' | 'code'>;
-
-export const RULE_OF = {
-  reserve: 'HOOK-RESERVE',
-  post: 'HOOK-POST',
-  release: 'HOOK-RELEASE',
-  lookUp: 'HOOK-LOOKUP',
-  reverse: 'HOOK-REVERSE',
-} as const satisfies Record<keyof Hooks, string>;
-
-export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>> = {
-  'HOOK-RESERVE': 'reserve makes one hold for a key, of its act and for as long as asked, and says only what is so.',
-  'HOOK-POST': 'post makes one effect for a key, of its act and out of its hold, and says only what is so.',
-  'HOOK-RELEASE':
-    'release ends the hold of its key and no other. It is done only if no hold is left, and none can come.',
-  'HOOK-LOOKUP': 'lookup changes nothing. It is done only if the effect exists, and absent only if it does not.',
-  'HOOK-REVERSE': 'reverse undoes the effect of its parent once for a key, by its own act, and says only what is so.',
-};
-
+/** The phase of an order after this hook has returned "done". */
 export const PHASE_AFTER = { reserve: 'held', post: 'posted', release: 'released', lookUp: 'posted' } as const;
 
-const callText = (called: CallRecord): string => `${nameOf(called)}(${called.order.name})`;
-
-function counted({ held, posted }: Count): string {
-  const some = (count: number | undefined, noun: string): readonly string[] =>
+/** Returns a clause such as "the books have no hold and 2 effects for that key". */
+function countText({ held, posted }: Count): string {
+  const part = (count: number | undefined, noun: string): readonly string[] =>
     count === undefined ? [] : [`${count || 'no'} ${noun}${count > 1 ? 's' : ''}`];
-  return `the books have ${[...some(held, 'hold'), ...some(posted, 'effect')].join(' and ')} for that key`;
+  return `the books have ${[...part(held, 'hold'), ...part(posted, 'effect')].join(' and ')} for that key`;
 }
 
 /**
- * What a call has done at the provider. If several calls of its key were open, a request is wrong only if none of them may send it.
- * `compared`: the members of the act that the provider keeps.
+ * Checks one response against the counts before and after its call. With `mayLookUpLag`, a lookup may say "absent" for an effect that
+ * exists, since a service is not blamed for what its own provider has not told it yet.
  */
-export function judgeChanges(called: CallRecord, compared: readonly string[]): Violation | undefined {
-  for (const request of called.sent) {
-    const violationBy = (sender: CallRecord): Violation | undefined =>
-      request.changes
-        .map((change) => judgeChange(sender, change, compared))
-        .find((violation) => violation !== undefined);
-    const violation = violationBy(called);
-    if (violation !== undefined && request.otherSenders.every(violationBy)) return violation;
-  }
-  return undefined;
-}
-
-function judgeChange(
+export function judgeResponse(
   called: CallRecord,
-  { entry, to, isOwn }: Change,
-  compared: readonly string[],
+  before: Count,
+  after: Count,
+  mayLookUpLag: boolean,
 ): Violation | undefined {
-  const { hook, order } = called;
-  const { call, phase } = order;
-  if (!isOwn)
-    return { hook, code: 'hooks/wrong-thing', saw: `${callText(called)} changed what belongs to another key` };
-  /** A post that has answered unknown may go on in the background. */
-  if (hook === 'lookUp' && phase === 'posting') return undefined;
-  if (hook === 'lookUp' || (to === 'stands' && hook !== 'post')) {
-    const saw = `${callText(called)} ${to === 'stands' ? 'made the effect' : 'changed a hold'}`;
-    return { hook, code: 'hooks/wrong-step', saw };
-  }
-  if (hook === 'release' || to === 'gone') return undefined;
-  if (order.parent !== undefined && entry.reverses === undefined)
-    return { hook, code: 'hooks/wrong-step', saw: 'reverse made a hold or a charge, and no refund' };
-  for (const name of compared) {
-    const [is, wanted] = [asText(entry.fields[name]), asText(call.act[name])];
-    if (is !== wanted && !(name === 'currency' && is?.toUpperCase() === wanted))
-      return { hook, code: 'hooks/other-act', saw: `${name} is "${is}" at the provider, and "${wanted}" in the act` };
-  }
-  if (hook !== 'reserve' || (entry.lastsMs ?? call.holdMs) >= call.holdMs) return undefined;
-  const saw = `the hold lasts ${(entry.lastsMs ?? 0) / 1000} s, and ${call.holdMs / 1000} s were asked for`;
-  return { hook, code: 'hooks/hold-ends-early', saw };
-}
-
-/** `mayLag`: a service is not blamed for what its own provider has not told it. */
-export function judgeResponse(called: CallRecord, before: Count, after: Count, mayLag: boolean): Violation | undefined {
   const { hook, outcome, sent } = called;
-  const code = codeOfFalseResponse(called, before, after, mayLag);
+  const code = codeOfFalseResponse(called, before, after, mayLookUpLag);
   if (code === undefined) return undefined;
+  /** Only `post` has claimed the effect, and the ledger does not show it either. So `post` was wrong, and `lookup` is right. */
   if (code === 'hooks/look-up-lags' && before.isMissingInLedger === true) {
     const post = `${hookFor('post', called.order.call)}(${called.order.name})`;
     const saw = `${post} returned "done", and afterwards neither the ledger nor lookup showed its effect. Expected "done" only with an effect.`;
     return { hook: 'post', code: 'hooks/done-without-effect', saw };
   }
-  const isShared = code !== 'hooks/twice' && sent.some((each) => each.isShared && each.fault === undefined);
+  /** The call has sent the same request as a call for another order, which explains a false response better than its own code. */
+  const hasUsedOtherKey = code !== 'hooks/twice' && sent.some((each) => each.isShared && each.fault === undefined);
   const isRepeat = called.phaseBefore === PHASE_AFTER[hook] && hook !== 'lookUp';
   const got = `${isRepeat ? 'A repeated ' : ''}${callText(called)} returned "${outcome}"`;
-  const books = after.isInferred === true ? '' : `, and ${counted(after)}`;
+  const books = after.isInferred === true ? '' : `, and ${countText(after)}`;
   const saw = `${got}${books}. Expected ${expectedFor(code, called)}.`;
-  const hasReserved =
+  /** The release has made a hold although the key had one, so it has not found the first. */
+  const hasHeldAgain =
     hook === 'release' && (before.held ?? 0) > 0 && sent.some(({ changes }) => changes.some(({ to }) => to === 'held'));
-  const moved = hasReserved ? 'a new reservation' : undefined;
-  return withPossiblyLostHold({ hook, code: isShared ? 'hooks/key-shared' : code, saw, moved }, called.order, after);
+  const moved = hasHeldAgain ? 'a new reservation' : undefined;
+  return withPossiblyLostHold(
+    { hook, code: hasUsedOtherKey ? 'hooks/key-shared' : code, saw, moved },
+    called.order,
+    after,
+  );
 }
 
+/** Completes "Expected" in the message of a violation with this code. */
 function expectedFor(code: Code, { hook, storeFault }: CallRecord): string {
   switch (code) {
     case 'hooks/twice':
@@ -150,11 +83,7 @@ function expectedFor(code: Code, { hook, storeFault }: CallRecord): string {
   }
 }
 
-/** Whether the call has not done its work at all, as opposed to doing something wrong. A request that does not get through looks so. */
-export const isFailureOfCall = ({ code }: Violation): boolean =>
-  ['hooks/throws', 'hooks/never-clear', 'hooks/key-shared', 'hooks/refused-without-reason'].includes(code);
-
-/** Of a hook that has given no definite response in all its tries. */
+/** Returns the violation of a hook that has given no definite response in all its tries. `called` is the last try. */
 export function judgeLastTry(called: CompletedCall, count: Count): Violation {
   const { hook, order, outcome, why, sent, thrown } = called;
   const withoutFault = 'No fault was injected into this call.';
@@ -166,7 +95,8 @@ export function judgeLastTry(called: CompletedCall, count: Count): Violation {
       thrown,
     };
   const isShared = sent.some((each) => each.isShared);
-  const code = order.isDeclined ? 'hooks/refusal-not-told' : isShared ? 'hooks/key-shared' : 'hooks/never-clear';
+  const codeUnlessDeclined = isShared ? 'hooks/key-shared' : 'hooks/never-clear';
+  const code = order.isDeclined ? 'hooks/refusal-not-told' : codeUnlessDeclined;
   const got = `${callText(called)} still returned "${outcome}"${why ? ` (${why})` : ''} at its last try`;
   return withPossiblyLostHold(
     { hook, code, saw: `${got}. Expected a definite response. ${withoutFault}` },
@@ -175,63 +105,53 @@ export function judgeLastTry(called: CompletedCall, count: Count): Violation {
   );
 }
 
-/** Where no books are seen, a second reference is the only sign of a second effect. */
+/**
+ * A retried post must return the same reference, which is the hooks' id of the effect. If no books can be read, a second reference is the
+ * only sign of a second effect.
+ */
 export function judgeReference(called: CompletedCall, { calls }: History): Violation | undefined {
-  const namesEffect = ({ hook, order, outcome, reference }: CallRecord): boolean =>
+  const isPostWithReference = ({ hook, order, outcome, reference }: CallRecord): boolean =>
     hook === 'post' && order === called.order && outcome === 'done' && Boolean(reference);
-  const first = namesEffect(called) ? calls.find(namesEffect) : undefined;
+  const first = isPostWithReference(called) ? calls.find(isPostWithReference) : undefined;
   if (first === undefined || first.reference === called.reference) return undefined;
   const saw = `A repeated ${callText(called)} returned the reference ${called.reference}. Expected ${first.reference} again.`;
   return { hook: 'post', code: 'hooks/twice', saw };
 }
 
-/** The hook to repair. No earlier call explains an act that was changed, and the suspect's own exception says more than the suspicion. */
-export function withBlame(violation: Violation, order: Order | undefined, suspect: Suspect | undefined): Violation {
-  const hook = order?.parent !== undefined && violation.hook === 'post' ? 'reverse' : violation.hook;
-  if (suspect === undefined || violation.code === 'hooks/other-act') return { ...violation, hook };
-  return violation.code === 'hooks/throws' && suspect.hook === hook
-    ? { ...violation, hook }
-    : { ...violation, ...suspect };
-}
-
-export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved } = violation;
-  const exception = code === 'hooks/throws' && {
-    exception: thrown ? thrownText(thrown) : '',
-    stack: thrown?.stack.join(', ') ?? '',
-  };
-  return { code, facts: { hook, ...exception, ...circumstances, ...(moved && { moved }) }, events };
-}
-
-/** What is wrong with a response, given the books before and after its call. */
-function codeOfFalseResponse(called: CallRecord, before: Count, after: Count, mayLag: boolean): Code | undefined {
+/** Returns the code of what is wrong with a response, or undefined if the counts before and after its call allow it. */
+function codeOfFalseResponse(called: CallRecord, before: Count, after: Count, mayLookUpLag: boolean): Code | undefined {
   const { hook, order, outcome } = called;
   const { held = 0, posted = 0 } = after;
   const isLateReserve = hook === 'reserve' && order.phase !== 'new' && order.phase !== 'held';
   if (held > 1 || posted > 1 || (isLateReserve && order.phase === 'posted' && held > 0)) return 'hooks/twice';
-  if (isLateReserve && held > (before.held ?? 0) && (before.gone ?? 0) > 0) return 'hooks/revived';
-  /** Nobody listens to the answer of a reserve that comes after its post or release. */
+  if (isLateReserve && held > (before.held ?? 0) && (before.endedHolds ?? 0) > 0) return 'hooks/revived';
+  /** "unknown" claims nothing. And the kit ignores the response to a reserve that arrives after its post or release. */
   if (isLateReserve || outcome === 'unknown') return undefined;
   if (hook === 'reserve' && posted > 0) return 'hooks/wrong-step';
   if (outcome === 'not now') return codeOfFalseNotNow(called, before, after);
-  return codeOfFalseDefiniteResponse(called, before, after, mayLag);
+  return codeOfFalseDefiniteResponse(called, before, after, mayLookUpLag);
 }
 
 /** "not now" from `reserve` says that it has made no hold, and that none is still on its way. */
 function codeOfFalseNotNow({ hook, sent }: CallRecord, before: Count, after: Count): Code | undefined {
   const hasHeld = (after.held ?? 0) > (before.held ?? 0);
-  /** Without records, the request may be a login or a query. The balance shows what it does when it arrives. */
+  /**
+   * A delayed write may yet make a hold. Without records, that request may be a mere login, so only the balance is checked when it arrives.
+   */
   const mayStillHold =
     after.isInferred !== true && sent.some(({ fault, isWrite }) => isWrite && fault?.effect === 'late');
   return hook === 'reserve' && (hasHeld || mayStillHold) ? 'hooks/unclear-as-not-now' : undefined;
 }
 
-/** A false response gets another code if a request of its call had a fault, since the hook has then probably misread that. */
+/**
+ * Checks "done", "absent" and "refused". A false response gets a code of its own if the call has met a fault, since the hook has then
+ * probably misread that fault.
+ */
 function codeOfFalseDefiniteResponse(
   called: CallRecord,
   before: Count,
   after: Count,
-  mayLag: boolean,
+  mayLookUpLag: boolean,
 ): Code | undefined {
   const { hook, order, outcome, sent } = called;
   const hadFault =
@@ -241,15 +161,16 @@ function codeOfFalseDefiniteResponse(
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/hold-left';
   }
   if (outcome === 'absent') {
-    if (!before.posted || mayLag) return undefined;
+    if (!before.posted || mayLookUpLag) return undefined;
     return hadFault ? 'hooks/failure-as-absent' : 'hooks/look-up-lags';
   }
-  /** It is undefined if the books do not show it. */
+  /** How many of the things exist that this hook is to make. It is undefined if the books do not show them. */
   const made = hook === 'reserve' ? after.held : after.posted;
   if (outcome === 'done') {
     if (made !== 0) return undefined;
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
   }
+  /** The response is "refused". That is true only if something allows a refusal, and the call has made nothing. */
   const hasNoFundsYet = order.phase === (hook === 'reserve' ? 'new' : 'posting');
   const mayBeRefused =
     order.isDeclined ?? order.hasFailedAtProvider ?? (hook === order.mayBeRefusedAt && hasNoFundsYet);
@@ -258,8 +179,8 @@ function codeOfFalseDefiniteResponse(
 }
 
 /**
- * A post that fails after a kill or a wait may be wrong, or right about a hold that is lost. Books can show that a hold has
- * survived a kill; none show whether it has expired.
+ * A post that fails after a kill or a wait may be wrong, or may be right because `reserve` has lost the hold. This changes such a violation
+ * to one that names both hooks. Books can show that a hold has survived a kill, but none show whether it has expired.
  */
 export function withPossiblyLostHold(violation: Violation, { outlived, phase }: Order, { held }: Count): Violation {
   const hasFailed = violation.code === 'hooks/refused-without-reason' || violation.code === 'hooks/never-clear';
@@ -269,13 +190,16 @@ export function withPossiblyLostHold(violation: Violation, { outlived, phase }: 
     : violation;
 }
 
-/** What must stay so between calls. */
+/**
+ * Checks the counts of an order between calls: at most one hold and one effect, a hold only while the order is held, and an effect once it
+ * is posted.
+ */
 export function judgeBooks({ phase, name }: Order, count: Count): Violation | undefined {
-  const { held, posted, gone = 0 } = count;
+  const { held, posted, endedHolds = 0 } = count;
   const violation = (hook: HookName, code: Code, when: string, expected: string): Violation => ({
     hook,
     code,
-    saw: `${when}, and now ${counted(count)}. Expected ${expected}.`,
+    saw: `${when}, and now ${countText(count)}. Expected ${expected}.`,
   });
   const [late, released, done] = [
     `A late request for ${name} has arrived`,
@@ -286,7 +210,8 @@ export function judgeBooks({ phase, name }: Order, count: Count): Violation | un
   if ((posted ?? 0) > 1) return violation('post', 'hooks/twice', late, 'one effect');
   if ((held ?? 0) > 1) return violation('reserve', 'hooks/twice', late, 'one hold');
   /** The release has closed the key, so a further hold is the reserve's doing. */
-  if (phase === 'released' && isHeld && gone > 0) return violation('reserve', 'hooks/revived', released, 'no new hold');
+  if (phase === 'released' && isHeld && endedHolds > 0)
+    return violation('reserve', 'hooks/revived', released, 'no new hold');
   if (phase === 'released' && isHeld) return violation('release', 'hooks/overtaken', released, 'no hold');
   if (phase === 'held' && held === 0)
     return violation('reserve', 'hooks/hold-ends-early', `${name} was reserved`, 'its hold');

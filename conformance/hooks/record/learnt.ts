@@ -1,39 +1,46 @@
-/** What the earlier cases of a run have found out about the hooks. Later cases and the lines under `Not tested` depend on that. */
+/**
+ * What the cases of a run have found out about the hooks so far. The harness calls this `learnt`: it merges the value after each case, and
+ * stores it with the result. So the names of the fields are released, and stay.
+ *
+ * Later cases use it to skip work. For example, once `records` is known, no case has to look for the books again. `../not-tested.ts` writes
+ * the lines under `Not tested` from it.
+ */
 import * as z from 'zod';
 import { RECORDS, type Records } from './history.ts';
 
 export interface Learnt {
+  /** What shows the holds and effects of each key. It is null until the hooks have started once. */
   readonly records: Records | null;
   readonly canReserve: boolean;
   readonly canReverse: boolean;
   readonly hasLedger: boolean;
   /** The balances of the ledger have no `free`. */
   readonly lacksFree: boolean;
-  /** The vendor's service refuses the relay's address in `Host`. */
+  /** The vendor's service refuses the relay's address in the HTTP header `Host`, so the relay sends the service's own. */
   readonly needsOwnHost: boolean;
-  /** The service has worked through relays to its stores, so its statements are pause points. */
+  /** The vendor's service has worked through relays to its stores, so calls can be held at its SQL statements. */
   readonly holdsService: boolean;
-  /** Why the service has got the direct URLs of its stores after all. */
+  /** Why the service has got the direct URLs of its stores after all, if the relays have failed. */
   readonly whyServiceIsDirect: string | null;
-  /** The line under `Not tested` if neither is known. */
+  /** The line under `Not tested` for a service that was never tried behind relays. */
   readonly gapOfService: string | null;
   /** The hooks were seen to connect to another machine. */
   readonly callsOtherMachine: boolean;
   /** The hooks have written to their data folder. */
   readonly hasFiles: boolean;
-  /** The kinds of pause points at which a relay can inject faults. */
+  /** The kinds of pause points at which a relay can inject faults, such as `request` and `statement`. */
   readonly relayed: readonly string[];
-  /** How these hooks could be led through a relay. */
+  /** What the user can do to send the traffic of these hooks through a relay. */
   readonly wayToRelay: string | null;
-  /** A line if a response of the service has linked to its own address. */
+  /** The remaining fields are lines under `Not tested`. This one has a line if a response of the service has linked past the relay. */
   readonly ownLinks: readonly string[];
-  /** A line for each address that the hooks were seen to call directly. */
+  /** A line for each address that the hooks were seen to call without a relay. */
   readonly bypasses: readonly string[];
-  /** A line for what their effects file asks for in vain. */
+  /** A line for the settings of an effects file that this suite does not obey. */
   readonly ofFile: readonly string[];
-  /** What the cases could not look for, as lines under `Not tested`. */
+  /** A line for each other thing that a case could not look for. */
   readonly unseen: readonly string[];
-  /** The same for time. */
+  /** A line for each clock that could not be moved. */
   readonly unmovedClocks: readonly string[];
 }
 

@@ -1,4 +1,11 @@
-/** A history as the steps of a report, and the few of them that show a violation. */
+/**
+ * Turns a history into the steps of a report, and chooses the few steps that show a violation. The events of a post whose reply was lost
+ * become:
+ *
+ *     kit calls post for key-1
+ *     post sends POST /charges: it TAKES EFFECT; the reply was lost
+ *     post answers refused for key-1
+ */
 
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
@@ -16,9 +23,12 @@ import {
   type Order,
 } from './history.ts';
 
+/** The columns of the diagram in a report. */
 const PARTIES: readonly string[] = ['kit', 'reserve', 'post', 'release', 'lookup', 'provider', 'reverse'];
+/** A report shows at most so many steps for one violation. */
 const MAX_SHOWN = 12;
 
+/** One step, as an arrow between two parties. A step that concerns all parties, such as a kill, has no `to`. */
 interface Line {
   readonly from: string;
   readonly to: string | null;
@@ -50,10 +60,11 @@ export function withNames({ orders }: History, text: string): string {
 const linesOf = (history: History): readonly Line[] =>
   history.events.map(lineOf).map((line) => ({ ...line, text: withNames(history, line.text) }));
 
+/** Returns the trace as lines of text. */
 export const scheduleOf = (history: History): readonly ScheduleStep[] =>
   linesOf(history).map(({ from, to, text }) => ({ text: to === null ? text : `${from} ${text}`, from, to }));
 
-/** `witnesses`: the indexes of the events that complete a violation. */
+/** Returns the trace as the data of a diagram. `witnesses` are the indexes of the events that complete a violation. */
 export function timelineOf(history: History, witnesses: readonly number[], canReverse: boolean): Timeline {
   const parties = PARTIES.filter((name) => name !== 'reverse' || canReverse).map((name) => ({
     name,
@@ -69,53 +80,72 @@ export function timelineOf(history: History, witnesses: readonly number[], canRe
 const callOf = (event: HistoryEvent): CallRecord | undefined => (event.type === 'note' ? undefined : event.called);
 const orderOf = (event: HistoryEvent): Order | undefined => (event.type === 'note' ? event.order : event.called.order);
 
-/** Whether another call for its key begins or ends while it is open. */
-function overlaps(called: CallRecord, events: readonly HistoryEvent[]): boolean {
+/** True if another call for the same order begins or ends while this call is open. */
+function overlapsAnother(called: CallRecord, events: readonly HistoryEvent[]): boolean {
   const ofKey = events.filter((event) => event.type !== 'request' && callOf(event)?.order === called.order).map(callOf);
   return ofKey.lastIndexOf(called) !== ofKey.indexOf(called) + 1;
 }
 
-/** Whether a later try says the same, so that this one adds nothing. */
-function isFutileTry(called: CallRecord, { calls }: History): boolean {
+/** True for a lookup or an unclear call that has changed nothing, if a later try has the same response. */
+function isRedundantTry(called: CallRecord, { calls }: History): boolean {
   const isSame = ({ hook, order, outcome }: CallRecord): boolean =>
     hook === called.hook && order === called.order && outcome === called.outcome;
-  const isIdle = called.hook === 'lookUp' || !isDefinite(called.outcome ?? 'unknown');
-  return isIdle && called.sent.every(({ changes }) => changes.length === 0) && calls.findLast(isSame) !== called;
+  const hasShownNothing = called.hook === 'lookUp' || !isDefinite(called.outcome ?? 'unknown');
+  return (
+    hasShownNothing && called.sent.every(({ changes }) => changes.length === 0) && calls.findLast(isSame) !== called
+  );
 }
 
 /**
- * The indexes of the events that show a violation of `hook`: what happened to the key that failed, and the last call of that hook. The
- * last index completes the violation. `failed` is the call or the order at which it was seen; without it, all keys count.
+ * Chooses the few events that a report shows for a violation, and returns their indexes. The last index completes the violation.
+ * `hook` is the hook that is blamed. `seenAt` is the call or the order that has shown the violation; without it, all orders count.
+ *
+ * The *central* events come first: those of the blamed call and of the call that has shown the violation. Any room that is left goes
+ * to the latest other events that matter for the order, such as a fault, a kill or the response to an earlier call.
  */
 export function eventsShowing(
   history: History,
   hook: keyof Hooks,
-  failed: CallRecord | Order | undefined,
+  seenAt: CallRecord | Order | undefined,
 ): readonly number[] {
-  const [seenIn, order] = failed !== undefined && 'order' in failed ? [failed, failed.order] : [undefined, failed];
-  const isOfFailed = (event: HistoryEvent): boolean =>
-    failed === undefined || callOf(event) === failed || orderOf(event) === failed;
-  const ofHook = history.calls.filter((each) => hookFor(each.hook, each.order.call) === hook);
-  const blamed =
-    ofHook.find((each) => each === seenIn) ?? ofHook.findLast((each) => each.order === order) ?? ofHook.at(-1);
-  /** The books of a key are looked at after whatever has spoilt them: a kill, a wait, or a call for another key. */
-  const mayHaveSpoilt = (event: HistoryEvent): boolean =>
-    seenIn === undefined && (orderOf(event) === undefined || callOf(event) === blamed);
-  const events = history.events.slice(
-    0,
-    history.events.findLastIndex((each) => isOfFailed(each) || mayHaveSpoilt(each)) + 1,
-  );
-  const isOfKey = (event: HistoryEvent): boolean => order === undefined || orderOf(event) === order;
-  const first = events.findIndex(isOfKey);
-  const isCentral = (event: HistoryEvent): boolean => event.type !== 'note' && [blamed, seenIn].includes(event.called);
-  const matters = (event: HistoryEvent, index: number): boolean => {
-    if (event.type === 'note') return isOfKey(event) || (event.order === undefined && index > first);
-    if (!isOfKey(event) || isFutileTry(event.called, history)) return false;
-    if (event.type === 'call') return overlaps(event.called, events);
-    return event.type === 'response' || event.kind !== 'message';
-  };
-  const central = events.filter((event, index) => isCentral(event) || index === events.length - 1).slice(-MAX_SHOWN);
-  const others = events.filter((event, index) => !central.includes(event) && matters(event, index));
+  const [seenInCall, order] = seenAt !== undefined && 'order' in seenAt ? [seenAt, seenAt.order] : [undefined, seenAt];
+  const callsOfHook = history.calls.filter((each) => hookFor(each.hook, each.order.call) === hook);
+  const blamedCall =
+    callsOfHook.find((each) => each === seenInCall) ??
+    callsOfHook.findLast((each) => each.order === order) ??
+    callsOfHook.at(-1);
+
+  const isOfFailure = (event: HistoryEvent): boolean =>
+    seenAt === undefined || callOf(event) === seenAt || orderOf(event) === seenAt;
+  /** If the books of an order are found wrong between calls, a later kill, wait or call for another order may have done that. */
+  const mayHaveChangedBooks = (event: HistoryEvent): boolean =>
+    seenInCall === undefined && (orderOf(event) === undefined || callOf(event) === blamedCall);
+  const lastIndex = history.events.findLastIndex((event) => isOfFailure(event) || mayHaveChangedBooks(event));
+  const events = history.events.slice(0, lastIndex + 1);
+
+  const isCentral = (event: HistoryEvent): boolean =>
+    event.type !== 'note' && [blamedCall, seenInCall].includes(event.called);
+  const central = events.filter((event, index) => isCentral(event) || index === lastIndex).slice(-MAX_SHOWN);
+  const others = eventsThatMatter(events, order, history).filter((event) => !central.includes(event));
   const shown = new Set([...others, ...central].slice(-MAX_SHOWN));
   return events.flatMap((event, index) => (shown.has(event) ? index : []));
+}
+
+/** Returns those events that help to understand what has happened to the order. Without an order, all orders count. */
+function eventsThatMatter(
+  events: readonly HistoryEvent[],
+  order: Order | undefined,
+  history: History,
+): readonly HistoryEvent[] {
+  const isOfOrder = (event: HistoryEvent): boolean => order === undefined || orderOf(event) === order;
+  const firstOfOrder = events.findIndex(isOfOrder);
+  return events.filter((event, index) => {
+    /** A note without an order, such as a kill, matters once the order exists. */
+    if (event.type === 'note') return isOfOrder(event) || (event.order === undefined && index > firstOfOrder);
+    if (!isOfOrder(event) || isRedundantTry(event.called, history)) return false;
+    /** The response implies the call, so the start of a call matters only if calls overlap. */
+    if (event.type === 'call') return overlapsAnother(event.called, events);
+    /** A request of the kind `message` has met no fault, and has changed nothing. */
+    return event.type === 'response' || event.kind !== 'message';
+  });
 }

@@ -1,12 +1,13 @@
 /** How long the suite waits for a definite response, as functions of the history. */
 import { type CallRecord, type History, isDefinite } from './history.ts';
 
-/** As long as the kit waits for a hook. */
+/** The timeout of one call, which is the same as in the kit. */
 export const TIMEOUT_MS = 10_000;
-/** Between the tries for a definite response. They double, and add up to three seconds. */
+/** The delays between the tries for a definite response. They double, and add up to three seconds. */
 export const RETRY_DELAYS_MS: readonly number[] = [25, 50, 100, 200, 400, 800, 1_600];
-/** A balance may follow its records so much later. */
+/** A balance may lag so long behind the responses. */
 export const MAX_LAG_MS = 3_000;
+/** The tries for a definite response end after so long, also if some delays are left. */
 export const MAX_TRYING_MS: number = 3 * TIMEOUT_MS;
 /** A circuit breaker may open after so many failed calls, and stay open for a minute. */
 const BREAKER_FAILURES = 3;

@@ -1,4 +1,12 @@
-/** The generated schedules: the kit itself takes children through the hooks, with faults before the hooks and behind them. */
+/**
+ * The generated schedules, which follow the named cases. Here the real sink kit calls the hooks, as it does in production, and this file
+ * plays the coordinator of the two-phase commit. A *schedule* is a scenario and a list of faults, such as:
+ *
+ *     scenario  { decisions: ['COMMIT', 'ABORT'] }
+ *     faults    'key-1 post' meets answer-lost, and 'key-2 request of reserve' meets late
+ *
+ * The harness's search chooses the faults. At each place where one could happen, this file asks `injector.at(place, possibleFaults)`.
+ */
 
 import * as z from 'zod';
 import { Issuer } from '../../harness/played/issuer.ts';
@@ -10,17 +18,18 @@ import { hooksOf } from '../../kit/hooks/open.ts';
 import type { Heard } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 import { ReferenceSink } from '../../kit/sink/reference-sink.ts';
-import { defineCase, type HooksCase } from '../cases/cases.ts';
+import { defineCase, type HooksCase } from '../cases/case.ts';
 import { expectServiceInUse } from '../cases/request-faults.ts';
 import { expectStoresInUse } from '../cases/store-faults.ts';
 import { applicable, FAULTS_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../interruptions/table.ts';
-import type { Order } from '../record/history.ts';
+import type { FaultPlan, Order } from '../record/history.ts';
 import type { Learnt } from '../record/learnt.ts';
 import { RETRY_DELAYS_MS } from '../record/retries.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { DrawnFaults, hasWait, WAIT } from './drawn-faults.ts';
 
+/** A scenario has one decision for each order. */
 const scenarioSchema = z.strictObject({
   decisions: z
     .array(z.enum(['COMMIT', 'ABORT']))
@@ -29,19 +38,25 @@ const scenarioSchema = z.strictObject({
 });
 type Scenario = z.infer<typeof scenarioSchema>;
 
+/** The faults between the kit and the hooks. */
 export const WIRE_FAULTS = {
   'answer-lost': { text: 'the answer of the hook did not reach the kit' },
   'call-late': { text: 'the call reached the hook after all others' },
   restart: { text: 'the hooks were killed before the call', kills: true },
 } as const;
-/** Of the kit's clock, after which the faults have stopped. */
-const [RETRIES, RETRY_MS] = [6, 2_000];
 
-/** The kit takes a new key for each try, so hooks that are never done at the first call for a key can promise nothing. */
+/** After the decisions, the kit's clock moves on so often by so much, and the kit retries its unclear calls each time. */
+const KIT_RETRIES = 6;
+const KIT_RETRY_MS = 2_000;
+
+/**
+ * Call this if a reserve was not done although no fault was injected. The kit takes a new key for each try, so hooks that are never done at
+ * the first call for a key can promise nothing, and fail here.
+ */
 async function expectToReserve(trial: HooksTrial): Promise<void> {
   for (const pause of RETRY_DELAYS_MS) {
     await sleep(pause);
-    const order = trial.driver.newOrder({});
+    const order = trial.driver.furtherOrder();
     const { outcome } = await trial.calls.once('reserve', order);
     await endOrder(trial, order, 'release');
     if (outcome === 'done') return;
@@ -53,76 +68,131 @@ async function expectToReserve(trial: HooksTrial): Promise<void> {
   );
 }
 
-async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
-  const orders = decisions.map((_, index) => trial.driver.newOrder(index === 0 ? undefined : {}));
-  await trial.driver.prepare();
-  const drawn = await DrawnFaults.begin(trial, injector);
-  const late: (() => Promise<unknown>)[] = [];
-  const wireFaults = Object.keys(WIRE_FAULTS).filter((name) => name !== 'restart' || trial.canKill);
-  const carry = async (hook: HookName, call: HookCall): Promise<Heard> => {
-    const order = Object.assign(orders.find(({ name }) => name === call.childId) as Order, { call });
-    const fault = injector.at(`${order.name} ${hook}`, wireFaults) as keyof typeof WIRE_FAULTS | undefined;
-    if (fault === 'restart') await trial.driver.kill();
-    if (fault === 'call-late') late.push(() => trial.calls.once(hook, Object.assign(order, { call })));
-    const faults = applicable(SCHEDULED_REQUEST_FAULTS, trial, hook);
-    const plan = () => {
-      const due = injector.at(
-        `${order.name} request of ${hook}`,
-        faults.map(({ name }) => name),
-      );
-      return faults.find(({ name }) => name === due)?.fault;
-    };
-    const heard =
-      fault === 'call-late'
-        ? undefined
-        : ((await drawn.before(hook, order)) ?? (await trial.calls.once(hook, order, plan)));
-    if (heard !== undefined && fault !== 'answer-lost') return heard;
-    trial.driver.note(
-      'fault',
-      `the kit gets no answer from ${hook.toLowerCase()} for ${order.name}${heard ? '' : ': the call is still on its way'}`,
-      order,
-    );
-    return { outcome: 'unknown' };
+/** Stands between the kit and the hooks. It passes each call on, checks it, and injects the fault that the schedule has for it. */
+class FaultyWire {
+  private readonly trial: HooksTrial;
+  private readonly orders: readonly Order[];
+  private readonly injector: Injector<string>;
+  private readonly drawn: DrawnFaults;
+  private readonly lateCalls: (() => Promise<unknown>)[] = [];
+  /** The latest call. It rejects if any call so far has shown a violation, which the kit itself would take for "unknown". */
+  latestCall: Promise<unknown> = Promise.resolve();
+
+  constructor(trial: HooksTrial, orders: readonly Order[], injector: Injector<string>, drawn: DrawnFaults) {
+    this.trial = trial;
+    this.orders = orders;
+    this.injector = injector;
+    this.drawn = drawn;
+  }
+
+  /** Makes one call at a time, so that the same schedule always gives the same run. */
+  readonly send = (hook: HookName, call: HookCall): Promise<Heard> => {
+    const response = this.latestCall.then(() => this.deliver(hook, call));
+    this.latestCall = response;
+    return response;
   };
-  /** One call at a time, so that a schedule repeats. The kit would take a breach for `unknown`, so it is kept here. */
-  let turn: Promise<unknown> = Promise.resolve();
-  const hooks = hooksOf({ where: trial.setup.program.where, isPostOnly: !trial.canReserve }, (hook, call) => {
-    const heard = turn.then(() => carry(hook, call));
-    turn = heard;
-    return heard;
-  });
-  const log = new Map<string, string>();
-  const read = async (_: string, params: object) => ({
-    value: log.get(Object(params).compositeId) ?? 'EMPTY',
+
+  /** The calls that have met the fault `call-late` reach the hooks now. */
+  async deliverLateCalls(): Promise<void> {
+    for (const deliver of this.lateCalls) await deliver();
+  }
+
+  private async deliver(hook: HookName, call: HookCall): Promise<Heard> {
+    const { trial } = this;
+    /** Each order is a child of the kit under its own name, and takes over the keys that the kit has chosen. */
+    const order = this.orders.find(({ name }) => name === call.childId) as Order;
+    order.call = call;
+    const possibleFaults = Object.keys(WIRE_FAULTS).filter((name) => name !== 'restart' || trial.canKill);
+    const fault = this.injector.at(`${order.name} ${hook}`, possibleFaults) as keyof typeof WIRE_FAULTS | undefined;
+    if (fault === 'restart') await trial.driver.kill();
+    if (fault === 'call-late') {
+      this.lateCalls.push(() => trial.calls.once(hook, Object.assign(order, { call })));
+      return this.noResponse(hook, order, ': the call is still on its way');
+    }
+    const response =
+      (await this.drawn.before(hook, order)) ??
+      (await trial.calls.once(hook, order, this.requestFaultsOf(hook, order)));
+    return fault === 'answer-lost' ? this.noResponse(hook, order) : response;
+  }
+
+  /** The plan asks the schedule at each request of the call whether that request meets a fault. */
+  private requestFaultsOf(hook: HookName, order: Order): FaultPlan {
+    const rows = applicable(SCHEDULED_REQUEST_FAULTS, this.trial, hook);
+    const names = rows.map(({ name }) => name);
+    return () => {
+      const chosen = this.injector.at(`${order.name} request of ${hook}`, names);
+      return rows.find(({ name }) => name === chosen)?.fault;
+    };
+  }
+
+  private noResponse(hook: HookName, order: Order, why = ''): Heard {
+    this.trial.driver.note('fault', `the kit gets no answer from ${hook.toLowerCase()} for ${order.name}${why}`, order);
+    return { outcome: 'unknown' };
+  }
+}
+
+/** Sends a JSON-RPC request to the kit, and returns its result. An error of the kit gives an empty result, and a violation rejects. */
+type AskKit = (method: string, params: object) => Promise<Record<string, unknown>>;
+
+/** Starts the real sink kit on the hooks. `decisionLog` has COMMIT or ABORT for each composite that is decided. */
+function startKit(trial: HooksTrial, wire: FaultyWire, decisionLog: ReadonlyMap<string, string>): AskKit {
+  const hooks = hooksOf({ where: trial.setup.program.where, isPostOnly: !trial.canReserve }, wire.send);
+  const readLog = async (_method: string, params: object) => ({
+    value: decisionLog.get(String(Reflect.get(params, 'compositeId'))) ?? 'EMPTY',
     registerId: 'log',
   });
-  const kit = new ReferenceSink({ dataDir: '', disk: new Map(), call: read, notify: () => {} }, hooks);
-  const ask = (method: string, params: object): Promise<Record<string, unknown>> =>
+  const kit = new ReferenceSink({ dataDir: '', disk: new Map(), call: readLog, notify: () => {} }, hooks);
+  return (method, params) =>
     kit
       .handle(method, params)
       .then(Object, () => ({}))
-      .finally(() => turn);
-  const issuer = new Issuer(String((await ask('initialize', { now: 0, keys: NAMED_KEYS })).sinkId), trial.name);
+      .finally(() => wire.latestCall);
+}
+
+/** Plays the coordinator for one schedule. */
+async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
+  const orders = decisions.map((_, index) => (index === 0 ? trial.driver.newOrder() : trial.driver.furtherOrder()));
+  await trial.driver.prepare();
+  const wire = new FaultyWire(trial, orders, injector, await DrawnFaults.begin(trial, injector));
+  const decisionLog = new Map<string, string>();
+  const askKit = startKit(trial, wire, decisionLog);
+
+  // Each order becomes the only child of a composite. The issuer signs those children, as a coordinator would.
+  const { sinkId } = await askKit('initialize', { now: 0, keys: NAMED_KEYS });
+  const issuer = new Issuer(String(sinkId), trial.name);
   const children = orders.flatMap(
     ({ name, call }) => issuer.composite(0, { childId: name, acts: [call.act] }).children,
   );
+
+  // Phase one: the kit reserves each child. A child that could not be reserved is aborted, whatever the scenario says.
   for (const [index, child] of children.entries()) {
-    await ask('sink.stage', child);
-    const isPrepared = !trial.canReserve || (await ask('sink.prepare', child)).decision === 'PREPARED';
-    if (!isPrepared && injector.struck.length === 0) await expectToReserve(trial);
-    log.set(child.compositeId, isPrepared ? (decisions[index] ?? 'ABORT') : 'ABORT');
+    await askKit('sink.stage', child);
+    const isPrepared = !trial.canReserve || (await askKit('sink.prepare', child)).decision === 'PREPARED';
+    const hasInjectedFault = injector.struck.length > 0;
+    if (!isPrepared && !hasInjectedFault) await expectToReserve(trial);
+    decisionLog.set(child.compositeId, isPrepared ? (decisions[index] ?? 'ABORT') : 'ABORT');
   }
-  const isCommitted = ({ compositeId }: { readonly compositeId: string }): boolean => log.get(compositeId) === 'COMMIT';
-  for (const child of children) await ask(isCommitted(child) ? 'sink.commit' : 'sink.abort', child);
-  for (let retry = 0; retry < RETRIES; retry++) await ask('clock.advance', { ms: RETRY_MS });
+
+  // Phase two: the kit posts or releases each child, and its clock moves on so that it retries what was unclear.
+  const isCommitted = ({ compositeId }: { readonly compositeId: string }): boolean =>
+    decisionLog.get(compositeId) === 'COMMIT';
+  for (const child of children) await askKit(isCommitted(child) ? 'sink.commit' : 'sink.abort', child);
+  for (let retry = 0; retry < KIT_RETRIES; retry++) await askKit('clock.advance', { ms: KIT_RETRY_MS });
+
+  // Every order must now reach its end without faults. Then the late calls arrive, and must leave no hold.
   const released = trial.canReserve ? orders.filter(({ call }) => !isCommitted(call)) : [];
-  for (const order of orders)
-    if (isCommitted(order.call) || released.includes(order))
-      await endOrder(trial, order, released.includes(order) ? 'release' : 'post');
-  for (const arrive of late) await arrive();
+  for (const order of orders) {
+    if (released.includes(order)) await endOrder(trial, order, 'release');
+    else if (isCommitted(order.call)) await endOrder(trial, order, 'post');
+  }
+  await wire.deliverLateCalls();
   for (const order of released) await expectReleased(trial, order, 'hooks/overtaken');
 }
 
+/**
+ * Tells the harness's search what it may vary. It injects `faults` into the scenarios in `bases`, and then into random ones from `draw`. It
+ * shrinks a failure by `smaller`. It never chooses `givenFaults`, which only a user's schedule can have.
+ */
 export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   scenario: scenarioSchema,
   faults: {
@@ -135,13 +205,14 @@ export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
   },
   defaultRuns: () => 24,
   bases: ({ canReserve }) => [{ decisions: canReserve ? ['COMMIT', 'ABORT'] : ['COMMIT'] }],
-  draw: (dice, { canReserve }) => ({
-    decisions: Array.from({ length: 4 }, () => (canReserve && dice.chance(0.5) ? 'ABORT' : 'COMMIT')),
+  draw: (random, { canReserve }) => ({
+    decisions: Array.from({ length: 4 }, () => (canReserve && random.chance(0.5) ? 'ABORT' : 'COMMIT')),
   }),
   smaller: ({ decisions }) => (decisions.length === 1 ? [] : [{ decisions: decisions.slice(0, -1) }]),
   caseOf: (scenario, injector) => ({
     ...defineCase('kit', `The kit takes children to ${scenario.decisions.join(', ')}.`, [], async (trial) => {
       const playing = play(trial, scenario, injector);
+      /** A schedule with faults at a store or at the service must not pass if the hooks have bypassed that relay. */
       await (injector.stepsAt(/ statement /).length > 0 ? expectStoresInUse(trial, playing) : playing);
       const hasPaid = trial.driver.history.orders.some(({ phase }) => phase === 'posted');
       if (hasPaid && injector.stepsAt(/ request of /).length > 0) expectServiceInUse(trial);

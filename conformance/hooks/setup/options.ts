@@ -1,4 +1,11 @@
-/** Checks the options of hooks, and gives them to the target. */
+/**
+ * Checks the options of a test of hooks, which are `ledger`, `always`, `database`, `provider` and `replicas`, and turns the last three into
+ * what the fixture starts. An effects file can say the same things, and giving one thing in both places is refused.
+ *
+ * For example, `{ database: 'postgres://localhost/shop' }` gives one store without a name. `{ database: 'postgres://db.example.com/shop' }`
+ * is refused without `yesSandbox`. Each `refused(pointer, reason, remedy)` becomes an error with that reason and remedy, before anything is
+ * started.
+ */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
@@ -16,8 +23,11 @@ const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;
 const PROVIDER_FORMS =
   "give the URL of your service, such as http://localhost:3000 (also for gRPC), or { run: 'COMMAND' } to have it started";
 
-/** A ledger may be an object with further fields of its own. */
-function mistakeIn(ledger: Ledger): string | undefined {
+/**
+ * Returns what is wrong with the option `ledger`, if anything is. A ledger may have further fields of its own, so an unknown field is a
+ * mistake only if it resembles a function that is missing, as `acts` resembles `act`.
+ */
+function mistakeInLedger(ledger: Ledger): string | undefined {
   const fields: Readonly<Record<string, unknown>> = Object(ledger);
   const absent = LEDGER_FUNCTIONS.filter((name) => fields[name] === undefined);
   const misspelt = Object.keys(fields).find((name) => misspeltName(name, absent) !== undefined);
@@ -34,10 +44,13 @@ function mistakeIn(ledger: Ledger): string | undefined {
 const runsAlready = (option: string): Parsed<never> =>
   refused('', 'hooks that run already cannot be led to the relay', `give their command, or leave out \`${option}\``);
 
-/** Each name becomes a variable. */
+/**
+ * The name of each store becomes a variable, as `cache` becomes CACHE_URL. So it must be a valid name, and must not give the same variable
+ * as another store.
+ */
 function mistakeInNames(names: readonly string[]): string | undefined {
-  const unfit = names.find((name) => !/^[a-z]\w*$/i.test(name) && !(name === UNNAMED && names.length === 1));
-  if (unfit !== undefined) return `the store "${unfit}" of \`database\` needs a name of letters, digits and _`;
+  const badName = names.find((name) => !/^[a-z]\w*$/i.test(name) && !(name === UNNAMED && names.length === 1));
+  if (badName !== undefined) return `the store "${badName}" of \`database\` needs a name of letters, digits and _`;
   const variables = names.map(variableOfStore);
   const taken = variables.find(
     (name, index) => ['DATABASE_URL', ...variables.slice(0, index)].includes(name) && index > 0,
@@ -45,6 +58,7 @@ function mistakeInNames(names: readonly string[]): string | undefined {
   return taken && `two stores of \`database\` would have the variable ${taken}`;
 }
 
+/** Returns the stores of the option `database` or of the file, by their names. */
 function storesOf(
   { source, isElsewhere }: NamedHooks,
   option: HooksOptions['database'],
@@ -68,7 +82,7 @@ function storesOf(
   return parsed(stores);
 }
 
-/** `title` names the URL in an error, since the URL itself may have a credential. */
+/** Returns the service that runs already at this URL. `title` names the URL in an error, since the URL itself may have a credential. */
 function serviceAt(url: string, title: string): Parsed<ServiceSource> {
   if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
     return refused('', `${title} has no URL that begins with http:// or https://`, PROVIDER_FORMS);
@@ -78,6 +92,7 @@ function serviceAt(url: string, title: string): Parsed<ServiceSource> {
     : parsed(runningService(url));
 }
 
+/** Returns the vendor's service of the option `provider` or of the file, or undefined if the hooks call none. */
 function serviceOf(
   { source: { file }, isElsewhere }: NamedHooks,
   options: HooksOptions,
@@ -99,6 +114,10 @@ function serviceOf(
     : refused('', '`provider` is neither a URL nor has a command', PROVIDER_FORMS);
 }
 
+/**
+ * Returns how many processes of the hooks run at once. More than one needs hooks that the harness starts as processes, each on a port of
+ * its own.
+ */
 function replicasOf({ source: { file }, create, isElsewhere }: NamedHooks, option: number | undefined): Parsed<number> {
   const ofFile = file?.spec.ownServices[0].replicas ?? 1;
   const replicas = option ?? ofFile;
@@ -140,7 +159,7 @@ function refusalOfBooks({ source }: NamedHooks, { ledger, always }: HooksOptions
   if (always !== undefined && typeof always !== 'function')
     return refused('', '`always` is no function', 'give one that throws if the books are wrong');
   if (ledger === undefined) return undefined;
-  const mistake = mistakeIn(ledger);
+  const mistake = mistakeInLedger(ledger);
   if (mistake !== undefined) return refused('', mistake, 'give the functions open and balance, and act if you need it');
   if (source.file?.spec.ledger !== undefined)
     return refused('', 'the file has a ledger already', 'leave out the option `ledger`');

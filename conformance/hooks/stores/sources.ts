@@ -1,4 +1,11 @@
-/** Chooses the source of each store, from the option `database` or from the services of an effects file. */
+/**
+ * Chooses where each store comes from, by the option `database` or by a service of an effects file:
+ *
+ *     'postgres://…' or 'mysql://…'     the vendor's own SQL server
+ *     'redis://…', 'mongodb://…', …     any other server of the vendor, whose protocol the harness does not read
+ *     { kind: 'postgres', setup }       a server that the harness starts once for this process
+ *     a service of a file               a fresh database or Redis for each case, unless the service names a "server"
+ */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { type InstalledService, isDatabase } from '../../harness/effects-file/spec.ts';
@@ -13,10 +20,13 @@ const FORMS =
   "give a URL with one host and a port, such as postgres://localhost:5432/shop or redis://localhost:6379, or { kind: 'postgres', setup } to have a server started";
 const USUAL_PORTS: Readonly<Record<string, number>> = { 'redis:': 6379, 'rediss:': 6379, 'mongodb:': 27017 };
 
-/** The variable in which a process gets the URL of this store of the option `database`. */
+/** Returns the variable in which a process gets the URL of this store: CACHE_URL for `cache`, and DATABASE_URL for a store without a name. */
 export const variableOfStore = (name: string): string => `${name === UNNAMED ? 'DATABASE' : name.toUpperCase()}_URL`;
 
-/** `title` names the URL in an error, since the URL itself may have a password. */
+/**
+ * `title` names the URL in an error, since the URL itself may have a password. Statements that contain a string of `ignore` are no pause
+ * points.
+ */
 function sqlAt(url: string, title: string, ignore?: string[]): Parsed<StoreSource> {
   const kind = kindOfUrl(url);
   if (kind === undefined)
@@ -45,6 +55,7 @@ function otherStoreAt(url: string, title: string): Parsed<StoreSource> {
   return parsed(onVendorsStore(url, { host: hostname.replace(/^\[|\]$/g, ''), port: portNumber }));
 }
 
+/** Checks one store of the option `database`, and returns its source. `name` is empty if the option has only that store. */
 export function sourceOfOption(option: string | StartedDatabase, name: string): Parsed<StoreSource> {
   const place = name === UNNAMED ? 'database' : `database.${name}`;
   const title = `\`${place}\``;
@@ -60,6 +71,7 @@ export function sourceOfOption(option: string | StartedDatabase, name: string): 
   return parsed(kind === 'redis' ? onStartedRedis(option.setup, name) : onStartedServer(kind, option.setup, name));
 }
 
+/** Returns the source for a store of an effects file. With `"server": "env:NAME"`, that variable has the URL of the vendor's own server. */
 export function sourceOfService(service: InstalledService): Parsed<StoreSource> {
   if (!isDatabase(service)) return parsed(redisForEachCase(service.password));
   const variable = service.server?.slice('env:'.length);

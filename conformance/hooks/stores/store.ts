@@ -1,8 +1,10 @@
 /**
- * A store of the hooks behind a relay. `sql/` reads the statements of PostgreSQL and MySQL, and `opaque/` serves any other store without
- * reading its protocol. To add a kind, implement `Store` and `StoreSource`, and choose that source in `sources.ts`. No case changes.
- * A kind that the suite starts also needs its name in `conformance/harness/hooks-options.ts` and, for an effects file, in
- * `conformance/harness/effects-file/system-schema.ts`.
+ * A *store* is a server in which the hooks keep data, such as PostgreSQL or Redis. The hooks reach it through a *relay*, a port of the
+ * harness that can hold a call before each statement or write, and inject a fault there. This file has the interfaces that all kinds of
+ * store share.
+ *
+ * A `StoreSource` is made once for a run, from an option such as `database: { kind: 'postgres' }`. Each case opens it, and gets a `Store`.
+ * README.md says how to add a kind.
  */
 
 import type { Followers } from '../../harness/clock/followers.ts';
@@ -13,23 +15,23 @@ import type { PausePoints } from '../pause-points/pause-points.ts';
 import type { ServerSite } from './server-site.ts';
 
 export interface Store extends PausePoints, Traffic {
-  /** For the hooks. This URL leads through the relay. */
+  /** The URL for the hooks, which leads through the relay. */
   readonly url: string;
-  /** For the test's own functions and commands. Nothing is watched or injected there. */
+  /** The URL for the user's own functions and commands, such as the ledger. Nothing is watched or injected there. */
   readonly directUrl: string;
-  /** Replaces `directUrl` in the commands of an effects file, if that URL may lack parts which those commands name. */
+  /** Replaces `directUrl` in the commands of an effects file. A user's URL may lack a part that those commands name, such as the port. */
   readonly commandUrl?: string | undefined;
   /** Set while the store is down, which is no fault of the hooks. */
   readonly problem: CouldNotRun | undefined;
-  /** The clock of the server, if the harness can move it. */
+  /** The server's processes with their shared clock, if the harness can move that clock. */
   readonly followers: Followers | undefined;
   /** What the vendor is told if the hooks send nothing through the relay. */
   readonly messageIfBypassed: string;
-  /** The line under `Not tested` if the server's clock stands still. */
+  /** The line under `Not tested` if the server's clock cannot be moved. */
   readonly gapIfClockIsReal: string;
-  /** Waits for the end of a job that uses the store. Returns whether the job has ended by the deadline. */
+  /** Waits for the end of a background job that uses the store. Returns whether the job has ended by the deadline. */
   untilJobEnds(deadline: number): Promise<boolean>;
-  /** Ends what the death of a process would end, for hooks in this process, whose connections outlive a kill. */
+  /** Cuts the connections that killed hooks have left open. That is for hooks in this process, whose connections outlive a kill. */
   cutLeftovers?(): Promise<void>;
   /**
    * The same store behind a second relay, which is for the vendor's service. So the steps of the service are never taken for those
@@ -38,18 +40,18 @@ export interface Store extends PausePoints, Traffic {
   forService(user: StoreUser): Store;
   /** Watches the store while no call is open. What is sent meanwhile is the work of a job, and no step of a call from then on. */
   learnJobs?(): Promise<void>;
-  /** The rows of a query of the effects file. */
+  /** Runs a query of the effects file, with these values in its placeholders. */
   rows?(sql: string, values: Values): Promise<readonly unknown[]>;
   close(): Promise<void>;
 }
 
-/** What a store must know of the hooks that use it. */
+/** What a store must know of its client, which is the hooks or the vendor's service. */
 export interface StoreUser {
-  /** Returns a function that says whether one of their processes is computing. */
+  /** Returns a function that says whether one of the client's processes is computing. */
   watchProcesses(): () => boolean;
-  /** Told before a step gets a fault, or a connection is cut. */
+  /** Is called before a step gets a fault, or a connection is cut. */
   beforeFault(): void;
-  /** The keys and accounts of their latest orders. */
+  /** Returns the keys and accounts of the latest orders, by which a relay recognises their traffic. */
   namesOfOrders(): readonly string[];
   /** The line of the vendor's code that has last written to the connection from this port, if that is known. */
   lineOfLastWrite(localPort: number): string | undefined;
@@ -57,28 +59,30 @@ export interface StoreUser {
   readonly isService?: boolean;
 }
 
+/** What a case gives a source in order to get its store. */
 export interface StoreRequest {
   readonly user: StoreUser;
   /** The locks that the case has taken for its earlier stores. Two stores on one server may have the same lock. */
   readonly locks: Set<string>;
-  /** Runs the store's `setup` of the effects file on this URL. */
+  /** Creates the tables at this URL, by the store's `setup` command of the effects file. */
   setUp(url: string): Promise<void>;
-  /** Only if the case skips time. A server that is started for this case alone runs there, on the clock of the case. */
+  /** Present if the case skips time. It returns the folder and the clock for a server that is started for this case alone. */
   readonly siteWithClock: (() => ServerSite) | undefined;
 }
 
 export interface StoreSource {
-  /** All cases have the same data, so they take turns. */
+  /** True if all cases have the same data, so that they must run one after the other. */
   readonly isShared: boolean;
-  /** Cases that share data, and that the store itself cannot lock out, take turns under this name. */
+  /** The name of the lock that keeps those cases apart, if the store has no lock of its own for that. */
   readonly lockName?: string;
   /** The host of a server that is not on this machine. */
   readonly remoteHost?: string | undefined;
   open(request: StoreRequest): Promise<Store>;
+  /** Stops what the source has started. It is called when the run ends. */
   end?(): Promise<void>;
 }
 
-/** Makes the value only once for each key, unless making it fails. */
+/** Returns the value for this key, and makes it only once, unless making it fails. */
 export function remembered<Key, Value>(
   known: Map<Key, Promise<Value>>,
   key: Key,

@@ -1,7 +1,13 @@
 /**
- * The clocks of one fixture, which move together: that of the test's functions in this process, and that of `test effects` for the
- * processes of the hooks and for the servers that the harness has started. Time moves only while all of them rest, so that no timeout of a
- * driver ends in the middle of a statement.
+ * Moves all clocks of one fixture together, so that a case can skip an hour or a day in about a second. There are two kinds of clock:
+ *
+ * - Hooks that are a function in this process run on a `SkippingClock`, which replaces `Date` and the timers for their code.
+ * - Processes, such as a command, a started service or a started database, get a preloaded library that reads a clock shared with the
+ *   harness. The harness calls such a group of processes `Followers`.
+ *
+ * For example, to skip an hour for hooks with a job that runs every minute, it moves the clocks to the job's next timer, waits until the
+ * job has ended, and repeats that. Time moves only while everything is idle, so that no timeout of a database client fires in the middle of
+ * a statement.
  */
 
 import { dirname } from 'node:path';
@@ -16,39 +22,42 @@ import type { Store } from '../stores/store.ts';
 import { SkippingClock } from './skipping-clock.ts';
 
 /**
- * A skip has stretches, which end at these shares of it. In each, timers fire at their exact times, as a cron job needs, until the
- * budget is used up. Then the clock jumps to the end of the stretch, where each timer that is due fires once.
+ * A skip has three segments, which end at these shares of it. In each, timers fire at their exact times, as a cron job needs, until the
+ * budget is used up. Then the clock jumps to the end of the segment, where each timer that is due fires once.
  */
-const STRETCH_ENDS = [0.5, 0.8, 1] as const;
+const SEGMENT_ENDS = [0.5, 0.8, 1] as const;
 /**
- * A timer that looks at the clock every second, and mostly does nothing, sees five whole minutes. In a whole skip, a repeating timer
- * fires at most about 1,200 times, and about 30 times if its job uses the service or the store.
+ * Limits the real time that a segment takes. Each timer that fires costs a part of it. So in a whole skip, a repeating timer fires at most
+ * about 1,200 times, and about 30 times if its job uses the service or a store.
  */
-const BUDGET = 400;
+const BUDGET_OF_SEGMENT = 400;
+/** What one timer costs: if it does nothing in this process, if it does nothing in another process, and if its job sends anything. */
 const COST = { idle: 1, ofProcess: 5, working: 50 } as const;
-/** A job that takes longer without a statement may be waiting for another timer. */
+/** The wait for a job in this process ends after so long without a statement, since the job may be waiting for another timer. */
 const JOB_MS = 200;
-/** For all jobs of one skip. It is less than what is left of a reservation after that. */
+/** The real time for all jobs of one skip. It is less than what the case leaves of a hold after the skip. */
 const JOBS_OF_SKIP_MS = 20_000;
-/** A call is held during a jump, and must still end before its timeout. */
+/** The same for a jump. A call is held during a jump, and must still end before its timeout. */
 const JOBS_OF_JUMP_MS = 300;
-const REST_MS = 3_000;
+const MAX_IDLE_WAIT_MS = 3_000;
 
+/** These four strings are parts of lines under `Not tested`. */
 const OUTSIDE_FUNCTION = "timers outside createHooks and its hooks, and SQLite's clock: use hooks:module:FILE";
 const UNFINISHED =
   'what a job does in the end, since it was still sending statements when the test went on: begin with empty tables';
 const OF_SERVICE = "expiry by the service's own clock, which stood still";
 const ONLY_IF_STARTED = 'let the test start the service, by `provider: { run: COMMAND }`';
-/** A job of a process may send several requests, and rest between them. */
+/** A job of a process may send several requests, and sleep between them. The clock waits for so many of those. */
 const MOST_ROUNDS_OF_JOB = 4;
 
 /** A relay through which a job of the hooks may work. */
-type Channel = Traffic & Pick<Store, 'untilJobEnds'>;
+type Relay = Traffic & Pick<Store, 'untilJobEnds'>;
 
 export interface ClockSetting {
+  /** The hooks are a function in this process. */
   readonly isOfFunction: boolean;
   readonly dataDir: string;
-  readonly provider: Channel;
+  readonly provider: Relay;
   readonly stores: readonly Store[];
   /** Absent without a service of the vendor. */
   readonly service: Pick<VendorService, 'isStarted'> | undefined;
@@ -56,21 +65,24 @@ export interface ClockSetting {
 
 export class HooksClock {
   skippedMs = 0;
-  private readonly local = areTimersFake() ? undefined : new SkippingClock();
+  /** The clock of the test's own functions. There is none if the test runner has replaced the timers already. */
+  private readonly inProcess = areTimersFake() ? undefined : new SkippingClock();
+  /** The processes on the shared clock: the hooks, their service, and the first store that the harness has started. */
   private readonly followers: Followers | undefined;
   /** Each further server that the option `database` has started has a clock of its own. */
   private readonly furtherFollowers: readonly Followers[];
   private readonly setting: ClockSetting;
-  private readonly channels: readonly Channel[];
+  private readonly relays: readonly Relay[];
   /** The hooks or their service are processes, whose timers are read from outside. */
   private readonly hasPrograms: boolean;
+  /** The real time at which the current skip stops waiting for jobs. */
   private jobsDeadline = 0;
   private isJobUnfinished = false;
 
   constructor(setting: ClockSetting) {
     const { isOfFunction, dataDir, provider, stores, service } = setting;
     this.setting = setting;
-    this.channels = [...stores, provider];
+    this.relays = [...stores, provider];
     this.hasPrograms = !isOfFunction || service?.isStarted === true;
     this.followers =
       this.followersOfStores ?? (this.hasPrograms ? new Followers(new SharedClock(dirname(dataDir))) : undefined);
@@ -78,62 +90,63 @@ export class HooksClock {
     this.furtherFollowers = [...ofStores].filter((each) => each !== this.followers);
   }
 
-  /** In ms, with what was skipped. */
+  /** The time on this clock in ms, which includes what was skipped. */
   get now(): number {
     return preciseTime() + this.skippedMs;
   }
 
-  /** For the processes of the hooks and of their service. */
+  /** The environment variables that put a process of the hooks or of their service on this clock. */
   get variables(): Readonly<Record<string, string>> {
     const clock = this.followers?.clock;
     return clock === undefined || clock.whyNot !== undefined ? {} : clock.environment;
   }
 
-  /** Why no clock at all can be moved. */
+  /** Why no clock at all can be moved. It is undefined if at least one can. */
   get whyNot(): string | undefined {
     const hasStartedServer = this.followersOfStores !== undefined || this.setting.service?.isStarted === true;
     return hasStartedServer && this.followers?.clock.whyNot === undefined ? undefined : this.whyNotOfHooks;
   }
 
-  /** Of the hooks, their service and their stores, only some have a clock that moves. */
+  /** True if only some of the clocks of the hooks, their service and their stores can be moved. */
   get isSkewed(): boolean {
-    return this.whyNotOfHooks !== undefined || this.unmovedOfServers.length > 0;
+    return this.whyNotOfHooks !== undefined || this.gapsOfServers.length > 0;
   }
 
-  /** Lines for `Not tested`. */
-  get unmoved(): readonly string[] {
+  /** The lines under `Not tested` for the clocks and jobs that a skip has left out. */
+  get gaps(): readonly string[] {
     const { whyNotOfHooks } = this;
     const outside = this.setting.isOfFunction ? [OUTSIDE_FUNCTION] : [];
     return [
       ...(this.isJobUnfinished ? [UNFINISHED] : []),
-      ...this.unmovedOfServers,
+      ...this.gapsOfServers,
       ...(whyNotOfHooks === undefined ? outside : [`the clock and the timers of the hooks, since ${whyNotOfHooks}`]),
     ];
   }
 
+  /** Runs the work, and all that it starts, on this clock. */
   inside<Result>(work: () => Result): Result {
-    return this.local === undefined ? work() : this.local.inside(work);
+    return this.inProcess === undefined ? work() : this.inProcess.inside(work);
   }
 
   /** Resolves once the processes have started and sleep. Only then is it known whether they follow the clock. */
-  async rest(): Promise<void> {
-    const deadline = preciseTime() + REST_MS;
+  async untilIdle(): Promise<void> {
+    const deadline = preciseTime() + MAX_IDLE_WAIT_MS;
     for (const each of [this.followers, ...this.furtherFollowers])
       if (each?.clock.whyNot === undefined) await each?.rest(() => preciseTime() > deadline);
   }
 
-  /** `end` counts as `now` does. */
+  /** Moves the clocks until `now` is `end`, and lets the timers fire on the way. */
   async skipTo(end: number): Promise<void> {
     this.jobsDeadline = preciseTime() + JOBS_OF_SKIP_MS;
     await this.untilJobsEnd();
-    await this.rest();
+    await this.untilIdle();
     const began = this.now;
-    for (const share of STRETCH_ENDS) {
-      const stretchEnd = began + share * (end - began);
-      for (let spent = 0; spent < BUDGET && this.now + this.nextTimerMs < stretchEnd; )
+    for (const share of SEGMENT_ENDS) {
+      const segmentEnd = began + share * (end - began);
+      for (let spent = 0; spent < BUDGET_OF_SEGMENT && this.now + this.nextTimerMs < segmentEnd; )
         spent += await this.step(this.nextTimerMs);
-      await this.step(stretchEnd - this.now);
-      await this.rest();
+      await this.step(segmentEnd - this.now);
+      await this.untilIdle();
     }
     await this.untilJobsEnd();
   }
@@ -142,22 +155,26 @@ export class HooksClock {
   async jump(ms: number): Promise<void> {
     this.jobsDeadline = preciseTime() + JOBS_OF_JUMP_MS;
     await this.step(ms);
-    await this.rest();
+    await this.untilIdle();
   }
 
+  /** Waits until no background job sends anything through a relay any more. */
   async untilJobsEnd(): Promise<void> {
     this.isJobUnfinished = false;
-    for (const channel of this.channels.filter(({ traffic }) => traffic > 0))
-      if (!(await channel.untilJobEnds(this.jobsDeadline))) this.isJobUnfinished = true;
+    for (const relay of this.relays.filter(({ traffic }) => traffic > 0))
+      if (!(await relay.untilJobEnds(this.jobsDeadline))) this.isJobUnfinished = true;
   }
 
-  /** The timers of a process die with it. Those of a function would fire on books that its `close` has closed. */
+  /**
+   * Call this when the hooks were killed. The timers of a process die with it. Those of a function live on, and must not fire early, since
+   * its books are closed.
+   */
   afterKill(): void {
-    this.local?.leaveTimers();
+    this.inProcess?.leaveTimers();
   }
 
   close(): void {
-    this.local?.close();
+    this.inProcess?.close();
     for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
@@ -165,14 +182,14 @@ export class HooksClock {
 
   private get whyNotOfHooks(): string | undefined {
     if (!this.setting.isOfFunction) return this.followers?.whyNot;
-    return this.local === undefined ? "the test runner's fake timers are on" : undefined;
+    return this.inProcess === undefined ? "the test runner's fake timers are on" : undefined;
   }
 
   private get followersOfStores(): Followers | undefined {
     return this.setting.stores.find(({ followers }) => followers !== undefined)?.followers;
   }
 
-  private get unmovedOfServers(): readonly string[] {
+  private get gapsOfServers(): readonly string[] {
     const { stores, service } = this.setting;
     const whyNotOfService = service && (service.isStarted ? this.followers?.whyNot : ONLY_IF_STARTED);
     const ofStores = stores.flatMap(({ followers, gapIfClockIsReal }) => {
@@ -185,28 +202,31 @@ export class HooksClock {
 
   private get nextTimerMs(): number {
     const ofPrograms = this.hasPrograms ? (this.followers?.timers ?? []).map(({ dueInMs }) => dueInMs) : [];
-    const ofFunction = this.setting.isOfFunction ? this.local?.nextTimerMs : undefined;
+    const ofFunction = this.setting.isOfFunction ? this.inProcess?.nextTimerMs : undefined;
     return Math.min(ofFunction ?? Infinity, ...ofPrograms);
   }
 
-  /** Lets the time pass, waits for the work that it has started, and returns the cost of that. */
+  /** Moves all clocks by so much, waits for the work that this has started, and returns the cost of that work. */
   private async step(ms: number): Promise<number> {
     const wholeMs = Math.max(0, Math.ceil(ms));
     this.skippedMs += wholeMs;
-    this.local?.advance(wholeMs);
+    this.inProcess?.advance(wholeMs);
     for (const each of [this.followers, ...this.furtherFollowers]) each?.clock.advance(wholeMs);
     let cost = this.hasPrograms ? await this.awaitPrograms() : 0;
-    if (this.setting.isOfFunction) for (const job of this.local?.fireDue() ?? []) cost += await this.awaitJob(job);
+    if (this.setting.isOfFunction) for (const job of this.inProcess?.fireDue() ?? []) cost += await this.awaitJob(job);
     return Math.max(cost, COST.idle);
   }
 
   private async awaitPrograms(): Promise<number> {
     let rounds = 0;
-    while (rounds < MOST_ROUNDS_OF_JOB && (await this.usesRelays(() => this.rest()))) rounds++;
+    while (rounds < MOST_ROUNDS_OF_JOB && (await this.usesRelays(() => this.untilIdle()))) rounds++;
     return rounds === 0 ? COST.ofProcess : COST.working;
   }
 
-  /** `job` is what the callback of a timer has returned. Its rejection stays unhandled. */
+  /**
+   * Waits for the work of one timer in this process, and returns its cost. `job` is what the timer's callback has returned. If that is a
+   * promise that rejects, the rejection stays unhandled, as in real time.
+   */
   private async awaitJob(job: unknown): Promise<number> {
     let hasEnded = false;
     const ended = new Promise<void>((resolve) => {
@@ -220,11 +240,14 @@ export class HooksClock {
     return COST.working;
   }
 
-  /** Whether the hooks talk to their service or a store during the wait. If so, it also waits for the end of that. */
+  /**
+   * Runs `wait`, and returns whether the hooks have talked to their service or a store meanwhile. If so, it also waits for the end of that
+   * work.
+   */
   private async usesRelays(wait: () => Promise<unknown>): Promise<boolean> {
-    const before = this.channels.map(({ traffic }) => traffic);
+    const before = this.relays.map(({ traffic }) => traffic);
     await wait();
-    if (this.channels.every(({ traffic, isAwaitingReply }, index) => traffic === before[index] && !isAwaitingReply))
+    if (this.relays.every(({ traffic, isAwaitingReply }, index) => traffic === before[index] && !isAwaitingReply))
       return false;
     await this.untilJobsEnd();
     return true;

@@ -1,6 +1,10 @@
 /**
- * A clock for code in this process that runs in real time, and can also skip ahead. Its timers are real ones that can be fired early.
- * A fake clock would not do: a driver talks to a real server meanwhile, and its pool may outlive the case.
+ * A clock for code in this process that runs in real time, and can also skip ahead. Code that runs `inside` it gets its own `Date`,
+ * `performance.now`, `setTimeout` and `setInterval`. For example, after `advance(60_000)`, `Date.now()` is a minute ahead, and `fireDue()`
+ * fires a timeout that was set for 30 seconds.
+ *
+ * Its timers are real ones that can be fired early. A fake clock would not do: a database client talks to a real server meanwhile, and its
+ * pool may outlive the case.
  */
 import { AsyncResource } from 'node:async_hooks';
 import { machineTime, preciseTime } from '../../io/clock.ts';
@@ -10,29 +14,36 @@ import * as real from '../../io/timers.ts';
 type Callback = (...values: unknown[]) => unknown;
 
 interface Timer {
-  /** As `elapsed` counts. */
+  /** When the timer is due, on the scale of `elapsed`. */
   readonly dueAt: number;
   fire(): unknown;
 }
 
+/** Node takes a longer delay for 1 ms, and so does this clock. */
 const LONGEST_DELAY_MS = 2 ** 31 - 1;
 const NANOSECONDS = 1_000_000_000n;
 
-/** There are four ways to clear a timer, also from outside the clock, and Node marks it in each. */
+/** True if the timer was cleared. There are four ways to do that, also from outside the clock, and Node sets this private field in each. */
 const isCleared = (handle: NodeJS.Timeout): boolean => Reflect.get(handle, '_destroyed') === true;
 
 export class SkippingClock {
   private skippedMs = 0;
   private readonly timers = new Map<NodeJS.Timeout, Timer>();
+  /** The timers that `leaveTimers` has given up. */
   private readonly inRealTime = new WeakSet<NodeJS.Timeout>();
+  /**
+   * The functions that replace the global ones inside this clock. `routeClocks` installs the switch between the two, and returns its
+   * undoing.
+   */
   private readonly routed = this.functions();
   private readonly unroute = routeClocks();
 
-  /** The work, and all that it starts, has this clock. */
+  /** Runs the work, and all that it starts, on this clock. */
   inside<Result>(work: () => Result): Result {
     return onClock(this.routed, work);
   }
 
+  /** How long it is until the next timer is due. */
   get nextTimerMs(): number {
     return (this.pending[0]?.[1].dueAt ?? Infinity) - this.elapsed;
   }
@@ -57,22 +68,24 @@ export class SkippingClock {
     }
   }
 
-  /** No present timer will fire early. They are not cleared, since some may be those of a pool that others use too. */
+  /** From now on, none of the present timers fires early. They are not cleared, since some may be those of a pool that others use too. */
   leaveTimers(): void {
     for (const handle of this.timers.keys()) this.inRealTime.add(handle);
   }
 
-  /** Whatever the hooks have left running is back in real time, so that it cannot end the reservations of later cases. */
+  /** Puts whatever the hooks have left running back into real time, so that it cannot end the holds of later cases. */
   close(): void {
     this.skippedMs = 0;
     for (const handle of this.timers.keys()) handle.unref();
     this.unroute();
   }
 
+  /** The monotonic time in ms, with what was skipped. `onClock(undefined, …)` reads the real clock. */
   private get elapsed(): number {
     return onClock(undefined, preciseTime) + this.skippedMs;
   }
 
+  /** The timers that may still fire early, the earliest first. */
   private get pending(): readonly (readonly [NodeJS.Timeout, Timer])[] {
     for (const handle of this.timers.keys()) if (isCleared(handle)) this.timers.delete(handle);
     return [...this.timers]
@@ -80,23 +93,27 @@ export class SkippingClock {
       .sort(([, one], [, other]) => one.dueAt - other.dueAt);
   }
 
+  /** Implements `setTimeout` and `setInterval`. It starts a real timer, and also keeps its callback, which `fireDue` may call early. */
   private start(repeats: boolean, callback: Callback, ms: number, values: readonly unknown[]): NodeJS.Timeout {
     const delayMs = ms >= 1 && ms <= LONGEST_DELAY_MS ? Number(ms) : 1;
-    const arm = (): void => void this.timers.set(handle, { dueAt: this.elapsed + delayMs, fire });
-    /** A timeout that was fired early is not cleared, since `refresh` may start it again. */
+    const schedule = (): void => void this.timers.set(handle, { dueAt: this.elapsed + delayMs, fire });
+    /**
+     * Runs the callback once for each time that the timer was scheduled. A timeout that was fired early is not cleared, since `refresh` may
+     * start it again.
+     */
     const fire = AsyncResource.bind((): unknown => {
       if (!this.timers.delete(handle)) return undefined;
-      if (repeats) arm();
+      if (repeats) schedule();
       else handle.unref();
       return callback.call(handle, ...values);
     });
     const handle = repeats ? real.setInterval(fire, delayMs) : real.setTimeout(fire, delayMs);
     const refresh = handle.refresh.bind(handle);
     handle.refresh = () => {
-      arm();
+      schedule();
       return refresh();
     };
-    arm();
+    schedule();
     return handle;
   }
 

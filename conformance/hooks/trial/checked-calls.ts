@@ -17,8 +17,10 @@ import {
   nameOf,
   type Order,
 } from '../record/history.ts';
-import { judgeBooks, judgeChanges, judgeLastTry, judgeReference, judgeResponse, RULE_OF } from '../record/judge.ts';
+import { judgeBooks, judgeLastTry, judgeReference, judgeResponse } from '../record/judge.ts';
+import { judgeChanges } from '../record/judge-changes.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
+import { RULE_OF } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
 import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
 import type { MoneyComparison } from './money-comparison.ts';

@@ -10,7 +10,7 @@ export const fundsTakingHook = ({ fixture }: HooksDriver): 'reserve' | 'post' =>
 /** The funds cover either order with room for a fee, but not both. So either may be refused. */
 export function competitorOf(driver: HooksDriver, order: Order): Order {
   const charge = driver.accounts?.of(order);
-  const rival = driver.newOrder(
+  const rival = driver.furtherOrder(
     {},
     charge && { ...charge, amount: charge.account.funds - Math.ceil(charge.amount / 2) },
   );

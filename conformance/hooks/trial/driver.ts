@@ -1,11 +1,15 @@
-/** Calls a vendor's hooks, kills them and reads their books. It records all of that in a history, and judges nothing. */
+/**
+ * The *driver* makes orders, calls a vendor's hooks, kills them and reads their books. It records all of that in the history, and checks
+ * nothing. For example, `driver.call('post', order)` starts the hooks if they are down, sends the call, and resolves with its record,
+ * whatever the response is. `checked-calls.ts` adds the checks.
+ */
 
 import { createHash } from 'node:crypto';
 import type { TrialOptions } from '../../harness/trial.ts';
 import { preciseTime, wallTime } from '../../io/clock.ts';
 import { Unanswered } from '../../io/could-not-run.ts';
 import { formOf, type Heard, hear, type Transport } from '../../kit/hooks/wire.ts';
-import { type HookCall, type HookName, hookFor } from '../../kit/sink/hooks.ts';
+import { type HookCall, type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
 import { Fixture, type FixtureNeeds } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
@@ -24,9 +28,18 @@ import {
 import { seemsMute, TIMEOUT_MS } from '../record/retries.ts';
 import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
 
-const MUTE = 'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
+/** The first order of a case is for 1901, the second for 1902, and so on. So an amount tells which order a request is for. */
+const BASE_AMOUNT = 1_900;
+/** An hour and a minute. */
+const USUAL_HOLD_MS = 3_660_000;
 
-/** The call of one hook, with the keys that the kit would give it. */
+const NO_RESPONSE_ON_STDIO =
+  'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
+
+/**
+ * Returns the arguments for a call of this hook, with the idempotency key that the kit would give it. If the real kit has made the call, it
+ * has its key already, and stays as it is.
+ */
 export function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
   const { idempotencyKey, reservationId: key, handleId } = call;
   if (idempotencyKey !== '') return call;
@@ -35,8 +48,8 @@ export function callFor(hook: HookName, call: HookCall, canReserve: boolean): Ho
   return { ...call, idempotencyKey: hook === 'release' ? `release ${key}` : handleId };
 }
 
-/** The response with each text that the hooks have made up changed. The reference stays, since later calls need it. */
-function mapTexts(heard: Heard, change: (text: string) => string): Heard {
+/** Applies `change` to each string that the hooks have put into the response. The reference stays, since later calls need it. */
+function withChangedStrings(heard: Heard, change: (text: string) => string): Heard {
   const { why, response, thrown } = heard;
   return {
     ...heard,
@@ -46,11 +59,12 @@ function mapTexts(heard: Heard, change: (text: string) => string): Heard {
   };
 }
 
-/** No situation has more orders at once. */
+/** No case has more orders open at once. */
 const RECENT_ORDERS = 8;
-/** A shorter text, such as a currency, may be anywhere by chance. */
+/** A shorter string, such as a currency, may be in any traffic by chance. */
 const SHORTEST_NAME = 8;
 
+/** Returns the strings by which a relay can recognise the traffic of an order, such as its key and its account. */
 const namesOf = ({ call }: Order): readonly string[] =>
   [keyOf(call), ...Object.values(call.act)]
     .filter((each) => typeof each === 'string')
@@ -60,22 +74,32 @@ export class HooksDriver {
   readonly history: History = { orders: [], calls: [], events: [], kills: 0 };
   readonly setup: HooksSetup;
   readonly fixture: Fixture;
+  /** The server that gets the HTTP requests of the hooks. */
   readonly provider: ProviderServer;
-  /** Null until the first start of a run. */
+  /** What shows the holds and effects of each key. It is null until the first case of a run has found that out. */
   records: Records | null;
   canReverse = false;
-  /** With a ledger, from the start on. */
+  /** The accounts in the vendor's ledger. It is set at the start, and only if there is a ledger. */
   accounts: Accounts | undefined;
+  /** How many calls have begun and not ended, including those that still wait for the hooks to start. */
   openCalls = 0;
+  /** Is told of each response. `MoneyComparison` sets it. */
   onResponse: (called: CompletedCall) => void = () => {};
-  private readonly unanswered = new Set<CallRecord>();
-  /** A function goes on after an uncaught error or `process.exit`. A process would not, so nobody hears what these calls return. */
+  /** The calls that were sent, and have no response yet. */
+  private readonly pending = new Set<CallRecord>();
+  /**
+   * The calls that were open when hooks in this process had an uncaught error or called `process.exit`. A real process would have died, so
+   * their responses are replaced by "unknown".
+   */
   private readonly openAtDeath = new WeakSet<CallRecord>();
   private readonly options: TrialOptions<HooksTarget>;
-  /** Nothing may start the hooks again before their folder is rolled back. */
+  /** The kill that is under way. Nothing may start the hooks again before it has ended. */
   private killing: Promise<void> | undefined;
 
-  /** `options.name` begins the ids of its orders. */
+  /**
+   * `options.name` begins the ids of the orders. A generated schedule takes over the running hooks of the schedule before it, which are in
+   * `options.spare`.
+   */
   constructor(setup: HooksSetup, options: TrialOptions<HooksTarget>, records: Records | null, needs: FixtureNeeds) {
     this.setup = setup;
     this.options = options;
@@ -83,7 +107,7 @@ export class HooksDriver {
     this.fixture = (needs.skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(setup, options, needs);
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
     this.fixture.onDriverError = () => {
-      for (const called of this.unanswered) this.openAtDeath.add(called);
+      for (const called of this.pending) this.openAtDeath.add(called);
       void this.kill();
     };
     this.provider = this.fixture.provider;
@@ -97,7 +121,10 @@ export class HooksDriver {
     this.accounts ??= this.fixture.ledger && new Accounts(this.fixture.ledger);
   }
 
-  /** Starts the hooks if they were killed, and gives the new orders their accounts. So none of that is taken for the work of a call. */
+  /**
+   * Starts the hooks if they were killed, and opens the accounts of new orders. That happens before a call, so that none of it is taken for
+   * the work of the call.
+   */
   async prepare(): Promise<void> {
     await this.killing;
     await this.fixture.connection.start();
@@ -107,12 +134,12 @@ export class HooksDriver {
 
   /** Between two calls, the provider decides what was pending, and its webhooks arrive. */
   async letProviderCatchUp(): Promise<void> {
-    if (this.unanswered.size > 0) return;
+    if (this.pending.size > 0) return;
     this.provider.books.decidePending?.();
     await this.fixture.webhooks?.deliverAll();
   }
 
-  /** Returns the function that ends the deliveries. */
+  /** Lets the mock deliver its webhooks to the hooks, and records each delivery. Returns the function that ends the deliveries. */
   receiveWebhooks(neverAcknowledged: (text: string) => void): () => void {
     const { fixture, history } = this;
     const { webhooks } = fixture;
@@ -130,7 +157,7 @@ export class HooksDriver {
     };
   }
 
-  /** The harness's own provider keeps the books, so it can show and decline each reservation and effect. */
+  /** True if the harness simulates the provider, and so can see and decline each hold and payment. */
   get hasProviderRecords(): boolean {
     return this.records === 'test provider' || this.records === 'mock';
   }
@@ -149,22 +176,25 @@ export class HooksDriver {
     return this.hasSentRequests || this.fixture.relay?.asStore !== undefined;
   }
 
-  /** A store, or a row in it, may keep the lock of a lost connection until its lease is over. */
+  /**
+   * Records that a connection to a store may have been lost. The store, or a row in it, may keep the locks of that connection until their
+   * lease is over.
+   */
   noteLostConnection(): void {
     if (this.fixture.stores.length > 0) this.history.connectionLostAt = preciseTime();
   }
 
   /** Whether a kill would break a call off. */
   get isInCall(): boolean {
-    return this.killing === undefined && this.unanswered.size > 0;
+    return this.killing === undefined && this.pending.size > 0;
   }
 
-  /** A failure shows only what follows. */
+  /** Forgets the steps so far, so that a report shows only what follows. */
   beginTrace(): void {
     this.history.events.length = 0;
   }
 
-  /** The calls of this work are left out of the history. */
+  /** Runs the work, and then removes its calls from the history. That is for helper calls, which a report should not show. */
   offRecord<T>(work: () => Promise<T>): Promise<T> {
     const { events, calls } = this.history;
     const [eventsBefore, callsBefore] = [events.length, calls.length];
@@ -174,23 +204,31 @@ export class HooksDriver {
     });
   }
 
-  /** Records what a case has brought about, as a sentence. Without an order it concerns all. */
+  /** Adds a step to the trace for something that the case has done, such as a kill. A step without an order concerns all orders. */
   note(kind: 'timer' | 'fault' | 'crash', text: string, order?: Order): void {
     this.history.events.push({ type: 'note', kind, text, order });
   }
 
-  /** A first order begins a new story. `fields` belongs to the same story. With a ledger, an order without an act or a `charge` gets a new account. */
-  newOrder(fields?: Partial<HookCall>, charge?: Charge): Order {
-    if (fields === undefined) this.beginTrace();
+  /** Begins a new trace, and returns its first order. */
+  newOrder(charge?: Charge): Order {
+    this.beginTrace();
+    return this.furtherOrder({}, charge);
+  }
+
+  /**
+   * Returns a further order of the current trace, with a new key and a new amount. `fields` replaces parts of its call. With a ledger, the
+   * order gets a new account, unless it has a `charge` or the act of an earlier order.
+   */
+  furtherOrder(fields: Partial<HookCall> = {}, charge?: Charge): Order {
     const { name } = this.options;
     const number = this.history.orders.length + 1;
-    const amount = 1900 + number;
+    const amount = BASE_AMOUNT + number;
     const idOf = (kind: string): string => `${name}.${kind}-${number}`;
     const call: HookCall = {
       idempotencyKey: '',
       reservationId: createHash('sha256').update(`${name} ${number}`).digest('hex').slice(0, 32),
       reservationReference: '',
-      holdMs: 3_660_000,
+      holdMs: USUAL_HOLD_MS,
       act: { ...(this.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: `account-${number}` }) },
       compositeId: idOf('composite'),
       childId: idOf('child'),
@@ -199,11 +237,14 @@ export class HooksDriver {
     };
     const order: Order = { name: `key-${number}`, call, phase: 'new' };
     this.history.orders.push(order);
-    this.accounts?.add(order, charge ?? (fields?.act === undefined ? this.accounts.chargeOf(amount) : undefined));
+    this.accounts?.add(order, charge ?? (fields.act === undefined ? this.accounts.chargeOf(amount) : undefined));
     return order;
   }
 
-  /** Records the call and its response. The order's phase says here that the call has begun; `applyResponse` later says how it has ended. */
+  /**
+   * Calls a hook, and records the call and its response. `plan` injects faults into its requests. A post or a release moves the order to
+   * `posting` or `releasing` at once. Only `applyResponse` moves it further.
+   */
   call(hook: HookName, order: Order, plan?: FaultPlan): Promise<CompletedCall> {
     this.openCalls++;
     return this.recordedCall(hook, order, plan).finally(() => this.openCalls--);
@@ -211,16 +252,14 @@ export class HooksDriver {
 
   private async recordedCall(hook: HookName, order: Order, plan: FaultPlan | undefined): Promise<CompletedCall> {
     const { fixture, history } = this;
-    const { transcript, power } = this.options;
+    const { power } = this.options;
     await this.prepare();
-    const [name, phaseBefore] = [hookFor(hook, order.call), order.phase];
+    const name = hookFor(hook, order.call);
+    const phaseBefore = order.phase;
     if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
     if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
     const call = callFor(hook, order.call, fixture.canReserve);
-    /** A reference may be a link to the service. */
-    const shownCall = { ...call, reservationReference: fixture.withoutSecrets(call.reservationReference) };
-    if (call.parentReference) shownCall.parentReference = fixture.withoutSecrets(call.parentReference);
-    transcript?.note('>', { hook: name, fields: Object.fromEntries(new URLSearchParams(formOf(shownCall))) });
+    this.logCall(name, call);
     const send: Transport = (_hook, _call, timeout) => {
       timeout.addEventListener('abort', () => {
         called.hasTimedOut = true;
@@ -229,7 +268,7 @@ export class HooksDriver {
     };
     if (plan !== undefined) fixture.beforeFault();
     const ended = hear(send, hook, call, TIMEOUT_MS);
-    const overlaps = [...this.unanswered];
+    const overlaps = [...this.pending];
     const called: CallRecord = {
       hook,
       order,
@@ -241,40 +280,54 @@ export class HooksDriver {
       ended,
     };
     for (const other of overlaps) other.overlaps.push(called);
-    this.unanswered.add(called);
+    this.pending.add(called);
     history.calls.push(called);
     history.events.push({ type: 'call', called });
-    const returned = await ended.finally(() => this.unanswered.delete(called));
-    const response = this.openAtDeath.has(called) ? KILLED : mapTexts(returned, fixture.withoutSecrets);
+    const returned = await ended.finally(() => this.pending.delete(called));
+    const response = this.openAtDeath.has(called) ? KILLED : withChangedStrings(returned, fixture.withoutSecrets);
     called.endedAt = preciseTime();
+    /** With `--power-loss`, what the hooks have confirmed must survive a loss of power from now on. */
     if (hook !== 'lookUp' && isDefinite(response.outcome))
       power?.committed(fixture.dataDir, `${name} answered ${response.outcome}`);
     await this.killing;
-    const shownReference = response.reference && { reference: fixture.withoutSecrets(response.reference) };
-    transcript?.note('<', { hook: name, ...response, ...shownReference });
-    const answered = Object.assign(called, response);
-    history.events.push({ type: 'response', called: answered });
+    this.logResponse(name, response);
+    const completed = Object.assign(called, response);
+    history.events.push({ type: 'response', called: completed });
     if (fixture.problem !== undefined) throw fixture.problem;
-    this.onResponse(answered);
-    if (this.setup.program.speaksStdio && seemsMute(history)) throw new Unanswered(MUTE);
-    return answered;
+    this.onResponse(completed);
+    if (this.setup.program.speaksStdio && seemsMute(history)) throw new Unanswered(NO_RESPONSE_ON_STDIO);
+    return completed;
   }
 
-  /** By the provider, else by the program's list, else by what the hooks have said so far. */
+  /** Writes the call to the log of messages that a failed case keeps. A reference may be a link to the service, with a secret in it. */
+  private logCall(hook: keyof Hooks, call: HookCall): void {
+    const { withoutSecrets } = this.fixture;
+    const shown = { ...call, reservationReference: withoutSecrets(call.reservationReference) };
+    if (call.parentReference) shown.parentReference = withoutSecrets(call.parentReference);
+    this.options.transcript?.note('>', { hook, fields: Object.fromEntries(new URLSearchParams(formOf(shown))) });
+  }
+
+  private logResponse(hook: keyof Hooks, response: Heard): void {
+    const shownReference = response.reference && { reference: this.fixture.withoutSecrets(response.reference) };
+    this.options.transcript?.note('<', { hook, ...response, ...shownReference });
+  }
+
+  /** Counts the holds and effects of an order: at the simulated provider, or else by the user's `list`, or else by the responses so far. */
   async count(order: Order): Promise<Count> {
     const { provider, hasProviderRecords } = this;
     const seesHolds = hasProviderRecords && provider.books.hasHolds;
     const listed = seesHolds || order.parent ? undefined : await this.fixture.list?.(order.call);
-    const said = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
+    /** While a post is unclear, the responses do not tell whether the effect exists. */
+    const postedByResponses = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
     return {
       held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
-      gone: seesHolds ? provider.endedHoldsOf(order).length : listed?.gone,
-      posted: hasProviderRecords ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? said),
+      endedHolds: seesHolds ? provider.endedHoldsOf(order).length : listed?.endedHolds,
+      posted: hasProviderRecords ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? postedByResponses),
       isInferred: !hasProviderRecords && listed === undefined,
     };
   }
 
-  /** The fields of what stands or is held for an order. */
+  /** Returns the records of the order's payments (the state `stands`) and holds, with all their fields. */
   async fieldsOf(order: Order): Promise<readonly unknown[]> {
     if (!this.hasProviderRecords) return (await this.fixture.list?.(order.call))?.items ?? [];
     return (['stands', 'held'] as const).flatMap((state) =>
@@ -282,27 +335,29 @@ export class HooksDriver {
     );
   }
 
+  /** Lets a day pass at the simulated provider, which then forgets its idempotency keys. No clock moves. */
   passDay(): void {
     this.note('timer', 'a day passes');
     this.provider.books.passDay();
   }
 
-  /** A call that is open gets no response, and the next one starts the hooks again. */
+  /** Kills the hooks, as SIGKILL would. An open call gets no response, and the next call starts the hooks again. */
   kill(): Promise<void> {
-    this.killing ??= this.killed().finally(() => {
+    this.killing ??= this.killAndWait().finally(() => {
       this.killing = undefined;
     });
     return this.killing;
   }
 
-  private async killed(): Promise<void> {
+  private async killAndWait(): Promise<void> {
     const { provider, fixture } = this;
     const { power } = this.options;
     this.note('crash', `${power ? 'the power is cut: ' : ''}the hooks are killed, and started again`);
     for (const order of this.history.orders) if (order.phase === 'held') order.outlived = 'a kill';
-    for (const called of this.unanswered) called.wasKilled = true;
-    if (this.unanswered.size > 0) this.noteLostConnection();
+    for (const called of this.pending) called.wasKilled = true;
+    if (this.pending.size > 0) this.noteLostConnection();
     this.history.kills++;
+    /** The provider's server follows the kill, so that no request of the old process is taken for one of the next. */
     provider.isBeingKilled();
     await fixture.connection.kill();
     await power?.afterKill(fixture.dataDir);

@@ -27,7 +27,7 @@ async function withAccountIn(fixture: Fixture, driver: HooksDriver, order: Order
   const { call } = order;
   if (driver.accounts !== undefined && fixture.ledger !== undefined)
     return { ...call, act: await driver.accounts.openAlsoIn(fixture.ledger, order).catch(() => call.act) };
-  const other = driver.newOrder({ act: call.act });
+  const other = driver.furtherOrder({ act: call.act });
   if (fixture.canReserve)
     for (const hook of ['reserve', 'release'] as const) await outcomeIn(fixture, hook, other.call);
   return call;

@@ -24,7 +24,7 @@ export async function lackOfFundsBehind(refused: CompletedCall, driver: HooksDri
   const accepted = orders.filter(({ phase }) => phase === 'held' || phase === 'posted').length;
   const isActUnique = orders.filter(({ call }) => isDeepStrictEqual(call.act, act)).length === 1;
   const hasLedger = driver.accounts !== undefined;
-  const other = driver.newOrder(isActUnique && !hasLedger ? { act } : {});
+  const other = driver.furtherOrder(isActUnique && !hasLedger ? { act } : {});
   const { outcome } = await driver.offRecord(() => driver.call(refused.hook, other));
   return outcome === 'refused' ? lackOfFunds(refused, accepted, driver.accounts?.scale) : undefined;
 }

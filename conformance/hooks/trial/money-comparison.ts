@@ -1,11 +1,14 @@
 /**
- * Compares the balances of a case with what is due, and asks the invariant `always`, whenever the calls have ended. A balance may lag,
- * so a difference counts only if it lasts. Once one was seen to lag, the case waits for its balances only at its end.
+ * Compares the balances in the vendor's ledger with what the responses imply, and checks the invariant `always`. It does so whenever the
+ * calls have ended. For example, an account opens with 10,000, and `post` is done for 1,901. The ledger must then show `{ free: 8099, held:
+ * 0, paid: 1901 }`.
  *
- * Behind a service, or with several stores, the ledger also settles what the responses leave open. If the reply to a `post` was lost and
- * `paid` shows the payment, `lookup` must not return `absent`. If both `lookup` and the ledger miss the payment of a `post` that was done,
- * the report names `post`.
+ * A balance may *lag* behind the responses, so a difference counts only if it lasts. Once a balance was seen to lag, the case compares only
+ * at its end, so that it does not wait after every call.
+ *
+ * The ledger also settles what the responses leave open: `showsPayment` and `lacksPayment` tell whether `lookup` must find a payment.
  */
+
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
@@ -18,29 +21,27 @@ import {
   type Position,
   positionAfter,
 } from '../money/expected-balance.ts';
-import {
-  type CallRecord,
-  type CompletedCall,
-  type HistoryEvent,
-  isProbe,
-  nameOf,
-  type Order,
-} from '../record/history.ts';
-import type { Violation } from '../record/judge.ts';
+import { type CallRecord, type CompletedCall, type HistoryEvent, isProbe, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
+import type { Violation } from '../record/violation.ts';
+import { callText } from '../record/violation.ts';
 import type { Audit } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 
+/** The line under `Not tested` if `wasBrokenBefore` is set. */
 export const BROKEN_BEFORE =
   '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';
 
-/** The last call that may have moved money, with the steps that led to it. */
+/** The wait for a lagging balance is so many times the longest lag that was seen. */
+const LAG_MARGIN = 1.5;
+
+/** A call that may have moved money, with the trace that led to it. */
 interface Move {
   readonly called: CompletedCall;
   readonly trace: readonly HistoryEvent[];
 }
 
-/** What is wrong with the books, if that is still so after the time that they may lag. */
+/** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
 async function ifItLasts(check: Audit): Promise<string | undefined> {
   let wrong: string | undefined;
   await waitUntil(async () => {
@@ -55,36 +56,44 @@ export class MoneyComparison {
   wasBrokenBefore = false;
   private readonly driver: HooksDriver;
   private readonly fail: (violation: Violation, order: Order) => void;
+  /** Where the money of each order must be, by the responses so far. */
   private readonly positions = new Map<Order, Position>();
+  /** The last move on each account, and below it the accounts that have not been compared since their last move. */
   private readonly lastMoves = new Map<TestAccount, Move>();
   private readonly uncompared = new Set<TestAccount>();
+  /** The last move on any account. */
   private lastMove: Move | undefined;
   private isInvariantUnchecked = false;
   private isInControlRun = false;
   private isStopped = false;
+  /** The balance that was read last. */
   private lastBalance: Balance | undefined;
+  /** The longest lag that was seen. It is undefined while every balance has been right at once. */
   private lagMs: number | undefined;
 
-  /** `fail` throws. */
+  /** `fail` reports a violation, and throws. */
   constructor(driver: HooksDriver, fail: (violation: Violation, order: Order) => void) {
     this.driver = driver;
     this.fail = fail;
     driver.onResponse = (called) => this.noteResponse(called);
   }
 
-  /** Hooks that call the harness's provider get acts that an invariant need not expect, so it is asked only where a case says so. */
+  /**
+   * The option `always`, unless it cannot tell anything now. It is also left out for hooks that call the simulated provider, since those
+   * get odd acts that an invariant need not expect.
+   */
   private get invariant(): Audit | undefined {
     return this.wasBrokenBefore || this.isInControlRun || this.driver.hasProviderRecords
       ? undefined
       : this.driver.fixture.invariant;
   }
 
-  /** Called before the first call. */
+  /** Checks the invariant before the first call of the case. */
   async begin(): Promise<void> {
     if (this.lastMove === undefined) this.wasBrokenBefore ||= (await this.invariant?.()) !== undefined;
   }
 
-  /** Compares what the calls since the last time have touched. */
+  /** Compares the accounts that have had a call since the last comparison, and checks `always`. */
   async afterCalls(): Promise<void> {
     for (const account of this.uncompared) {
       /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
@@ -94,30 +103,39 @@ export class MoneyComparison {
     if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.invariant);
   }
 
-  /** Also asks the invariants of a file, which are commands, and too slow for every call. */
+  /** Does what `afterCalls` does, and also checks the invariants that are commands or queries, which are too slow for every call. */
   async audit(): Promise<void> {
     await this.afterCalls();
     if (!this.wasBrokenBefore && this.lagMs === undefined) await this.checkInvariants(this.driver.fixture.audit);
   }
 
-  /** Compares every account, since a call or a timer may have changed that of another order. `blame` replaces the usual one. */
+  /**
+   * Compares every account, since a call or a timer may have changed that of another order. `blame` replaces the hook and the code that a
+   * wrong balance would get, and `when` the beginning of its message.
+   */
   async compareAll(blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
-    /** Until then a balance may be right only because it is old. */
-    if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, 1.5 * this.lagMs));
+    /** A lagging balance may be right only because it is old, so this first waits for the lag. */
+    if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, LAG_MARGIN * this.lagMs));
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
     const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore && !this.isInControlRun;
     if (hasSkippedAudits || this.isInvariantUnchecked)
       await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.audit : this.invariant);
   }
 
-  /** Whether the account of this order comes to show what is due. It is not compared afterwards. */
-  async isRightOnce(order: Order): Promise<boolean> {
+  /**
+   * Returns whether the account of this order shows the expected balance, now or after its lag. It never fails the case, and the account is
+   * not compared afterwards.
+   */
+  async becomesRight(order: Order): Promise<boolean> {
     const account = this.driver.accounts?.of(order)?.account;
     this.forget(order);
     return account === undefined || (await ifItLasts(() => this.differenceIn(account))) === undefined;
   }
 
-  /** Whether `paid` shows that an unanswered post of this order has taken effect. Every other order of the account must be certain. */
+  /**
+   * Returns whether `paid` shows that an unclear post of this order has taken effect. It can tell only if every other order of the account
+   * is certain.
+   */
   async showsPayment(order: Order): Promise<boolean> {
     const { accounts } = this.driver;
     const charge = accounts?.of(order);
@@ -171,20 +189,24 @@ export class MoneyComparison {
     this.isStopped = true;
   }
 
-  /** What is wrong with this account or with the invariant, as a clause. Undefined also if a call has left that in doubt. */
+  /**
+   * Returns what is wrong with this account or with the invariant, as a clause, without failing the case. It returns undefined if nothing
+   * is, or if a call is still uncertain.
+   */
   async findingIn(account: TestAccount): Promise<string | undefined> {
     if (!this.isCertain(account.orders.keys())) return undefined;
     const difference = await ifItLasts(() => this.differenceIn(account));
     return difference === undefined ? this.invariant && ifItLasts(this.invariant) : `the account ${difference}`;
   }
 
-  /** For a control run. The accounts so far, and the invariants, may be wrong for good. */
+  /** Forgets all accounts before a control run. Those accounts, and the invariants, may be wrong for good. */
   startOver(): void {
     this.isInControlRun = true;
     this.lastMoves.clear();
     this.uncompared.clear();
   }
 
+  /** Updates the expected balance by a response. */
   private noteResponse(called: CompletedCall): void {
     const { order, hook } = called;
     const { account, amount = 0 } = this.driver.accounts?.of(order) ?? {};
@@ -198,6 +220,7 @@ export class MoneyComparison {
     this.uncompared.add(account);
   }
 
+  /** True if no call is open, and each of these orders has had a definite response. Only then is the expected balance known. */
   private isCertain(orders: Iterable<Order>): boolean {
     return (
       this.driver.openCalls === 0 &&
@@ -218,7 +241,7 @@ export class MoneyComparison {
     return expectedBalance(funds, positions);
   }
 
-  /** What a look has found does not count if another call has begun meanwhile. */
+  /** Returns what the check finds, if that lasts and no other call has begun meanwhile. If the finding goes away, it records the lag. */
   private async confirmedFinding(check: Audit): Promise<string | undefined> {
     const [move, began] = [this.lastMove, preciseTime()];
     if ((await check()) === undefined) return undefined;
@@ -227,6 +250,7 @@ export class MoneyComparison {
     return move === this.lastMove && this.driver.openCalls === 0 ? wrong : undefined;
   }
 
+  /** Fails the case if the balance of the account stays wrong. `blame` and `when` are those of `compareAll`. */
   private async compare(account: TestAccount, blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
     const move = this.lastMoves.get(account);
     if (this.isStopped || move === undefined || !this.isCertain(account.orders.keys())) return;
@@ -235,21 +259,36 @@ export class MoneyComparison {
     const { suspect } = account;
     account.suspect = undefined;
     if (difference === undefined) return;
+    /** An interrupted call is more likely to be wrong than the plain call that has finished its order. */
     const { hook, order } = suspect ?? move.called;
-    const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
-    const usual: Omit<Violation, 'saw'> = this.isOvertaken(order)
+    const usualBlame: Omit<Violation, 'saw'> = this.isOvertaken(order)
       ? { hook: 'release', code: 'hooks/overtaken' }
       : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
-    const expected = this.expectedBalanceOf(account);
-    /** A balance that lags, or that has changed by itself, does not tell which call has moved the money. */
-    const isOfLastCalls = expected.free < 0 || (!wasRightAfterMove && this.lagMs === undefined);
-    const wasRefused = this.positions.get(order)?.state === 'none';
-    const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
-    const moved = isOfLastCalls ? movedBy(usual.hook, amount, this.lastBalance ?? expected, expected) : undefined;
-    this.report({ ...(blame ?? usual), moved, saw: `${moment}, the account ${difference}.` }, move, order);
+    const moved = this.howMuchMoved(account, order, usualBlame.hook, wasRightAfterMove);
+    const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
+    this.report({ ...(blame ?? usualBlame), moved, saw: `${moment}, the account ${difference}.` }, move, order);
   }
 
-  /** Whether a reserve has succeeded although the release of its key had begun before the key was reserved. */
+  /** Says whether the hook has moved too much or too little. A balance that lags, or that has changed by itself, does not tell. */
+  private howMuchMoved(
+    account: TestAccount,
+    order: Order,
+    hook: Violation['hook'],
+    wasRightAfterMove: boolean,
+  ): Violation['moved'] {
+    const expected = this.expectedBalanceOf(account);
+    const isOverdrawn = expected.free < 0;
+    const isDoingOfLastCalls = isOverdrawn || (!wasRightAfterMove && this.lagMs === undefined);
+    if (!isDoingOfLastCalls) return undefined;
+    const wasRefused = this.positions.get(order)?.state === 'none';
+    const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
+    return movedBy(hook, amount, this.lastBalance ?? expected, expected);
+  }
+
+  /**
+   * True if a reserve has succeeded although the release of its key had begun before. The release is then to blame, since it has not closed
+   * the key.
+   */
   private isOvertaken(order: Order): boolean {
     const calls = this.driver.history.calls.filter((each) => each.order === order);
     const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
@@ -273,12 +312,13 @@ export class MoneyComparison {
     );
   }
 
-  /** The case may have gone on to other orders since the move, whose steps say nothing. */
+  /**
+   * Fails the case. If the case has begun a new trace since the move, this first restores the trace of the move, which the report must
+   * show.
+   */
   private report(violation: Violation, { trace }: Move, order: Order): void {
     const { events } = this.driver.history;
     if (!events.some((event) => event === trace.at(-1))) events.splice(0, events.length, ...trace);
     this.fail(violation, order);
   }
 }
-
-const callText = (called: CompletedCall): string => `${nameOf(called)}(${called.order.name})`;

@@ -1,6 +1,12 @@
 /**
- * Chooses the pause points of a trial. A relay has the most exact points, so those come first. Hooks without a relay are held at their
- * writes to files, for which they must run under the supervisor. If that fails too, only moments of time are left, and the report says so.
+ * Chooses the places at which the calls of these hooks are held. It takes the most exact kind that the hooks have:
+ *
+ * 1. A relay holds a call at a request or an SQL statement.
+ * 2. Hooks without a relay are held before their writes to files. For that they are restarted under the *supervisor*, a small program of
+ *    the harness that stops a process at its system calls.
+ * 3. If neither works, a call is interrupted at *moments* of time, which hit a short window only by luck. `Not tested` then says why.
+ *
+ * For example, a Python command with SQLite in its data folder gets its file writes, and a function with a `Map` gets moments.
  */
 
 import { waitUntil } from '../../io/clock.ts';
@@ -19,9 +25,10 @@ const STARTING_MS = 3_000;
 
 const SHOW_THE_BOOKS = 'let each write go to the data folder, or through a relay of the test';
 
+/** Returns the line under `Not tested` for hooks that cannot be held at their writes. */
 const betweenWrites = (why: string): string => `a kill or race exactly between two writes, since ${why}`;
 
-/** Undefined if the hooks fail to start or to run. */
+/** Resolves with undefined if the work fails because the hooks cannot start or run. */
 const unlessUnusable = <T>(work: Promise<T>): Promise<T | undefined> =>
   work.catch((error: unknown) => {
     if (error instanceof CannotStart || error instanceof CouldNotRun) return undefined;
@@ -35,10 +42,12 @@ type FilePoints =
 
 export class PausePointChoice {
   private readonly driver: HooksDriver;
+  /** The lines under `Not tested`, to which this class adds. */
   private readonly notTested: Set<string>;
   private readonly canKill: boolean;
   /** Undefined until a case asks for the writes to files. */
   private files: FilePoints | undefined;
+  /** It is undefined until `keepsBooksInFiles` has made its experiment. */
   private areFilesTheBooks: boolean | undefined;
 
   constructor(driver: HooksDriver, canKill: boolean, notTested: Set<string>) {
@@ -47,7 +56,7 @@ export class PausePointChoice {
     this.notTested = notTested;
   }
 
-  /** The pause points of these kinds that the hooks have. Asking for the writes to files may start the hooks anew. */
+  /** Returns the sources of pause points of these kinds that the hooks have. Asking for the writes to files may restart the hooks. */
   async among(kinds: readonly PointKind[]): Promise<readonly PausePoints[]> {
     const { fixture, provider, sendsRequests } = this.driver;
     if (kinds.includes('file write')) this.files ??= await this.watchFiles();
@@ -60,8 +69,9 @@ export class PausePointChoice {
   }
 
   /**
-   * Of the kinds of points that a call has, those at which an interruption is tried. Moments of time are the last resort. They also
-   * serve for concurrent calls beside the writes to files, since no second call can run while the only thread of a program is held.
+   * `found` has the kinds of points at which a call was seen to take steps. Returns those at which this interruption is tried. Moments are
+   * the last resort. But they also serve for concurrent calls beside the writes to files, since no second call can run while the only
+   * thread of a program is held.
    */
   async bestFor(interruption: InterruptionKind, found: readonly PointKind[]): Promise<readonly PointKind[]> {
     const exact = found.filter((kind) => kind !== 'moment');
@@ -85,7 +95,7 @@ export class PausePointChoice {
   /** Starts the hooks anew under the supervisor, unless all their books are behind a relay. */
   private async watchFiles(): Promise<FilePoints> {
     const { fixture, sendsRequests } = this.driver;
-    /** The hooks may be setting up their books, which a restart must not break off. */
+    /** The hooks may still be creating their tables, which a restart must not break off. */
     await this.waitUntilResponsive();
     if (fixture.stores.length > 0) return { whyNone: `some calls write nothing to the database: ${SHOW_THE_BOOKS}` };
     if (sendsRequests && !(await this.writesFiles()))
@@ -96,6 +106,7 @@ export class PausePointChoice {
     return watched;
   }
 
+  /** Restarts the hooks under the supervisor, and returns their writes as pause points, or the reason why that is impossible. */
   private async supervise(): Promise<FilePoints> {
     const { fixture } = this.driver;
     if (!this.canKill) return { whyNone: 'the hooks run already: use hooks:COMMAND' };
@@ -111,7 +122,7 @@ export class PausePointChoice {
     };
   }
 
-  /** Hooks may make their first file only for their first order. */
+  /** Returns whether the hooks write to their data folder. They may make their first file only for their first order, so this makes one. */
   private async writesFiles(): Promise<boolean> {
     const { driver } = this;
     if (driver.fixture.hasFiles) return true;
@@ -121,14 +132,14 @@ export class PausePointChoice {
     return driver.fixture.hasFiles;
   }
 
-  /** Whether the hooks answer. Afterwards their start is over, so its writes are not taken for those of a call. */
+  /** Returns whether the hooks respond. Afterwards their start is over, so its writes are not taken for those of a call. */
   private async waitUntilResponsive(): Promise<boolean> {
     const order = this.driver.newOrder();
     const answers = async (): Promise<boolean> => isDefinite((await this.driver.call('lookUp', order)).outcome);
     return (await unlessUnusable(waitUntil(answers, STARTING_MS))) === true;
   }
 
-  /** The files may be a mere log. They are not the books if hooks in another folder find a payment of this trial. */
+  /** Returns false if the files are a mere log. That is so if hooks that start in an empty folder still find a payment of this trial. */
   private async keepsBooksInFiles(): Promise<boolean> {
     const posted = this.driver.history.orders.find(({ phase }) => phase === 'posted');
     if (this.areFilesTheBooks === undefined && posted !== undefined) {

@@ -1,30 +1,53 @@
-/** The ways that an order takes, which the cases are made of. */
+/**
+ * The steps that cases are made of. Each takes an order a part of its way, and checks every call unless it says otherwise. For example,
+ * these lines reserve an order, release it, and expect its hold to be gone:
+ *
+ *     const order = await heldOrder(trial);
+ *     await endOrder(trial, order, 'release');
+ *     await expectReleased(trial, order, 'hooks/hold-left');
+ */
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
-import { PHASE_AFTER, type Violation, withPossiblyLostHold } from '../record/judge.ts';
+import { PHASE_AFTER, withPossiblyLostHold } from '../record/judge.ts';
 import { mayBeLockedOut, RETRY_DELAYS_MS } from '../record/retries.ts';
+import type { Violation } from '../record/violation.ts';
 import type { HooksTrial } from './trial.ts';
 
+/** A refund at the simulated provider is so much less than its payment. */
+const KEPT_BY_REFUND = 100;
+/** The delay between two tries once `RETRY_DELAYS_MS` is used up. */
+const LATER_DELAY_MS = 100;
+
+/** Begins a new trace with an order for which no hook has been called. */
 export const newOrder = async (trial: HooksTrial): Promise<Order> => trial.driver.newOrder();
 
-/** A new order that is ready for its post. */
-export async function heldOrder(trial: HooksTrial, fields?: Partial<HookCall>): Promise<Order> {
-  const order = trial.driver.newOrder(fields);
+/** Begins a new trace with an order that is ready for its post. It is reserved, unless the hooks are post-only. */
+export const heldOrder = (trial: HooksTrial): Promise<Order> => reserved(trial, trial.driver.newOrder());
+
+/** Like `heldOrder`, but the order joins the current trace. `fields` replaces parts of its call. */
+export const furtherHeldOrder = (trial: HooksTrial, fields?: Partial<HookCall>): Promise<Order> =>
+  reserved(trial, trial.driver.furtherOrder(fields));
+
+async function reserved(trial: HooksTrial, order: Order): Promise<Order> {
   if (trial.canReserve) await trial.calls.untilDefinite('reserve', order);
   return order;
 }
 
+/** Begins a new trace with an order that is paid. */
 export async function postedOrder(trial: HooksTrial): Promise<Order> {
   return endOrder(trial, await heldOrder(trial), 'post');
 }
 
-/** It gives back a little less, so that its own act can be told from that of its parent. */
+/**
+ * Returns a new order that undoes the payment `parent`, as a refund does. At the simulated provider it gives back a little less, so that
+ * its amount can be told from that of the payment.
+ */
 export function reversalOf(trial: HooksTrial, parent: Order): Order {
   const { act, compositeId, childId, handleId, reservationId } = parent.call;
-  const order = trial.driver.newOrder({
-    act: trial.driver.hasProviderRecords ? { ...act, amount: Math.max(1, Number(act.amount) - 100) } : act,
+  const order = trial.driver.furtherOrder({
+    act: trial.driver.hasProviderRecords ? { ...act, amount: Math.max(1, Number(act.amount) - KEPT_BY_REFUND) } : act,
     childId,
     holdMs: 0,
     parent: compositeId,
@@ -35,21 +58,21 @@ export function reversalOf(trial: HooksTrial, parent: Order): Order {
   return Object.assign(order, { parent });
 }
 
-/** All requests that were on their way arrive, and must leave the balances as they are. */
-export async function deliverLate(trial: HooksTrial, review?: () => Promise<unknown>): Promise<void> {
+/** Lets all requests arrive that a fault has delayed, and then compares the balances. `checkBooks` runs between those two steps. */
+export async function deliverLate(trial: HooksTrial, checkBooks?: () => Promise<unknown>): Promise<void> {
   for (const called of await trial.driver.provider.deliverLate()) trial.money.noteLateRequest(called);
-  await review?.();
+  await checkBooks?.();
   await trial.money.afterCalls();
 }
 
-/** Takes an order to its end. Then all requests that were on their way arrive, and must change nothing. */
+/** Posts or releases the order, unless that is done already. Then all delayed requests arrive, and must change nothing. */
 export async function endOrder(trial: HooksTrial, order: Order, hook: 'post' | 'release'): Promise<Order> {
   if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.calls.untilDefinite(hook, order);
   await deliverLate(trial, () => trial.calls.checkBooks(order));
   return order;
 }
 
-/** Calls until the hook is done or has refused, as the kit would. No answer is judged. */
+/** Retries a call as the kit would, until the hook is done or has refused. It returns "unknown" if neither happens. No response is checked. */
 export async function callUnchecked(trial: HooksTrial, hook: HookName, order: Order): Promise<Outcome> {
   const isDone = (): boolean => order.phase === PHASE_AFTER[hook];
   for (let tries = 0; tries <= RETRY_DELAYS_MS.length || mayBeLockedOut(trial.driver.history, preciseTime()); tries++) {
@@ -59,14 +82,14 @@ export async function callUnchecked(trial: HooksTrial, hook: HookName, order: Or
     applyResponse(called);
     if (isDone()) return 'done';
     if (called.outcome === 'refused') return 'refused';
-    await sleep(RETRY_DELAYS_MS[tries] ?? 100);
+    await sleep(RETRY_DELAYS_MS[tries] ?? LATER_DELAY_MS);
   }
   return 'unknown';
 }
 
 /**
- * Checks a response that `callUnchecked` has left unchecked. An account may have limits of any kind, but they excuse only `reserve`: a post
- * must not refuse what `reserve` has promised. `circumstance` completes "post returned refused".
+ * Fails the case if a post has refused a reserved order. That is for a response that `callUnchecked` has returned: an account may have
+ * limits of any kind, but those excuse only `reserve`. `circumstance` completes "post returned refused".
  */
 export async function expectPromiseKept(
   trial: HooksTrial,
@@ -83,11 +106,14 @@ export async function expectPromiseKept(
 const POST_SHOWS_NO_HOLDS =
   'post is done even for a released key that never had a hold, so the test cannot see whether release ends a hold. Let post answer refused unless its key is held or posted, or show the books with "list" in an effects file';
 
-/** Posts a new key after its release. `wasHeld`: it is reserved first. A release that has made the effect itself does not count. */
+/**
+ * Returns whether the hooks post a new key after its release. With `wasHeld`, the key is reserved first. A release that has made the effect
+ * itself does not count.
+ */
 function postsReleasedKey(trial: HooksTrial, wasHeld: boolean): Promise<boolean> {
   const { driver } = trial;
   return driver.offRecord(async () => {
-    const order = driver.newOrder({});
+    const order = driver.furtherOrder();
     if (wasHeld) await callUnchecked(trial, 'reserve', order);
     await callUnchecked(trial, 'release', order);
     const isPosted = (await driver.call('lookUp', order)).outcome === 'done';
@@ -96,8 +122,10 @@ function postsReleasedKey(trial: HooksTrial, wasHeld: boolean): Promise<boolean>
 }
 
 /**
- * Where holds cannot be seen, a post shows whether one is left. The kit never makes that call, so `post` need not expect it. Before
- * `release` alone is blamed, two controls must show that `post` does tell a released key from a held one.
+ * Fails the case with this code if the released order still has a hold. If the books do not show holds, it sends a *probe*: a post of the
+ * released key, which succeeds only if a hold is left.
+ * The kit never makes that call, so `post` need not expect it. Before `release` is blamed, two further keys must therefore show that `post`
+ * does refuse a key that was never held, and one that was released in the usual way.
  */
 export async function expectReleased(trial: HooksTrial, order: Order, code: Violation['code']): Promise<void> {
   if ((await trial.calls.checkBooks(order)).held !== undefined) return;

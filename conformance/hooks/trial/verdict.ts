@@ -12,8 +12,8 @@ import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../record/circumstances.ts';
 import { type Counterexample, checkOf, type FailedCall, snapshotOf, withPauseText } from '../record/counterexample.ts';
 import type { CallRecord, History, Order } from '../record/history.ts';
-import { isFailureOfCall, type Suspect, type Violation, withBlame } from '../record/judge.ts';
 import { eventsShowing } from '../record/narration.ts';
+import { isFailureOfCall, type Suspect, type Violation, withBlame } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
 
 export interface ControlResult {

@@ -1,7 +1,7 @@
 /** Hooks with one mistake each, with the hook, the reason and a case that must show it; and unusual right ones. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Code } from '../../../conformance/hooks/record/judge.ts';
+import type { Code } from '../../../conformance/hooks/record/violation.ts';
 import type { Setting } from '../../../conformance/kit/hooks/open.ts';
 import type { HookFields } from '../../../conformance/kit/sink/hook-names.ts';
 import type { HookCall, HookName, Hooks } from '../../../conformance/kit/sink/hooks.ts';

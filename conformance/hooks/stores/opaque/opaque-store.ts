@@ -1,4 +1,8 @@
-/** A store whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client is a pause point. */
+/**
+ * The `Store` for a server whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client to its socket is a
+ * pause point, and can only be counted. So a report says "post(key-1) is stopped before its write 2 to the store", and adds the line of the
+ * vendor's code if the hooks run in this process.
+ */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
@@ -7,22 +11,24 @@ import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
 
+/** A server with its relays, which may outlive a case. */
 export interface RelayedStore {
   readonly relay: WriteRelay;
   /** The second relay, which is for the vendor's service. Absent if the server is that service. */
   readonly relayOfService?: WriteRelay;
   readonly directUrl: string;
+  /** The server's processes with their shared clock, if the harness can move that clock. */
   readonly followers?: Followers | undefined;
   /** What a report calls the server. The default is `store`. */
   readonly noun?: 'store' | 'service';
-  /** Only of a server that was started for one case. */
+  /** Present if the server was started for one case, and stops at its end. */
   close?(): Promise<void>;
 }
 
 const BYPASSED =
   'no write of the hooks has passed the relay to their store, so no race or fault was tried there. Connect inside createHooks, as in `createHooks = ({ databaseUrl }) => { const client = new Client(databaseUrl); … }`. A module or a command also gets that URL in DATABASE_URL, or in the variable that its file names. Stores with names are in `databaseUrls`';
 
-/** The URL with the relay in the place of its host and port. `localhost` stays, since a certificate may be made out to that name. */
+/** Returns the URL with the relay in place of its host and port. `localhost` stays, since a certificate may be made out to that name. */
 function throughRelay(url: string, port: number): string {
   const relayed = new URL(url);
   if (relayed.hostname !== 'localhost') relayed.hostname = '127.0.0.1';
@@ -92,6 +98,7 @@ export class OpaqueStore implements Store {
     if (held === undefined) return undefined;
     const line = user.lineOfLastWrite(held.step.port);
     const write = this.isInService ? `write ${point.nth} of the service` : `its write ${point.nth}`;
+    /** After a fault, this watches whether the client sends the same write again by itself. */
     let retries: RetryWatch | undefined;
     return {
       text: `is stopped before ${write} to the ${this.noun}${line === undefined ? '' : ` (${line})`}`,
@@ -117,7 +124,7 @@ export class OpaqueStore implements Store {
     await this.relayed.close?.();
   }
 
-  /** A write that is not awaited comes after the response. */
+  /** Resolves a moment after the call, since a write that the hooks do not await comes after their response. */
   private withLaterWrites(call: Promise<unknown>): Promise<unknown> {
     return call.then(() => untilQuiet(this.relay, POLL_MS));
   }

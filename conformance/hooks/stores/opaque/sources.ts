@@ -1,6 +1,11 @@
 /**
- * Where a store without a reader comes from: the vendor's own server, or a Redis that the harness starts. With the option `database`,
- * the relay lives as long as this process, so that a client which outlives a case or a schedule stays usable.
+ * The three places that a store other than an SQL database can come from:
+ *
+ * - `onVendorsStore`, for a URL such as `mongodb://localhost:27017/shop`. All cases share that server.
+ * - `redisForEachCase`, for a Redis in an effects file. Each case starts its own.
+ * - `onStartedRedis`, for `database: { kind: 'redis' }`. The harness starts one for this process.
+ *
+ * The first and the last keep their relays for as long as this process lives, so that a client which outlives a case stays usable.
  */
 
 import type { StartedDatabase } from '../../../harness/hooks-options.ts';
@@ -19,6 +24,7 @@ const CONNECT_MS = 10_000;
 
 type Relays = Required<Pick<RelayedStore, 'relay' | 'relayOfService'>>;
 
+/** Opens one relay for the hooks, and one for their service. */
 const relaysTo = async (address: TcpAddress): Promise<Relays> => ({
   relay: await WriteRelay.to(address),
   relayOfService: await WriteRelay.to(address),
@@ -41,6 +47,7 @@ export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSou
   };
 }
 
+/** Starts a Redis in the folder and on the clock of the site, and adds its process to `processes`. */
 async function redisAt(site: ServerSite, processes: Process[], password = ''): Promise<RelayedStore> {
   const address = { host: '127.0.0.1', port: await freePort() };
   const settings = ['--bind', address.host, '--port', String(address.port)];
@@ -50,7 +57,7 @@ async function redisAt(site: ServerSite, processes: Process[], password = ''): P
   return { ...(await relaysTo(address)), directUrl, followers: site.followers };
 }
 
-/** The Redis of an effects file. */
+/** A case that skips time brings a site with its own clock. The other cases share a site with the real clock. */
 export function redisForEachCase(password: string | undefined): StoreSource {
   let commonSite: ServerSite | undefined;
   return {
@@ -72,6 +79,7 @@ export function redisForEachCase(password: string | undefined): StoreSource {
 
 const startedRedis = new StartedStores<RelayedStore>();
 
+/** Starts a Redis, and runs the user's `setup` on it. The server does not keep this process alive, and is killed when the process exits. */
 async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<RelayedStore> {
   const site = new ServerSite({ hasClock: true });
   const processes: Process[] = [];
@@ -89,7 +97,7 @@ async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<Relay
   }
 }
 
-/** The Redis of the option `database`. It does not keep this process alive, and stops when the process exits. */
+/** Suites with the same `setup` and name share one Redis. */
 export const onStartedRedis = (setup: StartedDatabase['setup'], name: string): StoreSource => ({
   isShared: true,
   lockName: `the Redis of process ${process.pid}`,

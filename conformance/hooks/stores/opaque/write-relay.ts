@@ -1,6 +1,11 @@
 /**
- * A port of the harness that leads to a store whose protocol it does not read. Each write of the client is one step. The bytes may hold
- * passwords and the vendor's data, so they reach no output. The relay does not keep the process alive.
+ * A loopback port of the harness that passes bytes on to a store whose protocol it does not read. Each write of the client is one step,
+ * which can be held, or meet one of two faults: the connection is cut before the store gets the write, or after it has replied.
+ *
+ * A client also sends logins and heartbeats. To tell those from the work of a call, the relay looks for the key or the account of a recent
+ * order in the bytes, as in `HSET account-7 …`. A connection that has never carried one has no steps.
+ *
+ * The bytes may hold passwords and the vendor's data, so they reach no output. The relay does not keep the process alive.
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
@@ -24,7 +29,7 @@ interface Connection {
   /** The connection has carried the key or the account of an order. */
   carriesOrders: boolean;
   /** When the client last sent something to which nothing has come back yet. */
-  askedAt?: number | undefined;
+  sentAt?: number | undefined;
   /** While this is set, replies go here, and not to the client. */
   swallowReply?: () => void;
   hangUp(): void;
@@ -34,32 +39,38 @@ interface Connection {
 const REPLY_MS = 300;
 
 export class WriteRelay implements Traffic {
+  /** A count that rises with whatever passes in either direction. */
   traffic = 0;
+  /** Lists the writes as steps, and holds one of them on request. */
   readonly barrier = new Barrier<Write>();
-  /** Asked for each write that the barrier does not hold. */
+  /** Returns the fault for a write that the barrier does not hold. `RetryWatch` sets it, so that the retries of a failed write fail too. */
   faultFor: ((write: Write) => Fault | undefined) | undefined;
   port = 0;
   /** Why the port could not be opened again after an outage. */
   error: Error | undefined;
   /** The store has refused the latest connection. */
   isDown = false;
-  /** The harness starts the server again if it ends, so a refused connection is only passed on. */
+  /**
+   * If this is true, a refused connection is only passed on, and is no problem of the run. That is for a service which the harness starts
+   * again.
+   */
   mayBeDown = false;
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
   private readonly connections = new Set<Connection>();
   private isInOutage = false;
-  /** Until a name was seen, as is never the case under TLS, all connections count. */
+  /** True once a key or an account was seen in the bytes. Under TLS that never happens, and all connections count. */
   private canReadNames = false;
   /** The keys and accounts by which a connection is known to serve orders. */
   private namesOfOrders: () => readonly string[] = () => [];
 
+  /** Opens a relay that connects each client to this address. */
   static async to(store: TcpAddress): Promise<WriteRelay> {
-    const relay: WriteRelay = await WriteRelay.listening((near) => relay.pass(near, connect(store)));
+    const relay: WriteRelay = await WriteRelay.listening((client) => relay.pass(client, connect(store)));
     return relay;
   }
 
-  /** `accept` gets each connection, and may give it to `pass`. */
-  static async listening(accept: (near: Socket) => void): Promise<WriteRelay> {
+  /** Opens a relay whose caller decides about each connection: `accept` gets it, and may give it to `pass`. */
+  static async listening(accept: (client: Socket) => void): Promise<WriteRelay> {
     const relay = new WriteRelay();
     relay.listener.on('connection', accept).listen(0, '127.0.0.1');
     await once(relay.listener, 'listening');
@@ -71,10 +82,13 @@ export class WriteRelay implements Traffic {
   }
 
   get isAwaitingReply(): boolean {
-    return [...this.connections].some(({ askedAt = -Infinity }) => preciseTime() - askedAt < REPLY_MS);
+    return [...this.connections].some(({ sentAt = -Infinity }) => preciseTime() - sentAt < REPLY_MS);
   }
 
-  /** The hooks of an earlier case may have been others, which did not hash or encrypt what they wrote. */
+  /**
+   * Resets the relay for a new case. The hooks of an earlier case may have been others, so names count as readable only if an open
+   * connection has carried one.
+   */
   beginCase(namesOfOrders: () => readonly string[]): void {
     this.namesOfOrders = namesOfOrders;
     this.canReadNames = [...this.connections].some(({ carriesOrders }) => carriesOrders);
@@ -83,7 +97,7 @@ export class WriteRelay implements Traffic {
     this.isDown = false;
   }
 
-  /** Refuses new connections. To accept and cut them is not enough, since a driver then keeps its open commands for the next connection. */
+  /** Refuses new connections. To accept and cut them is not enough, since a client then keeps its open commands for the next connection. */
   beginOutage(): void {
     this.isInOutage = true;
     this.listener.close();
@@ -100,41 +114,44 @@ export class WriteRelay implements Traffic {
     for (const connection of this.connections) connection.hangUp();
   }
 
-  /** `near` leads to the hooks, and `far` to the store. */
-  pass(near: Socket, far: Socket): void {
+  /** Passes the bytes of one connection on, in both directions. The writes of the client are handled one after the other. */
+  pass(client: Socket, server: Socket): void {
     const hangUp = (): void => {
-      near.destroy();
-      far.destroy();
+      client.destroy();
+      server.destroy();
     };
     const connection: Connection = { carriesOrders: false, hangUp };
-    const port = near.remotePort ?? 0;
+    const port = client.remotePort ?? 0;
     this.connections.add(connection);
     this.traffic++;
-    for (const socket of [near, far]) socket.setNoDelay().unref().on('error', hangUp);
-    far.on('close', () => this.connections.delete(connection));
-    far.once('connect', () => {
+    for (const socket of [client, server]) socket.setNoDelay().unref().on('error', hangUp);
+    server.on('close', () => this.connections.delete(connection));
+    server.once('connect', () => {
       this.isDown = false;
     });
-    far.once('error', ({ code }: NodeJS.ErrnoException) => {
+    server.once('error', ({ code }: NodeJS.ErrnoException) => {
       this.isDown ||= code === 'ECONNREFUSED' && !this.mayBeDown;
     });
-    const sockets = new Relay(near, far);
-    near.on('data', (bytes: Buffer) => sockets.inTurn(bytes.length, () => this.deal(bytes, port, connection, sockets)));
-    far.on('data', (bytes: Buffer) => {
+    const sockets = new Relay(client, server);
+    client.on('data', (bytes: Buffer) =>
+      sockets.inTurn(bytes.length, () => this.forward(bytes, port, connection, sockets)),
+    );
+    server.on('data', (bytes: Buffer) => {
       this.traffic++;
-      connection.askedAt = undefined;
+      connection.sentAt = undefined;
       if (connection.swallowReply === undefined) sockets.toProgram(bytes);
       else connection.swallowReply();
     });
   }
 
-  private async deal(bytes: Buffer, port: number, connection: Connection, sockets: Relay): Promise<void> {
+  /** Sends one write to the store, unless it meets a fault. With the effect `now`, the store gets the write and only the reply is lost. */
+  private async forward(bytes: Buffer, port: number, connection: Connection, sockets: Relay): Promise<void> {
     this.traffic++;
     const names = this.namesOfOrders().filter((name) => bytes.includes(name));
     const write = { isWrite: true, continuesWrite: false, length: bytes.length, port, names };
     const fault = this.isStepOfCall(write, connection) ? await this.faultOf(write) : undefined;
     if (fault === undefined) {
-      connection.askedAt = preciseTime();
+      connection.sentAt = preciseTime();
       return sockets.toServer(bytes);
     }
     if (fault.effect === 'now') {

@@ -1,4 +1,10 @@
-/** The database of one fixture: the harness's own queries, the stops of calls at its statements, and the wait until the hooks rest. */
+/**
+ * The `Store` for a database of PostgreSQL or MySQL in one case. It offers the statements of a call as pause points, and runs the queries
+ * of an effects file on a connection of its own.
+ *
+ * It also tells when a concurrent call is blocked. For example, one `post` is held before `COMMIT`, and a second sends `UPDATE` for the
+ * same row. The store asks the server whether that statement waits for a lock, and if so, the first call may go on.
+ */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import type { Engine, Link } from '../../../harness/stores/engine.ts';
 import { preciseTime, sleep } from '../../../io/clock.ts';
@@ -10,28 +16,30 @@ import type { Fault } from '../../record/history.ts';
 import type { Store, StoreUser } from '../store.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
-/** A database behind its relay. */
+/** A database with its relays, which may outlive a case. */
 export interface RelayedDatabase extends Pick<Store, 'url' | 'directUrl' | 'commandUrl'> {
+  /** What differs between PostgreSQL and MySQL. */
   readonly engine: Engine;
   readonly statements: StatementWatch;
   /** The second relay, which is for the vendor's service. */
   readonly ofService: Pick<RelayedDatabase, 'url' | 'statements'>;
-  /** Only if the harness has given the server its clock. */
+  /** The server's processes with their shared clock, if the harness can move that clock. */
   readonly followers?: Followers | undefined;
+  /** Opens a connection for the harness's own queries. */
   connect(): Promise<Link>;
-  /** Only of a copy. */
+  /** Present if the database was made for one case, and is dropped at its end. */
   close?(): Promise<void>;
 }
 
-/** The call that is stopped must still end before its timeout. */
+/** No wait is longer, since a call that is held must still end before its timeout. */
 const LONGEST_WAIT_MS = 4_000;
-/** A job that runs less often is unlikely to meet both of the calls by which the pause points are found. */
+/** `learnJobs` watches for so long. A job that runs less often is unlikely to meet both of the calls by which the pause points are found. */
 const JOBS_MS = 200;
 /** Hooks that send one statement so often are waiting in a loop. */
 const POLLING_REPEATS = 8;
 
-const isPolling = (seen: readonly Step[]): boolean =>
-  seen.filter(({ label }) => label === seen.at(-1)?.label).length >= POLLING_REPEATS;
+const isPolling = (steps: readonly Step[]): boolean =>
+  steps.filter(({ label }) => label === steps.at(-1)?.label).length >= POLLING_REPEATS;
 
 export class SqlStore implements Store {
   readonly kind = 'statement';
@@ -46,7 +54,7 @@ export class SqlStore implements Store {
   readonly followers: Followers | undefined;
   private readonly relayed: RelayedDatabase;
   private readonly user: StoreUser;
-  private link: Promise<Link> | undefined;
+  private connection: Promise<Link> | undefined;
   private hasLock = false;
 
   constructor(relayed: RelayedDatabase, user: StoreUser) {
@@ -74,12 +82,13 @@ export class SqlStore implements Store {
   }
 
   /**
-   * Waits until no other case uses the database, also none of another test file. Otherwise a job whose clock is a day ahead would end
-   * the reservations of that case, and an invariant would see its calls half done. `taken` has the locks that the case has already.
+   * Waits for an advisory lock of the server, so that no other case uses the database, also none of another test file. Otherwise a job
+   * whose clock is a day ahead would end the holds of that case, and an invariant would see its calls half done. `taken` has the locks that
+   * this case has already.
    */
   async acquireLock(lock: string, taken: Set<string>): Promise<this> {
     try {
-      if (!taken.has(lock)) await this.relayed.engine.awaitTurn(await this.linked());
+      if (!taken.has(lock)) await this.relayed.engine.awaitTurn(await this.ownConnection());
       taken.add(lock);
       this.hasLock = true;
       this.relayed.statements.isDown = false;
@@ -103,25 +112,29 @@ export class SqlStore implements Store {
     statements.labelsOfJobs = new Set(steps.map(({ label }) => label));
   }
 
-  /** The rows of a query of the file. */
+  /** Runs a query of the effects file, with these values escaped in its placeholders. */
   async rows(sql: string, values: Values): Promise<readonly unknown[]> {
     const escaped: Values = (name) => {
       const text = asText(values(name));
       return text && this.relayed.engine.escaped(text);
     };
-    const link = await this.linked();
-    return link.rows(filledText(sql, escaped)).catch((error: Error) => {
+    const connection = await this.ownConnection();
+    return connection.rows(filledText(sql, escaped)).catch((error: Error) => {
       throw new CouldNotRun('adapter', `the query "${sql}" failed: ${error.message}`);
     });
   }
 
-  /** A commit that is not awaited comes after the response. */
+  /**
+   * Returns the statements of a call. It waits a moment longer than the call, since a commit that the hooks do not await comes after their
+   * response.
+   */
   async stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
     const steps = await this.relayed.statements.barrier.stepsDuring(() => call.then(() => this.untilWorkEnds()));
     return steps.filter(({ isOfJob }) => isOfJob !== true);
   }
 
   async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {
+    /** Once the statement is held, the end of the call need not wait for further statements. */
     let isDecided = false;
     const work = call.then(() => (isDecided ? undefined : this.untilWorkEnds()));
     const held = await this.relayed.statements.barrier.holdAt(point, work);
@@ -129,7 +142,7 @@ export class SqlStore implements Store {
     if (held === undefined) return undefined;
     return {
       text: `is stopped before "${held.step.label}"${this.isInService ? ' inside the service' : ''}`,
-      untilOthersWait: (haveEnded) => this.untilRest(quietTimeFor(point.usualMs), haveEnded),
+      untilOthersWait: (haveEnded) => this.untilIdle(quietTimeFor(point.usualMs), haveEnded),
       resume: (stepFault) => {
         if (stepFault?.fault !== undefined) this.user.beforeFault();
         held.resume(stepFault);
@@ -137,17 +150,23 @@ export class SqlStore implements Store {
     };
   }
 
-  /** In PostgreSQL, every error fails the whole transaction. */
+  /** Only MySQL has a lock timeout that leaves the transaction open. In PostgreSQL, every error fails the whole transaction. */
   canHave({ reply }: Fault): boolean {
     return reply !== 'lock timeout' || this.relayed.engine.scheme === 'mysql';
   }
 
-  /** A job, or a call that has answered too early, goes on for as long as its statements follow each other at once. */
+  /**
+   * Waits for the end of a background job, or of a call that has responded too early. Such work goes on for as long as its statements
+   * follow each other at once.
+   */
   private untilWorkEnds(): Promise<void> {
-    return this.untilRest(2 * POLL_MS);
+    return this.untilIdle(2 * POLL_MS);
   }
 
-  /** A job may send the same statements for each row that earlier cases have left. Returns whether it has ended by the deadline. */
+  /**
+   * Returns whether a job has ended by the deadline. It waits repeatedly, since a job may send the same statements for each row that
+   * earlier cases have left, and so look like a polling loop.
+   */
   async untilJobEnds(deadline: number): Promise<boolean> {
     const { statements } = this.relayed;
     do {
@@ -158,24 +177,27 @@ export class SqlStore implements Store {
     return false;
   }
 
-  /** Resolves when each open statement waits for a lock, when nothing has happened for `quietMs`, or when `isOver` says so. */
-  private async untilRest(quietMs: number, isOver = (): boolean => false): Promise<void> {
+  /**
+   * Resolves when each open statement waits for a lock, when nothing has happened for `quietMs`, or when `isOver` returns true. It also
+   * gives up on hooks that poll.
+   */
+  private async untilIdle(quietMs: number, isOver = (): boolean => false): Promise<void> {
     const { statements, engine } = this.relayed;
     const isComputing = this.user.watchProcesses();
     const deadline = preciseTime() + LONGEST_WAIT_MS;
-    await statements.barrier.stepsDuring(async (seen) => {
-      for (let quietPolls = 0; !isOver() && !isPolling(seen) && preciseTime() < deadline; ) {
+    await statements.barrier.stepsDuring(async (steps) => {
+      for (let quietPolls = 0; !isOver() && !isPolling(steps) && preciseTime() < deadline; ) {
         const { traffic } = statements;
         await sleep(POLL_MS);
         const { unanswered } = statements;
-        const isStill = traffic === statements.traffic && !statements.isPreparing && !isComputing();
-        quietPolls = isStill && (await this.areWaiting(unanswered)) ? quietPolls + 1 : 0;
+        const isQuiet = traffic === statements.traffic && !statements.isPreparing && !isComputing();
+        quietPolls = isQuiet && (await this.areAllBlocked(unanswered)) ? quietPolls + 1 : 0;
         if (quietPolls >= (unanswered.length > 0 ? engine.looksUntilBlocked : quietMs / POLL_MS)) return;
       }
     });
   }
 
-  /** For hooks in this process, whose connections outlive a kill. */
+  /** Cuts the connections that killed hooks in this process have left in a transaction. */
   async cutLeftovers(): Promise<void> {
     if (!this.hasLock || !this.relayed.statements.cutLeftovers()) return;
     this.user.beforeFault();
@@ -184,19 +206,20 @@ export class SqlStore implements Store {
 
   async close(): Promise<void> {
     this.hasLock = false;
-    await this.link?.then((link) => link.close()).catch(() => {});
+    await this.connection?.then((connection) => connection.close()).catch(() => {});
     await this.relayed.close?.();
   }
 
-  private linked(): Promise<Link> {
-    this.link ??= this.relayed.connect();
-    return this.link;
+  private ownConnection(): Promise<Link> {
+    this.connection ??= this.relayed.connect();
+    return this.connection;
   }
 
-  private async areWaiting(ids: readonly number[]): Promise<boolean> {
+  /** Asks the server whether each of these connections waits for a lock. */
+  private async areAllBlocked(ids: readonly number[]): Promise<boolean> {
     if (ids.length === 0) return true;
-    const link = await this.linked();
-    const waiting = await link.rows(this.relayed.engine.waitingAmong(ids)).catch(() => []);
+    const connection = await this.ownConnection();
+    const waiting = await connection.rows(this.relayed.engine.waitingAmong(ids)).catch(() => []);
     return waiting.length === ids.length;
   }
 }

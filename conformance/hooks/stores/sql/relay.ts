@@ -1,4 +1,7 @@
-/** A port of the harness that leads to a database server. It does not keep the process alive. */
+/**
+ * A loopback port of the harness that leads to a server of PostgreSQL or MySQL. A client connects to `urlOf('shop')`, and its statements go
+ * to that server. With a `StatementWatch`, each statement can be held or meet a fault on the way. The port does not keep the process alive.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import type { Account, Engine, Passage } from '../../../harness/stores/engine.ts';
@@ -6,11 +9,15 @@ import { secured } from '../../../harness/stores/relay.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
 export interface Destination {
+  /** Reads the wire protocol of PostgreSQL or of MySQL. */
   readonly engine: Engine;
+  /** The address and the login of the server. */
   readonly account: Account;
+  /** Maps the name of the database that a client asks for to the one that it gets. */
   readonly enter: Passage['enter'];
 }
 
+/** `deal` gets each statement. This one sends it on, and lets the reply through. */
 const UNWATCHED: Pick<Passage, 'deal'> = { deal: (statement) => statement.send(true) };
 
 export class DatabaseRelay {
@@ -32,6 +39,7 @@ export class DatabaseRelay {
     return relay;
   }
 
+  /** Returns the URL by which a client reaches this database through the relay. */
   urlOf(database: string, scheme = this.destination.engine.scheme): string {
     const { user, password } = this.destination.account;
     const { port } = this.listener.address() as AddressInfo;
@@ -44,22 +52,25 @@ export class DatabaseRelay {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  /** `near` leads to the hooks, and `plain` to the server. */
+  /**
+   * Connects one client to the server. `near` leads to the client, and `far` is the connection to the server, with TLS if the account needs
+   * that.
+   */
   private pass(near: Socket): void {
     const { engine, account, enter } = this.destination;
-    const plain = connect(account.address);
+    const toServer = connect(account.address);
     const hangUp = (): void => {
       near.destroy();
-      plain.destroy();
+      toServer.destroy();
     };
-    for (const socket of [near, plain]) {
+    for (const socket of [near, toServer]) {
       this.sockets.add(socket);
       socket.setNoDelay().unref();
       socket.on('error', hangUp).on('close', () => this.sockets.delete(socket));
     }
-    this.watch?.noteConnecting(plain);
-    once(plain, 'connect')
-      .then(() => secured(engine, account, near, plain))
+    this.watch?.noteConnecting(toServer);
+    once(toServer, 'connect')
+      .then(() => secured(engine, account, near, toServer))
       .then((far) => engine.pass({ near, far, enter, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) }))
       .catch(hangUp);
   }

@@ -1,6 +1,12 @@
 /**
- * Where the database of hooks comes from: a copy for each case, the vendor's own server, or a server that is started for a test. The
- * last two keep their relay for as long as this process lives, so that a pool which outlives a case or a schedule stays usable.
+ * The three places that an SQL database of hooks can come from:
+ *
+ * - `copyForEachCase`, for a database in an effects file. The harness starts a server, runs the migrations once on a template, and gives
+ *   each case a copy.
+ * - `onVendorsServer`, for a URL such as `postgres://localhost/shop`. All cases share that database.
+ * - `onStartedServer`, for `database: { kind, setup }`. The harness starts one server for this process, with one database for each `setup`.
+ *
+ * The last two keep their relays for as long as this process lives, so that a connection pool which outlives a case stays usable.
  */
 
 import type { DatabaseKind, WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
@@ -22,7 +28,11 @@ import { StartedServer } from './started-server.ts';
 import { StatementWatch } from './statement-watch.ts';
 import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
 
-async function relayed(
+/**
+ * Opens three relays to this database of a started server: a watched one for the hooks, a watched one for their service, and a direct one
+ * for the ledger.
+ */
+async function behindRelays(
   { server, followers }: StartedServer,
   name: string,
 ): Promise<RelayedDatabase & { close(): Promise<void> }> {
@@ -47,7 +57,10 @@ async function relayed(
   };
 }
 
-/** The database of a file. A case that skips time gets a server of its own, since the others run beside it. */
+/**
+ * `written` is the database as the file describes it. The cases share one server. But a case that skips time gets a server of its own,
+ * since it moves the server's clock while the others run.
+ */
 export function copyForEachCase(written: WrittenDatabase): StoreSource {
   const running = new Set<StartedServer>();
   let common: StartedServer | undefined;
@@ -59,10 +72,10 @@ export function copyForEachCase(written: WrittenDatabase): StoreSource {
       if (!skipsTime) common = started;
       running.add(started);
       const name = await started.server.copyOfFirst(async (template) => {
-        const { directUrl, close } = await relayed(started, template);
+        const { directUrl, close } = await behindRelays(started, template);
         await setUp(directUrl).finally(close);
       });
-      const copy = await relayed(started, name);
+      const copy = await behindRelays(started, name);
       const close = async (): Promise<void> => {
         await copy.close();
         await (skipsTime && running.delete(started) ? started.end() : started.server.drop(name));
@@ -75,6 +88,7 @@ export function copyForEachCase(written: WrittenDatabase): StoreSource {
   };
 }
 
+/** The relays to the vendors' databases, by URL. */
 const onVendorsServers = new Map<string, Promise<RelayedDatabase>>();
 
 export function kindOfUrl(url: string): DatabaseKind | undefined {
@@ -82,6 +96,7 @@ export function kindOfUrl(url: string): DatabaseKind | undefined {
   return /^(mysql2?|mariadb)(\+\w+)?:\/\//.test(url) ? 'mysql' : undefined;
 }
 
+/** A URL may allow several ways to connect, such as with TLS and without. This returns the first that works. */
 async function workingAccount(engine: Engine, { accounts, database }: ServerUrl): Promise<Account> {
   let why = '';
   for (const account of accounts) {
@@ -95,14 +110,18 @@ async function workingAccount(engine: Engine, { accounts, database }: ServerUrl)
   throw new CouldNotRun('adapter', `the database cannot be reached: ${why}`);
 }
 
-/** `title` names the URL in an error. The harness only passes statements on there, and asks about its own connections. */
+/**
+ * The harness only passes statements on to this server, takes one lock there, and asks about its own connections. `title` names the URL in
+ * an error.
+ */
 export function onVendorsServer(url: string, title: string, written: WrittenDatabase): StoreSource {
   const engine = ENGINES[written.kind];
   const wholeUrl = written.kind === 'postgres' ? withPostgresDefaults(url, process.env) : url;
   const server = serverAt(wholeUrl, title, engine);
   const [address] = server.accounts.map((account) => account.address);
-  const place = address !== undefined && 'port' in address ? [remoteHostOf(address), address.port] : address;
-  const lock = JSON.stringify([place, server.database]);
+  const hostAndPort = address !== undefined && 'port' in address ? [remoteHostOf(address), address.port] : address;
+  /** Two stores of a case that name the same database must take its lock only once. */
+  const lock = JSON.stringify([hostAndPort, server.database]);
   const open = async (): Promise<RelayedDatabase> => {
     const account = await workingAccount(engine, server);
     const [statements, statementsOfService] = [new StatementWatch(written), new StatementWatch(written)];
@@ -138,6 +157,7 @@ interface ServerOfTests {
   readonly databases: StartedStores<RelayedDatabase>;
 }
 
+/** The servers that were started for the option `database`, one of each kind. They end with this process. */
 const serversOfTests = new Map<DatabaseKind, Promise<ServerOfTests>>();
 
 async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
@@ -151,13 +171,17 @@ async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
   return { started, databases: new StartedStores() };
 }
 
+/** Creates an empty database on the server, and runs the user's `setup` on it. */
 async function migrated({ started }: ServerOfTests, setup: StartedDatabase['setup']): Promise<RelayedDatabase> {
   const { server } = started;
   const name = await within(server.emptyDatabase(), START_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
-  const { close: _, ...database } = await relayed(started, name);
+  const { close: _, ...database } = await behindRelays(started, name);
   await runSetup(setup, database.directUrl);
-  /** All databases of the server have one clock, so their cases take turns by one lock, which is in none of them. */
+  /**
+   * All databases of the server have one clock, so all their cases need one lock. The harness's connection takes it outside those
+   * databases.
+   */
   return { ...database, connect: async () => server.engine.connect(await server.account(), undefined) };
 }
 

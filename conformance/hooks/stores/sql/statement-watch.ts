@@ -1,4 +1,11 @@
-/** The statements that hooks send through the relay. A call can be stopped before one of them reaches the server. */
+/**
+ * Watches the SQL statements that pass one relay. It makes each statement a pause point, and carries out the fault that a held statement
+ * meets. For example, `UPDATE accounts SET free = 5 WHERE id = 'a'` becomes a step that writes, with a label that has no values, so that
+ * the next call's statement gets the same label. If that step meets a lost reply, the server gets the statement, and the connection is then
+ * cut.
+ *
+ * The *shape* of a statement is its text without values. `kindOf` sorts shapes into `read`, `write`, `commit` and `upkeep`, such as `SET`.
+ */
 
 import type { Socket } from 'node:net';
 import type { WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
@@ -10,38 +17,40 @@ import { Barrier } from '../../pause-points/barrier.ts';
 import type { Step } from '../../pause-points/pause-points.ts';
 
 interface Connection {
-  /** The server's id of it, once it has logged in. */
+  /** The server's id of the connection, once it has logged in. */
   id?: number;
+  /** A connection is `stopped` while its statement is held at the pause point. */
   state: 'logging in' | 'idle' | 'stopped' | 'at the server';
   isInTransaction: boolean;
-  /** Its latest statement is that of a job, and so is a commit that follows. */
+  /** The latest statement came from a background job, and so does a commit that follows. */
   isInJob?: boolean;
   /** When the hooks last sent something to which nothing has come back yet, such as a statement to prepare. */
-  askedAt?: number | undefined;
+  sentAt?: number | undefined;
   hangUp(): void;
 }
 
 const BEGINS = /^(begin|start transaction)\b/i;
 const ENDS = /(^|; ?)(commit|end|rollback(?!.*\bto\b))\b[^;]*$/i;
-/** Some messages that are no statements never get a response. */
+/** The wait for a response to a message that is no statement ends after so long, since some never get one. */
 const RESPONSE_MS = 250;
 /** If `close` leaves more connections open, the relay cuts the oldest. One pool that all starts share stays below this. */
 const MOST_LEFT_OPEN = 20;
 
 export class StatementWatch {
-  /** It rises with whatever passes in either direction. */
+  /** A count that rises with whatever passes in either direction. */
   traffic = 0;
-  /** The label of a step is the text of its statement, without values. */
+  /** Lists the statements as steps, and holds one of them on request. */
   readonly barrier = new Barrier();
-  /** The labels of the statements that were seen while no call was open. */
+  /** The labels of the statements that were seen while no call was open. Those come from background jobs. */
   labelsOfJobs: ReadonlySet<string | undefined> = new Set();
   /** The server has refused the latest connection. */
   isDown = false;
-  private readonly written: WrittenDatabase;
+  /** The kind of the server, and the statements that the user wants ignored. */
+  private readonly database: WrittenDatabase;
   private readonly connections = new Set<Connection>();
 
-  constructor(written: WrittenDatabase) {
-    this.written = written;
+  constructor(database: WrittenDatabase) {
+    this.database = database;
   }
 
   /** The ids of the connections whose statement the server has got and not answered. */
@@ -49,20 +58,23 @@ export class StatementWatch {
     return [...this.connections].flatMap(({ state, id = 0 }) => (state === 'at the server' ? id : []));
   }
 
-  /** Whether a connection is on its way to a statement. */
+  /** True if a connection is about to send a statement: it is logging in, or waits for the response to another message. */
   get isPreparing(): boolean {
     return [...this.connections].some(
-      ({ state, askedAt = -Infinity }) =>
-        state === 'logging in' || (state === 'idle' && preciseTime() - askedAt < RESPONSE_MS),
+      ({ state, sentAt = -Infinity }) =>
+        state === 'logging in' || (state === 'idle' && preciseTime() - sentAt < RESPONSE_MS),
     );
   }
 
-  /** Watches one connection. `near` leads to the hooks, and `far` to the server. */
+  /**
+   * Watches one connection, of which `near` leads to the hooks and `far` to the server. Returns two callbacks for the harness's reader of
+   * the wire protocol, which gives each statement to `deal`.
+   */
   follow(near: Socket, far: Socket, hangUp: () => void): Pick<Passage, 'deal' | 'loggedInAs'> {
     const connection: Connection = { state: 'logging in', isInTransaction: false, hangUp };
-    const noteTraffic = (askedAt?: number): void => {
+    const noteTraffic = (sentAt?: number): void => {
       this.traffic++;
-      connection.askedAt = askedAt;
+      connection.sentAt = sentAt;
     };
     this.connections.add(connection);
     near.on('data', () => noteTraffic(preciseTime()));
@@ -73,6 +85,7 @@ export class StatementWatch {
     };
   }
 
+  /** Keeps `isDown` up to date by the result of this new connection to the server. */
   noteConnecting(far: Socket): void {
     far.once('connect', () => {
       this.isDown = false;
@@ -93,24 +106,31 @@ export class StatementWatch {
     return leftovers.length > 0;
   }
 
+  /**
+   * Holds the statement if it is at the pause point. Then it sends the statement, or replies with an error, or cuts the connection, as the
+   * fault says.
+   */
   private async deal(statement: Statement, connection: Connection): Promise<void> {
-    const shape = shapeOf(statement.text, this.written.kind);
-    const seen = this.seenIn(statement, shape, connection);
+    const shape = shapeOf(statement.text, this.database.kind);
+    const step = this.stepOf(statement, shape, connection);
     connection.state = 'stopped';
-    const { effect, reply } = (await (seen && this.barrier.pass(seen)))?.fault ?? NO_FAULT;
+    const { effect, reply } = (await (step && this.barrier.pass(step)))?.fault ?? NO_FAULT;
     connection.state = 'at the server';
     connection.isInTransaction = BEGINS.test(shape) || statement.isInTransaction;
     if (reply === 'conflict') await failWithError(statement, shape);
-    if (reply === 'lock timeout') await failAlone(statement, shape);
+    if (reply === 'lock timeout') await failOnlyStatement(statement, shape);
     if (effect === 'now') await statement.send(reply === 'true');
     if (reply === 'none') connection.hangUp();
     connection.isInTransaction &&= !ENDS.test(shape);
     connection.state = 'idle';
   }
 
-  /** What a driver sends to set up a connection does not count, since it depends on the state of its pool. */
-  private seenIn({ text, isInTransaction }: Statement, shape: string, connection: Connection): Step | undefined {
-    if (this.written.ignore?.some((part) => text.includes(part))) return undefined;
+  /**
+   * Returns the statement as a step, or undefined if it is no pause point. What a client sends to set up a connection is none, since that
+   * depends on the state of its pool.
+   */
+  private stepOf({ text, isInTransaction }: Statement, shape: string, connection: Connection): Step | undefined {
+    if (this.database.ignore?.some((part) => text.includes(part))) return undefined;
     const kind = kindOf(shape);
     if (kind === 'upkeep' && !BEGINS.test(shape)) return undefined;
     const isWrite = kind === 'write' || kind === 'commit';
@@ -125,7 +145,10 @@ export class StatementWatch {
   }
 }
 
-/** A statement that can conflict with another transaction gets that error, and its connection lives on. Any other gets a shutdown. */
+/**
+ * Replies with an error in place of the server. A statement that can conflict with another transaction gets that error, and its connection
+ * lives on. Any other gets the error of a shutdown.
+ */
 async function failWithError({ conflict, fail, isInTransaction }: Statement, shape: string): Promise<void> {
   const kind = kindOf(shape);
   const writesTable = kind === 'write' && tablesOf(shape, kind).names.length > 0;
@@ -133,8 +156,8 @@ async function failWithError({ conflict, fail, isInTransaction }: Statement, sha
   await (canConflict && conflict !== undefined ? conflict(kind === 'commit') : fail());
 }
 
-/** A commit waits for no row, so it gets the usual error. */
-function failAlone(statement: Statement, shape: string): Promise<void> {
+/** Replies with a lock timeout, which leaves the transaction open. A commit waits for no row, so it gets the usual error. */
+function failOnlyStatement(statement: Statement, shape: string): Promise<void> {
   const conflict = kindOf(shape) === 'commit' ? statement.conflict : statement.lockTimeout;
   return failWithError({ ...statement, conflict }, shape);
 }

@@ -29,7 +29,12 @@ test('a policy notices a ledger that has lost `free`, and accepts one that has g
     [],
     [],
   ]);
-  expect(weaknesses(card, {})).toEqual(['it ran without a ledger of held and paid']);
+  expect(weaknesses(card, {})).toEqual([
+    expect.stringContaining('ledger.maxFunds must be at least'),
+    expect.stringContaining('ledger.pastOrders must be at least'),
+    expect.stringContaining('timeout (long cases get a share of it) must be at least'),
+    'it ran without a ledger of held and paid',
+  ]);
 });
 
 test.each([500, 20])('a hall of %i seats passes', KNOWN, async (maxFunds) => {

@@ -1,0 +1,53 @@
+/** Cases for which the harness must simulate the provider: it declines orders, or lets a day pass. */
+import type { Order } from '../record/history.ts';
+import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { callTwice } from './repeats.ts';
+import { withLostReply } from './request-faults.ts';
+
+const THREE_DAYS_MS = 3 * 24 * 3_600_000;
+
+/** From now on, the provider refuses each new hold or payment for this order. */
+export function declined(order: Order): Order {
+  order.isDeclined = true;
+  return order;
+}
+
+/** `hooks-declined`: the hooks must pass a refusal of the provider on, and must neither say "done" nor stay at "unknown". */
+export async function declinedOrders(trial: HooksTrial): Promise<void> {
+  // The provider declines the post of a held order, twice. Lookup must find no effect.
+  const order = declined(await heldOrder(trial));
+  await callTwice(trial, 'post', order);
+  await trial.calls.untilDefinite('lookUp', order);
+  if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
+
+  // The provider declines a hold. A release must still succeed, with or without a reserve before it.
+  for (const hooks of [['reserve', 'release'], ['release']] as const) {
+    const other = declined(trial.driver.newOrder());
+    for (const hook of hooks) await trial.calls.untilDefinite(hook, other);
+  }
+}
+
+/** `hooks-a-day-later`: providers forget idempotency keys after a day, so a retry after that must not rely on them. */
+export async function aDayLater(trial: HooksTrial): Promise<void> {
+  const { driver } = trial;
+  // One hold is for an hour, and the others for three days. The replies to one post and to one reserve are lost.
+  const forDays = { holdMs: THREE_DAYS_MS };
+  const shortHold = await heldOrder(trial);
+  const longHold = await furtherHeldOrder(trial, forDays);
+  const lostPost = await withLostReply(trial, 'post', await furtherHeldOrder(trial, forDays));
+  const lostReserve = trial.canReserve
+    ? await withLostReply(trial, 'reserve', driver.furtherOrder(forDays))
+    : undefined;
+
+  driver.passDay();
+
+  // The release must find its hold, the post must not pay twice, and the long hold must still be there.
+  if (lostReserve !== undefined) await endOrder(trial, lostReserve, 'release');
+  for (const order of [lostPost, longHold]) await endOrder(trial, order, 'post');
+
+  // The short hold may rightly have expired. Its post may then be refused.
+  const hasExpired = trial.canReserve && (await driver.count(shortHold)).held === 0;
+  if (hasExpired) declined(shortHold).phase = 'new';
+  await trial.calls.untilDefinite('post', shortHold);
+}

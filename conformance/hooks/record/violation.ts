@@ -1,0 +1,83 @@
+/**
+ * A *violation* is a duty that the hooks have broken: which hook is to blame, a code for the kind of bug, and what was seen. For example:
+ *
+ *     { hook: 'post', code: 'hooks/twice', saw: 'post(key-1) returned "done", and the books have 2 effects for that key. …' }
+ *
+ * `judge.ts` and `judge-changes.ts` find violations. The report looks its cause and its fix up by the code.
+ */
+import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
+import { type Thrown, thrownText } from '../../io/thrown.ts';
+import type { Hooks } from '../../kit/sink/hooks.ts';
+import { type CallRecord, nameOf, type Order } from './history.ts';
+
+/** The kinds of bugs. `properties/results/reasons/hooks.ts` lists and explains them. */
+export type Code = Extract<ReasonCode, `hooks/${string}`>;
+
+export interface Violation {
+  /** The hook that the vendor should repair. */
+  readonly hook: keyof Hooks;
+  readonly code: Code;
+  /** What was seen and what was expected, with the values, as the report prints it. */
+  readonly saw: string;
+  /** The exception, if the hook has thrown one. */
+  readonly thrown?: Thrown;
+  /** Whether the hook has moved too much money or too little, if the books show that. */
+  readonly moved?: Circumstances['moved'] | undefined;
+  /** An invariant has found the violation. A broken invariant stays broken, so no control run can tell anything more. */
+  readonly isOfInvariant?: true;
+}
+
+/** The hook to blame, and the code to report, if the calls that follow show any violation. */
+export type Suspect = Pick<Violation, 'hook' | 'code'>;
+
+/** The id of the rule that a report names for each hook. */
+export const RULE_OF = {
+  reserve: 'HOOK-RESERVE',
+  post: 'HOOK-POST',
+  release: 'HOOK-RELEASE',
+  lookUp: 'HOOK-LOOKUP',
+  reverse: 'HOOK-REVERSE',
+} as const satisfies Record<keyof Hooks, string>;
+
+export const HOOK_RULES: Readonly<Record<(typeof RULE_OF)[keyof Hooks], string>> = {
+  'HOOK-RESERVE': 'reserve makes one hold for a key, of its act and for as long as asked, and says only what is so.',
+  'HOOK-POST': 'post makes one effect for a key, of its act and out of its hold, and says only what is so.',
+  'HOOK-RELEASE':
+    'release ends the hold of its key and no other. It is done only if no hold is left, and none can come.',
+  'HOOK-LOOKUP': 'lookup changes nothing. It is done only if the effect exists, and absent only if it does not.',
+  'HOOK-REVERSE': 'reverse undoes the effect of its parent once for a key, by its own act, and says only what is so.',
+};
+
+/** Returns the call as a report names it, such as `post(key-1)`. */
+export const callText = (called: CallRecord): string => `${nameOf(called)}(${called.order.name})`;
+
+/**
+ * True if the call has not done its work at all, as opposed to doing something wrong. A request that the relay has damaged looks like that
+ * too.
+ */
+export const isFailureOfCall = ({ code }: Violation): boolean =>
+  ['hooks/throws', 'hooks/never-clear', 'hooks/key-shared', 'hooks/refused-without-reason'].includes(code);
+
+/**
+ * Returns the violation with the hook to repair. The post of a reversal is the hook `reverse`. If there is a suspect, its hook and code
+ * replace those of the violation, with two exceptions: no earlier call explains a changed act, and an exception that the suspect itself has
+ * thrown says more than the suspect's code.
+ */
+export function withBlame(violation: Violation, order: Order | undefined, suspect: Suspect | undefined): Violation {
+  const hook = order?.parent !== undefined && violation.hook === 'post' ? 'reverse' : violation.hook;
+  if (suspect === undefined || violation.code === 'hooks/other-act') return { ...violation, hook };
+  return violation.code === 'hooks/throws' && suspect.hook === hook
+    ? { ...violation, hook }
+    : { ...violation, ...suspect };
+}
+
+/** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
+export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
+  const { hook, code, thrown, moved } = violation;
+  const exception = code === 'hooks/throws' && {
+    exception: thrown ? thrownText(thrown) : '',
+    stack: thrown?.stack.join(', ') ?? '',
+  };
+  return { code, facts: { hook, ...exception, ...circumstances, ...(moved && { moved }) }, events };
+}
