@@ -39,7 +39,7 @@ export interface Receiver {
 }
 
 export class Webhooks {
-  /** undefined | It is undefined between two trials, and no event is sent then. */
+  /** It is undefined between two trials, and no event is sent then. */
   receiver: Receiver | undefined;
   private readonly spec: Spec;
   private readonly nonce: string;

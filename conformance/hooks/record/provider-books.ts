@@ -1,10 +1,14 @@
-/** A provider without faults, as the suite looks into it. */
+/**
+ * What the suite can see of a simulated provider, and do with it. The test provider and the mocks implement `Books`, and inject no faults
+ * themselves.
+ */
 
 import type { RawReply, Request } from '../../harness/mocks/request.ts';
 import type { Quirk } from '../../harness/search/faults.ts';
 
 /** A hold, a payment or a refund. */
 export interface Entry {
+  /** `held` is a hold, `stands` a payment or refund, and `gone` a hold that has ended. A `draft` has moved no money. */
   state: 'draft' | 'held' | 'stands' | 'gone';
   readonly fields: Readonly<Record<string, unknown>>;
   /** Absent if the provider never lets a hold expire. */
@@ -16,7 +20,7 @@ export interface Entry {
 export interface Books {
   readonly entries: readonly Entry[];
   readonly hasHolds: boolean;
-  /** The members of an act that an entry has under the same name. */
+  /** The fields of an act that an entry has under the same name. */
   readonly compared: readonly string[];
   /** `declines`: it refuses what would be a new hold or payment. */
   carryOut(request: Request, declines: boolean, quirk?: Quirk): Promise<RawReply>;

@@ -34,5 +34,6 @@ const LEASE_MS = 100_000;
 export const mayBeLockedOut = ({ connectionLostAt = -Infinity }: History, now: number): boolean =>
   now <= connectionLostAt + LEASE_MS;
 
+/** True if the first calls have all timed out without a request, as happens if a command does not speak stdio. */
 export const seemsMute = ({ calls }: History): boolean =>
   calls.length >= SILENT_CALLS && calls.every(({ hasTimedOut, sent }) => hasTimedOut === true && sent.length === 0);

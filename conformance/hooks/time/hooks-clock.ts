@@ -1,5 +1,5 @@
 /**
- * Moves all clocks of one fixture together, so that a case can skip an hour or a day in about a second. There are two kinds of clock:
+ * Moves all clocks of one fixture together, so that a case can skip an hour or a day without waiting for it. There are two kinds of clock:
  *
  * - Hooks that are a function in this process run on a `SkippingClock`, which replaces `Date` and the timers for their code.
  * - Processes, such as a command, a started service or a started database, get a preloaded library that reads a clock shared with the

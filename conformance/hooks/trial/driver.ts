@@ -106,7 +106,7 @@ export class HooksDriver {
     this.records = records;
     this.fixture = (needs.skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(setup, options, needs);
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
-    this.fixture.onDriverError = () => {
+    this.fixture.onUncaughtError = () => {
       for (const called of this.pending) this.openAtDeath.add(called);
       void this.kill();
     };

@@ -33,7 +33,7 @@ async function withAccountIn(fixture: Fixture, driver: HooksDriver, order: Order
   return call;
 }
 
-/** What such hooks say of this payment. It ends the hooks of the trial, which may have a fixed port. */
+/** Returns what hooks in an empty folder say of this payment. It first kills the hooks of the trial, which may have a fixed port. */
 export async function lookUpInEmptyFolder(driver: HooksDriver, posted: Order): Promise<Outcome> {
   const { fixture, setup } = driver;
   if (fixture.sharesStore || fixture.service !== undefined) return 'done';

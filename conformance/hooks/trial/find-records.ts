@@ -14,8 +14,8 @@ const meantForOtherProvider = ([first]: readonly RequestRecord[]): CouldNotRun =
   );
 
 /**
- * What shows the reservations and the effects of each key. Balances are shown apart from that, by a `ledger` or an invariant. Hooks
- * with neither a file nor a service may call the test provider or keep their own books, and one order shows which they do.
+ * Returns what shows the holds and effects of each key. If the set-up does not say, the hooks may call the test provider or keep their own
+ * books, and one order shows which they do. `afterCall` runs after each call for that order that has sent no request.
  */
 export async function findRecords(driver: HooksDriver, afterCall: (order: Order) => Promise<void>): Promise<Records> {
   const { records } = driver.setup.books;

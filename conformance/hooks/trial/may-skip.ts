@@ -6,7 +6,7 @@ import type { HooksTarget } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 import { lookUpInEmptyFolder } from './empty-folder.ts';
 
-/** Why these hooks get no clock. */
+/** Returns why the hooks of this run get no clock that the suite can move, or undefined if they get one. */
 export function whyNoClockIn({ target, power }: TrialOptions<HooksTarget>): string | undefined {
   const { whyNoClock } = target.setup.limits;
   if (whyNoClock !== undefined) return whyNoClock;
