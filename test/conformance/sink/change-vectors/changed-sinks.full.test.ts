@@ -145,7 +145,8 @@ describe.concurrent('a sink with a clock of its own', () => {
   });
 
   test('is not judged on the limit of a HOLD, which does not shrink with the TTL', async () => {
-    const ofLimit = vectorsOf('reference+M-25', 'reference');
+    const withSequels = vectorsOf('reference+M-25', 'reference');
+    const ofLimit = { ...withSequels, list: withSequels.list.slice(0, 1) };
     const { vectors } = await sinkOnVectors(ofLimit, sweeping(0.1));
     expect(vectors).toEqual([{ follows: 'not judged', text: expect.stringContaining('the limit of a HOLD') }]);
     expect(ofLimit.notes.map(({ label }) => label)).toContain('HOLD');

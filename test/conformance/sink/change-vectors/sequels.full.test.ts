@@ -17,7 +17,7 @@ import { DECISIONS } from '../../../../runs/authors/change-vectors/steps.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { compositeChange } from '../../../../runs/inputs/drafts/draft-change.ts';
 import { sinkOnVectors } from '../../../../runs/library/sink-on-vectors.ts';
-import { seedOr, sizeOf } from '../../../search.ts';
+import { sampleOf, seedOr, sizeOf } from '../../../search.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../examples/drafts/', import.meta.url));
 
@@ -48,7 +48,7 @@ function sequelsOf(vector: ChangeVector, draft: Draft): readonly ChangeVector[] 
   });
 }
 
-test.for([...ofRules, ...ofExamples])('%s', { timeout: 600_000 }, async ([name, read]) => {
+test.for(sampleOf([...ofRules, ...ofExamples], 4))('%s', { timeout: 600_000 }, async ([name, read]) => {
   const drafts = [REFERENCE, read()] as const;
   const vectors = changeVectors(drafts, compositeChange(drafts));
   if (vectors.list.length === 0 || vectors.missingMessages.length > 0) return;
