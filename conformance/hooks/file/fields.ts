@@ -1,6 +1,7 @@
 /**
  * Finds the fields of an effects file that the suite for hooks does not obey. One file may also serve `finality test effects`, so such a
- * field is no error, but a line under `Not tested` names it. For example, a file with `"depth": 3` gives the pointer `/depth`.
+ * field is no error, but a line under `Not tested` names it. For example, `"key"` gives the pointer `/key` in a file whose program serves
+ * the hooks itself.
  *
  * The table lists the fields that are obeyed. So a field that is added to the format is named as ignored until it is listed here.
  */

@@ -52,7 +52,7 @@ export class SkippingClock {
     this.skippedMs += ms;
   }
 
-  /** Fires each timer that is due once, the earliest first, and yields what it returns. Its exception is uncaught, as in real time. */
+  /** Fires each timer that is due once, the earliest first, and yields its callback's result. An exception is uncaught, as in real time. */
   *fireDue(): Generator<unknown> {
     const now = this.elapsed;
     for (const [handle, timer] of this.pending) {
