@@ -14,14 +14,15 @@ export function chosenOperations(
 ): readonly Operation[] {
   const ranked = rankedByWords(writes);
   const ends = ranked.filter((each) => has(COMMITS)(each) || has(ABORTS)(each) || each.method === 'DELETE');
+  const makersOfEnds = new Map(ends.map((each) => [each, makerOf(each)]));
   const endsOf = (maker: Operation): readonly Operation[] =>
-    ends.filter((each) => each !== maker && makerOf(each) === maker);
+    ends.filter((each) => each !== maker && makersOfEnds.get(each) === maker);
   const groups = ranked.map((each) => [each, ...endsOf(each)].slice(0, MAX_ACTIONS));
   const firstHold = groups.find(([, ...itsEnds]) => itsEnds.some(has(COMMITS)));
   const chosen = new Set<Operation>(firstHold);
   for (const group of groups) {
     const [first] = group;
-    const maker = first !== undefined && ends.includes(first) ? makerOf(first) : undefined;
+    const maker = first && makersOfEnds.get(first);
     const belongsToOtherGroup = maker !== undefined && maker !== first && ranked.includes(maker);
     const fits = new Set([...chosen, ...group]).size <= MAX_ACTIONS;
     if (fits && !belongsToOtherGroup) for (const each of group) chosen.add(each);

@@ -1,5 +1,5 @@
 /** Where a request such as `POST /capture`, whose path has no parameter, names the thing that an earlier request has made. */
-import { wordsOfName } from './words.ts';
+import { HOLDS, MAKES, wordsOfName } from './words.ts';
 
 type Leaves = readonly (readonly [name: string, example: unknown])[];
 
@@ -20,17 +20,53 @@ const IN_A_LIST = /(^|\.)\d+(\.|$)/;
 
 const lastNameOf = (name: string): string => wordsOfName(name.split('.').at(-1) ?? '');
 
+/** A name as plain as `id`, or that of a party, says too little about who makes the id. */
+export function namesOneKindOfId(name: string): boolean {
+  const words = wordsOfName(name);
+  return words.includes(' ') && NAMES_AN_ID.test(words) && !NAMES_ANOTHER.test(words);
+}
+
 /**
  * The field that has the id of this name. `reservation_id` is found as `reservationId`, `data.reservationId` or
- * `reservation.id`. A name as plain as `id`, or that of a party, says too little about who makes the id.
+ * `reservation.id`.
  */
 export function fieldNamed(name: string, fields: Leaves): string | undefined {
   const words = wordsOfName(name);
-  const namesOneKindOfId = words.includes(' ') && NAMES_AN_ID.test(words) && !NAMES_ANOTHER.test(words);
-  if (!namesOneKindOfId) return undefined;
   const endsWithTheWords = (field: string): boolean =>
     [1, 2].some((parts) => wordsOfName(field.split('.').slice(-parts).join(' ')) === words);
   return fields.map(([field]) => field).find((field) => !IN_A_LIST.test(field) && endsWithTheWords(field));
+}
+
+/** Verbs that say that an operation makes something new, without saying what. */
+const CREATES = /^(create|new|add|issue|lock|open|start|begin|init|initiate|generate)$/;
+/** So many letters make `reserve` and `reservation` one word. */
+const STEM_LENGTH = 5;
+
+/**
+ * The field in which an operation gives an id that the operation itself makes. Most ids of a response name things that
+ * were there before, as the `orderId` of a shipment does. So `action`, the operation's word, must name the id's thing, as
+ * `reserve` does for `reservationId`. If the word only says that something is made, the id must be the response's main one.
+ */
+export function fieldOfNewId(name: string, action: string, response: () => Leaves): string | undefined {
+  const actionWords = wordsOfName(action).split(' ');
+  const nouns = actionWords.filter((word) => !CREATES.test(word));
+  const stems = wordsOfName(name)
+    .split(' ')
+    .slice(0, -1)
+    .map((word) => word.slice(0, STEM_LENGTH));
+  const namesTheThing = nouns.length > 0 && nouns.every((noun) => stems.some((stem) => noun.startsWith(stem)));
+  const makesSomething = nouns.length < actionWords.length || HOLDS.test(action) || MAKES.test(action);
+  if (!namesTheThing && !makesSomething) return undefined;
+  const field = fieldNamed(name, response());
+  return namesTheThing || field === mainIdOf(response()) ? field : undefined;
+}
+
+/** The field `id`, or else the first id that names no party. */
+function mainIdOf(response: Leaves): string | undefined {
+  const ids = response
+    .map(([field]) => field)
+    .filter((field) => NAMES_AN_ID.test(lastNameOf(field)) && !NAMES_ANOTHER.test(wordsOfName(field)));
+  return ids.find((field) => /^(data\.)?id$/.test(field)) ?? ids[0];
 }
 
 /** `later` has the fields of that request, `first` those of the order's first request, and `response` those of an earlier response. */

@@ -6,7 +6,7 @@ import { formOf } from '../drivers/client.ts';
 import { oneForEachAction } from './body-actions.ts';
 import { chosenOperations } from './chosen-operations.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
-import { fieldNamed, type IdFields, idFieldsIn } from './id-fields.ts';
+import { fieldNamed, fieldOfNewId, type IdFields, idFieldsIn, namesOneKindOfId } from './id-fields.ts';
 import { AMOUNT } from './leaves.ts';
 import {
   actionOf,
@@ -95,6 +95,8 @@ class Api {
   /** The made-up responses of the present order. */
   private readonly responses = new Map<Operation, unknown>();
   private readonly sources = new Map<string, IdSource | undefined>();
+  private readonly responseFields = new Map<Operation, ReturnType<typeof leavesOf>>();
+  private idNames: readonly string[] | undefined;
   private links: readonly Link[] = [];
   private isLoggingIn = false;
   /** The last amount of the present order. */
@@ -136,8 +138,9 @@ class Api {
 
   /** The `/authorize` of OAuth holds nothing. */
   grantsAccess(operation: Operation): boolean {
+    if (!has(HOLDS)(operation)) return false;
     const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
-    return has(HOLDS)(operation) && /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
+    return /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
   }
 
   /** Those of its body, its form and its query, with their examples. */
@@ -193,6 +196,7 @@ class Api {
       operation,
       this.operations.filter((each) => !this.grantsAccess(each)),
     );
+    if (steps.length === 0) return [operation];
     const namesItsMaker = this.fieldsOf(operation).some(([name]) => this.makerOfField(name, operation));
     const follows = steps.some(has(HOLDS)) || this.linkOf(operation, steps).length > 0;
     return follows && !namesItsMaker ? [...steps, operation] : [operation];
@@ -248,13 +252,14 @@ class Api {
    * the id only repeats it.
    */
   private sourceOf(name: string): IdSource | undefined {
+    if (!namesOneKindOfId(name)) return undefined;
     if (this.sources.has(name)) return this.sources.get(name);
     const isGivenTheId = (each: Operation): boolean =>
       each.path.includes(`{${name}}`) || fieldNamed(name, this.fieldsOf(each)) !== undefined;
     const sources = this.operations
       .filter((each) => each.method === 'POST' && !isLater(actionOf(each)) && !WEBHOOK.test(each.path))
       .flatMap((maker) => {
-        const field = fieldNamed(name, leavesOf(this.successOf(maker)[1]));
+        const field = fieldOfNewId(name, actionOf(maker), () => this.responseFieldsOf(maker));
         return field === undefined || isGivenTheId(maker) || this.logsIn(maker) ? [] : [{ maker, field }];
       });
     const [source] = [HOLDS, MAKES, /./].flatMap((words) => sources.filter(({ maker }) => has(words)(maker)));
@@ -273,16 +278,27 @@ class Api {
 
   /** The fields of an operation's response from which the paths or the bodies of other operations take an id. */
   private fieldsTakenFrom(maker: Operation): readonly string[] {
-    const response = leavesOf(this.successOf(maker)[1]);
+    this.idNames ??= this.namesOfAllIds();
+    return this.idNames
+      .filter((name) => fieldOfNewId(name, actionOf(maker), () => this.responseFieldsOf(maker)) !== undefined)
+      .flatMap((name) => this.sourceOf(name) ?? [])
+      .filter((source) => source.maker === maker)
+      .map(({ field }) => field);
+  }
+
+  /** The ids that the paths and the bodies of the document take. A member of a nested object gets no id from a response. */
+  private namesOfAllIds(): readonly string[] {
     const names = this.operations.flatMap((each) => [
       ...parametersInPath(each.path).map(([name]) => name),
       ...(each.method === 'GET' ? [] : this.fieldsOf(each).map(([name]) => name)),
     ]);
-    return [...new Set(names)]
-      .filter((name) => fieldNamed(name, response) !== undefined)
-      .flatMap((name) => this.sourceOf(name) ?? [])
-      .filter((source) => source.maker === maker)
-      .map(({ field }) => field);
+    return [...new Set(names)].filter((name) => !name.includes('.') && namesOneKindOfId(name));
+  }
+
+  private responseFieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+    const fields = this.responseFields.get(operation) ?? leavesOf(this.successOf(operation)[1]);
+    this.responseFields.set(operation, fields);
+    return fields;
   }
 
   /** Returns the id of what it makes. */

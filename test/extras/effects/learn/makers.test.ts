@@ -40,6 +40,20 @@ test('an operation that only repeats an id is not its maker', async () => {
   expect(everyCallIn(file)).toEqual(['POST /issue', expect.stringContaining('/cancel')]);
 });
 
+test.each([
+  ['/api-keys/rotate', { key: 'k', projectId: 'p' }],
+  ['/invitations/{token}/accept', { projectId: 'p' }],
+  ['/shipments', { id: 's', projectId: 'p' }],
+  ['/tasks/create', { taskId: 't', projectId: 'p' }],
+])('%s only mentions an id, and is not sent to get that id', async (path, response) => {
+  const file = await draft({
+    [path]: post(undefined, response),
+    '/payments': post({ amount: 100, projectId: 'example' }, { id: 'x' }),
+    '/projects/{projectId}/deposit': post({ amount: 100 }, { id: 'y' }),
+  });
+  expect(everyCallIn(file)).toEqual(['POST /payments', expect.stringContaining('/deposit')]);
+});
+
 test('the id in a body comes from a response too', async () => {
   const file = await draft({
     '/pricing/lock': post({ pair: 'EURUSD' }, { offerId: 'o' }),
