@@ -7,7 +7,7 @@ const KINDS = {
   html: { name: 'HTML page', start: /^<(!doctype html|html)/i },
   junit: { name: 'JUnit report', start: /^(<\?xml[^>]*>\s*)?<testsuite/ },
   summary: { name: 'summary of a gate', start: /^## composite-finality / },
-  tables: { name: 'file of transition tables', start: /composite-finality\/tables/ },
+  tables: { name: 'file of transition tables', start: /^\{\s*"format":\s*"composite-finality\/tables"/ },
   writePolicy: { name: 'policy', start: /composite-finality\/policy/ },
 } as const;
 
