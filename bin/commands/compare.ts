@@ -32,7 +32,12 @@ import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
 import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { draftFromFile, isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
-import { FILE_DETAILS, type FileWarnings, switchesNamedIn } from '../../runs/inputs/drafts/file-details.ts';
+import {
+  FILE_DETAILS,
+  type FileWarnings,
+  switchesNamedIn,
+  withRemarks,
+} from '../../runs/inputs/drafts/file-details.ts';
 import { boundsFrom } from '../../runs/inputs/exploration.ts';
 import { nameWith, type SettingOptions } from '../../runs/inputs/settings.ts';
 import { COMPOSITE_KIND } from '../../runs/kinds/index.ts';
@@ -219,7 +224,7 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
   const { task, plan: workflow } = Object(settings[0]);
   return {
     change,
-    file: FILE_DETAILS.get(drafts[1]),
+    file: withRemarks(FILE_DETAILS.get(drafts[1]), families.remarks),
     better: betterComparison(drafts),
     isSmall: false,
     theorems,

@@ -4,6 +4,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { TablesFile } from '../../model/composite/tables-file.ts';
 import { type Parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { PlanOf } from '../../reports/policy/plan-members.ts';
@@ -72,7 +73,11 @@ export interface AskedComparison {
   readonly allow: string | undefined;
 }
 
-export type ComparedFamily = FamilyComparison & { readonly change: DraftChange };
+export type ComparedFamily = FamilyComparison & {
+  readonly change: DraftChange;
+  /** What reading the document of `--on` has found. */
+  readonly remarks?: readonly Remark[];
+};
 
 export interface Searches {
   /** Refuses the options that would do nothing for this kind. */

@@ -14,6 +14,7 @@ export const MODEL_REMARKS = {
   'vacuous-property': warning(
     'A property may be unable to fail, so that its pass says nothing. The subject is the property.',
   ),
+  'unchecked-invariant': warning('An invariant of a workflow names a read-only step, so no run checks the invariant.'),
   'no-commit': warning('Under the changed draft, no child posts in any run without faults.'),
   deadlock: warning('A party can wait for ever.'),
   'never-ran': warning(

@@ -21,7 +21,7 @@ export const SAGA_KIND: ModelKind = {
   accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
   idleInSimulation: [],
   simulation(file, options) {
-    const act = sagaUnder(file, { ...options, holdsExpire: options.faults === LAPSES.name });
+    const { plan: act } = sagaUnder(file, { ...options, holdsExpire: options.faults === LAPSES.name });
     const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
     const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
     return { kind: 'saga', system: system as System, act, scenarios };

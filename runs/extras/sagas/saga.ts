@@ -2,12 +2,14 @@
 
 import { packaged } from '../../../conformance/io/package-files.ts';
 import { lintWorkflow } from '../../../extras/sagas/lint/index.ts';
+import { invariantsOfEffects } from '../../../extras/sagas/lint/invariants-of-effects.ts';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import type { WorkflowExample } from '../../../extras/sagas/model/mutations.ts';
 import { type PlanOptions, type SagaPlan, sagaPlanOf } from '../../../extras/sagas/model/plan.ts';
 import { fitsTheEngines } from '../../../extras/sagas/system/assembly.ts';
 import { type SagaBounds, sagaBoundsFrom } from '../../../extras/sagas/system/bounds.ts';
 import { SagaSystem } from '../../../extras/sagas/system/system.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { InputError, orThrow } from '../../input-error.ts';
@@ -16,17 +18,26 @@ import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { isDraftFile } from '../../inputs/drafts/draft-file.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
 
-export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions & PlanOptions): SagaPlan {
+export interface ReadSaga {
+  readonly plan: SagaPlan;
+  /** One warning for each invariant of the document that the plan lacks. */
+  readonly remarks: readonly Remark[];
+}
+
+export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: ReadingOptions & PlanOptions): ReadSaga {
   const document = workflowDocumentFrom(file, options.inline?.document);
   holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
   const plan = orThrow(file, sagaPlanOf(document, options));
-  if (fitsTheEngines(plan)) return plan;
+  const remarks = invariantsOfEffects
+    .check(document)
+    .map(({ pointer, message }) => remark('unchecked-invariant', `${file} at ${pointer}: ${message}`));
+  if (fitsTheEngines(plan)) return { plan, remarks };
   const reason = `the model cannot follow so many dependencies among ${plan.steps.length} steps with an effect`;
   throw new InputError(file, [{ pointer: '/steps', reason, remedy: 'run a part of the workflow' }]);
 }
 
 /** The workflow of a command that names a draft. */
-export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & { readonly draft: string }): SagaPlan {
+export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & { readonly draft: string }): ReadSaga {
   const draft = isDraftFile(options.draft) ? { name: options.draft } : familyDraftFrom(SAGA_FAMILY, options.draft, []);
   return sagaFrom(file, draft, options);
 }
@@ -34,7 +45,7 @@ export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & 
 /** A workflow of `examples/workflows`, as a saga. The example with a hold exists to let that hold expire. */
 export function sagaExample(name: WorkflowExample): SagaPlan {
   const file = packaged(`examples/workflows/${name}.workflow.json`);
-  return sagaFrom(file, { name: 'saga-reference' }, { holdsExpire: name === 'seat-booking' });
+  return sagaFrom(file, { name: 'saga-reference' }, { holdsExpire: name === 'seat-booking' }).plan;
 }
 
 /** The machines of a draft file are made for `plans` at once, and for any other workflow when that is run. */

@@ -12,7 +12,7 @@ import type { FamilyComparison } from '../../authors/comparison/family-stages.ts
 import { formOfDraft } from '../../fingerprints/system-form.ts';
 import { familyChange } from '../../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
-import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
+import { FILE_DETAILS, withRemarks } from '../../inputs/drafts/file-details.ts';
 import type { AskedComparison, ComparedFamily, Search, Searches } from '../../kinds/searches.ts';
 import { refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, type VerifySettings } from '../../library/verify-options.ts';
@@ -40,13 +40,13 @@ export const SAGA_SEARCHES: Searches = {
 function sagaSearch(options: VerifySettings, limits: Limits): Search {
   const settings = { ...limits, closure: options.closure };
   const bounds = sagaBoundsOf(options.allow);
-  const plan = sagaUnder(options.file, { ...options, holdsExpire: letsHoldsExpire(bounds) });
+  const { plan, remarks } = sagaUnder(options.file, { ...options, holdsExpire: letsHoldsExpire(bounds) });
   const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
   return {
     plan: classified('verification', { draft: draft.name, plan, bounds, settings }),
     test: formOfDraft(draft, plan),
     unchecked: draft.written?.unchecked,
-    file: FILE_DETAILS.get(draft),
+    file: withRemarks(FILE_DETAILS.get(draft), remarks),
     slices: verifyingSaga(draft, plan, bounds, settings),
   };
 }
@@ -75,9 +75,9 @@ function comparisonOfSagas({ a, b, on, allow }: AskedComparison, holdsExpire: bo
     const settings = [...usualSagaSettings(), ...(holdsExpire ? SETTINGS_OF_HOLDS : [])];
     return { ...readFor(plans), ...sagaSearches(settings, allow, words) };
   }
-  const plan = sagaFrom(on, { name: b }, { holdsExpire });
+  const { plan, remarks } = sagaFrom(on, { name: b }, { holdsExpire });
   const words = { sagas: 'this workflow', usualFaults: 'one fault at a time' };
-  return { ...readFor([plan]), ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
+  return { ...readFor([plan]), remarks, ...sagaSearches(settingsOfWorkflow(plan), allow, words) };
 }
 
 function sagaSearches(

@@ -28,6 +28,12 @@ export function fileWarnings(
   return { remarks, failOnWarnings, acceptWarnings };
 }
 
+/** Adds what reading the document has found to what reading the draft's file has found. */
+export const withRemarks = (file: FileWarnings | undefined, ofDocument: readonly Remark[] = []): FileWarnings => ({
+  ...file,
+  remarks: [...(file?.remarks ?? []), ...ofDocument],
+});
+
 export interface FileDetails extends FileWarnings {
   /** Of the machines that the file edits. */
   readonly outlines: Outlines;

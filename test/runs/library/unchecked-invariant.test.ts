@@ -1,0 +1,25 @@
+/** An invariant that the model of a saga leaves out is a warning of `verify`, which can fail the run. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { verify } from '../../../runs/library/verify.ts';
+
+const booking = JSON.parse(readFileSync('examples/workflows/seat-booking.workflow.json', 'utf8'));
+const survey = {
+  step: 'survey',
+  class: 'read-only',
+  provider: { name: 'survey' },
+  record: { source: 'survey', observed_version: 'version' },
+  forward: { operation: 'GET /survey' },
+  retries: { attempts: 1, backoff_ms: 1 },
+};
+const workflow = {
+  ...booking,
+  steps: [booking.steps[0], survey],
+  invariants: [{ rule: 'No seat is held without a survey.', never: { stands: ['seat'], without: ['survey'] } }],
+};
+
+test('the result has a warning for an invariant that names a read', { timeout: 60_000 }, async () => {
+  const { result } = await verify(workflow, { allow: 'none', closure: false, failOnWarnings: true });
+  expect(result.remarks).toMatchObject([{ id: 'unchecked-invariant', kind: 'warning' }]);
+  expect(result.warningRules).toMatchObject({ fails: true });
+});
