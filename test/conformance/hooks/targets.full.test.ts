@@ -176,7 +176,7 @@ describe('hooks over stdio with books of their own', () => {
     const bare = `hooks:stdio:FAULT=twice BOOKS=$FINALITY_DATA_DIR sh ${at('programs/files.sh')}`;
     expect(run('test', 'sink', bare, ...only)).toMatchObject({
       code: 0,
-      text: expect.stringMatching(/and so a second effect/),
+      text: expect.stringMatching(/Not tested +a second effect in the books/),
     });
   });
 });
