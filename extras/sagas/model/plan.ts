@@ -70,8 +70,8 @@ export function sagaPlanOf(document: WorkflowDocument, { holdsExpire = false }: 
   if (holdsExpire && !effective.some(isTentative))
     return refused(
       '/steps',
-      'the fault "lapses" lets holds expire, but no step has the class "tentative"',
-      'give that class to the step that places a hold, or leave the fault out',
+      'this run is about holds that expire (the fault "lapses"), but no step has the class "tentative"',
+      'give that class to the step that places a hold, or take a workflow that has one',
     );
   const isEffective = (name: string): boolean => effective.some(({ step }) => step === name);
   return parsed({

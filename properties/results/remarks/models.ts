@@ -45,6 +45,7 @@ export const MODEL_REMARKS = {
     'An observer leaves and enters its state `pending` within one step. The subject is the observer.',
   ),
   'unassigned-field': warning('A field is named that no step assigns. The subject is the role.'),
+  'lasting-holds': notTested('A workflow has a tentative step, and its hold never expires without the fault `lapses`.'),
   'needs-more-faults': notTested('The allowed faults do not reach a transition that you have written.'),
   'proofs-not-compared': notTested(
     '`--max-states` is below its default, so `compare` has not looked for lost proofs of the other rules.',

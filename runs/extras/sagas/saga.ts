@@ -20,7 +20,7 @@ import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
 
 export interface ReadSaga {
   readonly plan: SagaPlan;
-  /** One warning for each invariant of the document that the plan lacks. */
+  /** What the plan lacks of the document: invariants, and the expiry of holds. */
   readonly remarks: readonly Remark[];
 }
 
@@ -28,10 +28,12 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
   const document = workflowDocumentFrom(file, options.inline?.document);
   holdToLint({ file, findings: lintWorkflow(document) }, draft, options);
   const plan = orThrow(file, sagaPlanOf(document, options));
-  const remarks = invariantsOfEffects
+  const ofInvariants = invariantsOfEffects
     .check(document)
     .map(({ pointer, message }) => remark('unchecked-invariant', `${file} at ${pointer}: ${message}`));
-  if (fitsTheEngines(plan)) return { plan, remarks };
+  const hasLastingHolds = options.holdsExpire !== true && document.steps.some((step) => step.class === 'tentative');
+  const ofHolds = hasLastingHolds ? [remark('lasting-holds', 'No hold has expired: add "lapses" to --allow.')] : [];
+  if (fitsTheEngines(plan)) return { plan, remarks: [...ofInvariants, ...ofHolds] };
   const reason = `the model cannot follow so many dependencies among ${plan.steps.length} steps with an effect`;
   throw new InputError(file, [{ pointer: '/steps', reason, remedy: 'run a part of the workflow' }]);
 }

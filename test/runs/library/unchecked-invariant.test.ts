@@ -19,7 +19,12 @@ const workflow = {
 };
 
 test('the result has a warning for an invariant that names a read', { timeout: 60_000 }, async () => {
-  const { result } = await verify(workflow, { allow: 'none', closure: false, failOnWarnings: true });
+  const { result } = await verify(workflow, { allow: 'lapses', closure: false, failOnWarnings: true });
   expect(result.remarks).toMatchObject([{ id: 'unchecked-invariant', kind: 'warning' }]);
   expect(result.warningRules).toMatchObject({ fails: true });
+});
+
+test('a search in which no hold expires names that gap', { timeout: 60_000 }, async () => {
+  const { result } = await verify(booking, { allow: 'none', closure: false });
+  expect(result.remarks).toMatchObject([{ id: 'lasting-holds', kind: 'not tested' }]);
 });
