@@ -8,4 +8,6 @@ export default defineDraft({
   extends: 'reference',
   claims: ['atomicity', 'receipts'],
   rules: { onNeverPrepared: 'presume_effectuated' },
+  /** No participant forgets a promise, so the presumption is never needed. `presumed-commit-volatile.ts` needs it. */
+  acceptWarnings: ['never-ran'],
 });
