@@ -31,7 +31,7 @@ import { refuseOverwriting, written } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
-import type { OptionsFor } from './options-for.ts';
+import type { AsRole, OptionsFor } from './options-for.ts';
 import type { Outcome } from './outcome.ts';
 import { fileOfCaller, nameOfSuite } from './suite-name.ts';
 import { effortOfOptions } from './suite-options.ts';
@@ -78,10 +78,10 @@ export function runConformance<Act = AnyAct>(
  * const { ok, text } = await runConformance('sink', 'module:./sink.ts', { failFast: true });
  * expect(ok, text).toBe(true);
  */
-export function runConformance<Name extends RoleName>(
-  role: Name,
+export function runConformance<const Name>(
+  role: AsRole<Name>,
   target: TargetInput,
-  options?: OptionsFor<Name>,
+  options?: OptionsFor<AsRole<Name>>,
 ): Promise<Conformance>;
 /** These signatures take the options of all roles. The run is refused if its role would ignore one of them. */
 export function runConformance<Act = AnyAct>(

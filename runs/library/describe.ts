@@ -9,7 +9,7 @@ import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
-import type { OptionsFor } from './options-for.ts';
+import type { AsRole, OptionsFor } from './options-for.ts';
 import { RUNNER_OPTIONS } from './suite-options.ts';
 import { SuiteTests, type Test } from './suite-tests.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
@@ -59,10 +59,10 @@ export function describeConformance<Act = AnyAct>(
  * @example
  * describeConformance('log', 'sqlite:decisions.db', { describe, it });
  */
-export function describeConformance<Name extends RoleName>(
-  role: Name,
+export function describeConformance<const Name>(
+  role: AsRole<Name>,
   target: TargetInput,
-  options: OptionsFor<Name, DescribeOptions>,
+  options: OptionsFor<AsRole<Name>, DescribeOptions>,
 ): void;
 /** These signatures take the options of all roles. The suite fails if its role would ignore one of them. */
 export function describeConformance<Act = AnyAct>(

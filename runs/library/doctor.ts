@@ -9,7 +9,7 @@ import { EXIT } from '../exit.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import { VERSION } from '../version.ts';
 import { refuseIdle } from './given.ts';
-import type { OptionsFor } from './options-for.ts';
+import type { AsRole, OptionsFor } from './options-for.ts';
 import type { Control, Outcome, ReportOptions } from './outcome.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import type { TargetOptions } from './target-options.ts';
@@ -32,10 +32,10 @@ export function doctor<Act = AnyAct>(
   createHooks: CreateHooks<Act>,
   options?: OptionsFor<'hooks', DoctorOptions>,
 ): Promise<Checkup>;
-export function doctor<Name extends RoleName>(
-  role: Name,
+export function doctor<const Name>(
+  role: AsRole<Name>,
   target: TargetInput,
-  options?: OptionsFor<Name, DoctorOptions>,
+  options?: OptionsFor<AsRole<Name>, DoctorOptions>,
 ): Promise<Checkup>;
 /** These signatures take the options of all roles. */
 export function doctor<Act = AnyAct>(

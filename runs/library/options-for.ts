@@ -31,3 +31,9 @@ export type OptionsFor<Role extends RoleName, Options = ConformanceOptions> = Om
   Options,
   Exclude<OwnOption<RoleName>, OwnOption<Role>>
 >;
+
+/**
+ * Stands in for `Name extends RoleName` in an overload. `runConformance<Payment>` without a call gives its type of acts to every generic
+ * overload, and would not compile if one of them had that constraint.
+ */
+export type AsRole<Name> = Name & RoleName;
