@@ -74,7 +74,7 @@ export class Account {
     if (outcome === 'done') return order;
     await this.judgeRefusal(hook, order, outcome);
     this.trial.verdict.noteNotDone(hook, order, outcome);
-    const { audit, ledger } = this.trial.driver.fixture;
+    const { audit, ledger } = this.trial.driver.fixture.books;
     /** If the user has given a way to read balances, the case was meant to run, and counts as not judged. Otherwise it does not apply. */
     const WithoutVerdict = (audit ?? ledger) === undefined ? NotApplicable : NotReached;
     throw new WithoutVerdict(`${hook} answers ${outcome} when one account has had ${this.orders.length} orders`);

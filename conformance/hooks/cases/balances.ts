@@ -64,7 +64,7 @@ class BalanceCase {
   /** Finds the opening balance, and makes sure that the invariants hold before the case. */
   private async begin(): Promise<void> {
     const { trial, account, funds } = this;
-    const { audit } = trial.driver.fixture;
+    const { audit } = trial.driver.fixture.books;
     /** A first call comes before the invariants are checked, since hooks may create their tables only then. */
     await (funds?.calibrate() ?? trial.calls.untilDefinite('lookUp', account.order()));
     trial.freeFunds = funds;
@@ -218,7 +218,7 @@ class BalanceCase {
   /** Checks the invariants, the measured funds and the ledger, as far as the hooks have them. */
   private async expectRightBalance(hook: WritingHook, what: string, order: Order): Promise<void> {
     const { trial, funds } = this;
-    const { audit } = trial.driver.fixture;
+    const { audit } = trial.driver.fixture.books;
     const broken = audit && (await ifItLasts(audit));
     const wrong =
       broken === undefined

@@ -34,7 +34,7 @@ const WITHOUT_MANY_ORDERS = 'an account with many orders, so hooks that read onl
 
 /** Returns how many payments the account may get. It ends the case if that is none, as at the sandbox of a real provider. */
 function allowedOrders(trial: HooksTrial): number {
-  const allowed = trial.driver.fixture.ledger?.pastOrders ?? (trial.findings.callsOtherMachine ? 0 : PAST_ORDERS);
+  const allowed = trial.driver.fixture.books.ledger?.pastOrders ?? (trial.findings.callsOtherMachine ? 0 : PAST_ORDERS);
   if (allowed > 0) return allowed;
   trial.findings.gaps.add(`${WITHOUT_MANY_ORDERS}: allow its payments by \`ledger.pastOrders: ${PAST_ORDERS}\``);
   throw new NotApplicable(

@@ -136,7 +136,7 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
 export async function slowCalls(trial: HooksTrial): Promise<void> {
   if (trial.findings.callsOtherMachine)
     throw new NotApplicable('not with `yesSandbox`, and not for hooks that call another machine');
-  if (trial.driver.fixture.ledger?.pastOrders === 0)
+  if (trial.driver.fixture.books.ledger?.pastOrders === 0)
     throw new NotApplicable('`ledger.pastOrders` is 0, which asks for few payments');
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw new NotApplicable(`no time can be skipped, since ${clock}`);

@@ -2,6 +2,9 @@
  * The *driver* makes orders, calls a vendor's hooks, kills them and reads their books. It records all of that in the history, and checks
  * nothing. For example, `driver.call('post', order)` starts the hooks if they are down, sends the call, and resolves with its record,
  * whatever the response is. `checked-calls.ts` adds the checks.
+ *
+ * A kill may begin at any moment, even from a request that the hooks send. `killing` is its promise, and two rules keep the history in order:
+ * nothing starts the hooks before that promise has resolved, and a call that the kill has broken off records its response only afterwards.
  */
 
 import { createHash } from 'node:crypto';
@@ -37,8 +40,17 @@ const NO_RESPONSE_ON_STDIO =
   'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';
 
 /**
- * Returns the arguments for a call of this hook, with the idempotency key that the kit would give it. If the real kit has made the call, it
- * has its key already, and stays as it is.
+ * Returns the arguments for a call of this hook, as the kit would give them. All calls of an order share its `reservationId`, which is the
+ * order's key. But a provider would take a post under the key of the hold for a repeat, so each operation has an `idempotencyKey` of its own:
+ *
+ * | Call | `idempotencyKey` |
+ * | --- | --- |
+ * | `reserve` | the order's key |
+ * | `post`, and the `lookUp` that asks about that post | the id of the order's handle |
+ * | `release` | "release" and the order's key |
+ * | any call of a reversal, or of hooks that cannot reserve | the order's key. There is no hold, so `reservationId` is empty |
+ *
+ * If the real kit has made the call, the call has its key already, and stays as it is.
  */
 export function callFor(hook: HookName, call: HookCall, canReserve: boolean): HookCall {
   const { idempotencyKey, reservationId: key, handleId } = call;
@@ -97,8 +109,8 @@ export class HooksDriver {
   private killing: Promise<void> | undefined;
 
   /**
-   * `options.name` begins the ids of the orders. A generated schedule takes over the running hooks of the schedule before it, which are in
-   * `options.spare`.
+   * `options.name` begins the ids of the orders. A schedule of the random search takes over the running hooks of the schedule before it,
+   * which are in `options.spare`.
    */
   constructor(setup: HooksSetup, options: TrialOptions<HooksTarget>, records: Records | null, needs: FixtureNeeds) {
     this.setup = setup;
@@ -118,7 +130,7 @@ export class HooksDriver {
     this.options.transcript?.keepLog(() => this.fixture.withoutSecrets(this.fixture.log));
     await this.fixture.start();
     this.canReverse = await this.fixture.connection.canReverse();
-    this.accounts ??= this.fixture.ledger && new Accounts(this.fixture.ledger);
+    this.accounts ??= this.fixture.books.ledger && new Accounts(this.fixture.books.ledger);
   }
 
   /**
@@ -289,6 +301,7 @@ export class HooksDriver {
     /** With `--power-loss`, what the hooks have confirmed must survive a loss of power from now on. */
     if (hook !== 'lookUp' && isDefinite(response.outcome))
       power?.committed(fixture.dataDir, `${name} answered ${response.outcome}`);
+    /** The next call of the case must not meet requests of the killed process. */
     await this.killing;
     this.logResponse(name, response);
     const completed = Object.assign(called, response);
@@ -316,7 +329,7 @@ export class HooksDriver {
   async count(order: Order): Promise<Count> {
     const { provider, hasProviderRecords } = this;
     const seesHolds = hasProviderRecords && provider.books.hasHolds;
-    const listed = seesHolds || order.parent ? undefined : await this.fixture.list?.(order.call);
+    const listed = seesHolds || order.parent ? undefined : await this.fixture.books.list?.(order.call);
     /** While a post is unclear, the responses do not tell whether the effect exists. */
     const postedByResponses = order.phase === 'posting' ? undefined : Number(order.phase === 'posted');
     return {
@@ -329,7 +342,7 @@ export class HooksDriver {
 
   /** Returns the records of the order's payments (the state `stands`) and holds, with all their fields. */
   async fieldsOf(order: Order): Promise<readonly unknown[]> {
-    if (!this.hasProviderRecords) return (await this.fixture.list?.(order.call))?.items ?? [];
+    if (!this.hasProviderRecords) return (await this.fixture.books.list?.(order.call))?.items ?? [];
     return (['stands', 'held'] as const).flatMap((state) =>
       this.provider.entriesOf(order, state).map(({ fields }) => fields),
     );
@@ -357,7 +370,10 @@ export class HooksDriver {
     for (const called of this.pending) called.wasKilled = true;
     if (this.pending.size > 0) this.noteLostConnection();
     this.history.kills++;
-    /** The provider's server follows the kill, so that no request of the old process is taken for one of the next. */
+    /**
+     * The provider's server is told of each stage: the kill begins, the process is dead, its last requests have been read, and the next process
+     * may start. So no request of the old process is taken for one of the next.
+     */
     provider.isBeingKilled();
     await fixture.connection.kill();
     await power?.afterKill(fixture.dataDir);

@@ -25,8 +25,8 @@ async function lookUpIn(fixture: Fixture, call: HookCall): Promise<Outcome> {
 /** Makes the account of the order known in that folder, by the ledger or else by another order. Returns the call for that account. */
 async function withAccountIn(fixture: Fixture, driver: HooksDriver, order: Order): Promise<HookCall> {
   const { call } = order;
-  if (driver.accounts !== undefined && fixture.ledger !== undefined)
-    return { ...call, act: await driver.accounts.openAlsoIn(fixture.ledger, order).catch(() => call.act) };
+  if (driver.accounts !== undefined && fixture.books.ledger !== undefined)
+    return { ...call, act: await driver.accounts.openAlsoIn(fixture.books.ledger, order).catch(() => call.act) };
   const other = driver.furtherOrder({ act: call.act });
   if (fixture.canReserve)
     for (const hook of ['reserve', 'release'] as const) await outcomeIn(fixture, hook, other.call);

@@ -85,7 +85,7 @@ export class MoneyComparison {
   private get invariant(): Audit | undefined {
     return this.wasBrokenBefore || this.isInControlRun || this.driver.hasProviderRecords
       ? undefined
-      : this.driver.fixture.invariant;
+      : this.driver.fixture.books.invariant;
   }
 
   /** Checks the invariant before the first call of the case. */
@@ -106,7 +106,7 @@ export class MoneyComparison {
   /** Does what `afterCalls` does, and also checks the invariants that are commands or queries, which are too slow for every call. */
   async audit(): Promise<void> {
     await this.afterCalls();
-    if (!this.wasBrokenBefore && this.lagMs === undefined) await this.checkInvariants(this.driver.fixture.audit);
+    if (!this.wasBrokenBefore && this.lagMs === undefined) await this.checkInvariants(this.driver.fixture.books.audit);
   }
 
   /**
@@ -119,7 +119,7 @@ export class MoneyComparison {
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
     const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore && !this.isInControlRun;
     if (hasSkippedAudits || this.isInvariantUnchecked)
-      await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.audit : this.invariant);
+      await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.books.audit : this.invariant);
   }
 
   /**

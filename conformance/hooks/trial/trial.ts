@@ -114,7 +114,7 @@ export class HooksTrial extends Trial<HooksTarget> {
 
   /** True if a ledger, an invariant or a measurement of the free funds shows balances. */
   get seesBalances(): boolean {
-    return (this.driver.accounts ?? this.driver.fixture.audit ?? this.freeFunds) !== undefined;
+    return (this.driver.accounts ?? this.driver.fixture.books.audit ?? this.freeFunds) !== undefined;
   }
 
   // The runner uses the members below.

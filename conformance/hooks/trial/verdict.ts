@@ -5,6 +5,14 @@
  * A failed check also says what came before the violation, such as `{ after: 'lost reply' }`, and the report chooses its advice by that.
  * An interruption is named only after a *control run* (`../causes/`) has shown that the same calls go well without it. Until then the
  * check says `{ after: 'unknown' }`, and the violation waits in `unexplained`.
+ *
+ * A verdict serves one trial, so nothing is ever reset. Its methods are called in three stages:
+ *
+ * 1. The case runs, and calls `pass`, `report`, `reportBalance`, `blaming` and `noteNotDone` in any order. The first violation ends this stage.
+ * 2. If `unexplained` is set, `causes/control-run.ts` calls `runControl`, and then `blameInterruption` or `showSimpler` or neither.
+ * 3. If `failedWithoutFault` is set, `causes/relay-control.ts` calls `runControl` with hooks that go past the relay.
+ *
+ * In stages 2 and 3, the methods of stage 1 still throw, but only fill the result of `runControl`.
  */
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Check, Trial } from '../../harness/trial.ts';
@@ -26,12 +34,10 @@ export interface ControlResult {
 type Checks = Pick<Trial, 'check' | 'failures' | 'options'>;
 
 export class Verdict {
-  /** The first violation, if only a control run can show its cause. */
-  unexplained: Counterexample | undefined;
-  /** The first call that has not done its work although nothing interrupted it. A control run must show that the relay is not to blame. */
-  failedWithoutFault: FailedCall | undefined;
   private readonly driver: HooksDriver;
   private readonly checks: Checks;
+  private awaitsControl: Counterexample | undefined;
+  private firstFailedCall: FailedCall | undefined;
   /** Set while the work of `blaming` runs. */
   private suspect: Suspect | undefined;
   /** The history up to the violation that the report shows. */
@@ -42,6 +48,16 @@ export class Verdict {
   constructor(driver: HooksDriver, checks: Checks) {
     this.driver = driver;
     this.checks = checks;
+  }
+
+  /** The first violation, if only a control run can show its cause. */
+  get unexplained(): Counterexample | undefined {
+    return this.awaitsControl;
+  }
+
+  /** The first call that has not done its work although nothing interrupted it. A control run must show that the relay is not to blame. */
+  get failedWithoutFault(): FailedCall | undefined {
+    return this.firstFailedCall;
   }
 
   get historyToShow(): History {
@@ -88,7 +104,7 @@ export class Verdict {
   noteNotDone(hook: HookName, order: Order, outcome: Outcome): void {
     const { history } = this.driver;
     const saw = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) returned "${outcome}".`;
-    if (!hasInterruption(history)) this.failedWithoutFault ??= { saw, order, history: snapshotOf(history) };
+    if (!hasInterruption(history)) this.firstFailedCall ??= { saw, order, history: snapshotOf(history) };
   }
 
   /** Runs the work as a control run, and returns what it has found. It never rejects. */
@@ -109,7 +125,7 @@ export class Verdict {
     this.replaceFailedCheck(checkOf(original, interruptedBy(history, violation.hook, order)));
   }
 
-  /** The control run has failed too, so the report shows that simpler run. `foundAs` lets a baseline still recognise the original. */
+  /** The control run has failed too, so the report shows that simpler run. `foundAs` names the original, which the user may have listed as a known failure. */
   showSimpler(original: Counterexample, simpler: Counterexample): void {
     const { hook, code } = original.violation;
     const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
@@ -125,7 +141,7 @@ export class Verdict {
   }
 
   private noteIfCallHasFailed({ violation, order, history }: Counterexample): void {
-    if (isFailureOfCall(violation)) this.failedWithoutFault ??= { saw: violation.saw, order, history };
+    if (isFailureOfCall(violation)) this.firstFailedCall ??= { saw: violation.saw, order, history };
   }
 
   private fail(found: Violation, order: Order | undefined, seenAt?: CallRecord | Order, mayBeLate = false): never {
@@ -144,7 +160,7 @@ export class Verdict {
   /** Returns what is known of the cause without a control run, and notes which control run must follow. */
   private circumstancesBeforeControl(counterexample: Counterexample): Circumstances {
     const { violation, history, order } = counterexample;
-    /** The books were found right just before the many orders or the wait, which serves as the control. */
+    /** The books were found right just before the case has placed its many orders, or has let time pass, which serves as the control. */
     if (history.hasManyOrders) return { after: 'many orders' };
     if (hasWaited(history)) return { after: 'wait' };
     if (!hasInterruption(history)) {
@@ -153,7 +169,7 @@ export class Verdict {
     }
     /** With `--power-loss`, the runner makes control runs of its own. */
     if (this.checks.options.power !== undefined) return interruptedBy(history, violation.hook, order);
-    if (violation.isOfInvariant !== true) this.unexplained = counterexample;
+    if (violation.isOfInvariant !== true) this.awaitsControl = counterexample;
     return { after: 'unknown' };
   }
 }
