@@ -45,7 +45,17 @@ export type GateDraftDefinition = DefinitionOf<
   DelegationRules,
   typeof GATE_STATE_NAMES
 >;
-export type SagaDraftDefinition = DefinitionOf<`saga-${string}`, SagaSwitches, SagaRules, typeof SAGA_STATE_NAMES>;
+
+/** A released program may call a draft's function with rules and states of its own, so the types cannot demand those of holds. */
+type SagaRulesOfDraft = Omit<SagaRules, 'holdsAtSuccess'> & Partial<Pick<SagaRules, 'holdsAtSuccess'>>;
+type SagaStates = typeof SAGA_STATE_NAMES;
+type SagaStatesOfDraft = Pick<SagaStates, 'provider' | 'owner'> & {
+  readonly orchestrator: Omit<SagaStates['orchestrator'], 'open'> & {
+    readonly open: Omit<SagaStates['orchestrator']['open'], 'querying_holds'>;
+  };
+  readonly journal: Omit<SagaStates['journal'], 'hold'>;
+};
+export type SagaDraftDefinition = DefinitionOf<`saga-${string}`, SagaSwitches, SagaRulesOfDraft, SagaStatesOfDraft>;
 
 type Values = Readonly<Record<string, string>>;
 export type FamilyDefinition = DefinitionOf<string, Values, Values, Readonly<Record<string, Record<never, never>>>>;
