@@ -204,15 +204,19 @@ function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departur
   const ofAll = `of the ${claims.length} claims`;
   if (broken.length > 0)
     return `The change breaks ${broken.length} ${ofAll}: ${broken.map(({ name }) => name).join('; ')}`;
-  const countOf = (verdict: string): number => claims.filter((claim) => claim.verdict === verdict).length;
+  /** A claim that has lost its proof has passed only small searches, so it is not called kept. */
+  const lost = claims.filter(({ scope }) => scope.startsWith(PROOF_IS_LOST));
+  const countOf = (verdict: string): number =>
+    claims.filter((claim) => claim.verdict === verdict && !lost.includes(claim)).length;
   const kept = countOf('proved') + countOf('passed');
-  const lost = claims.filter(({ scope }) => scope.startsWith(PROOF_IS_LOST)).map(({ name }) => name);
-  const losses = lost.length === 0 ? '' : `, but loses the proof of ${lost.join('; ')}`;
+  const lostNames = lost.map(({ name }) => name).join('; ');
+  const losses = lost.length === 0 ? '' : `, but loses the proof of ${lostNames}, which may be broken`;
   const counts = ['proved', 'passed', 'undecided', 'broken']
     .filter((verdict) => countOf(verdict) > 0)
     .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the baseline too' : verdict}`);
   const departs = departures.length === 0 ? '' : `, and departs from ${counted(departures.length, 'other rule')}`;
-  return `The change keeps ${kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`} (${counts.join(', ')})${losses}${departs}`;
+  const keptClaims = kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`;
+  return `The change keeps ${keptClaims}${counts.length === 0 ? '' : ` (${counts.join(', ')})`}${losses}${departs}`;
 }
 
 function outcomeOf(checks: readonly Check[], departures: readonly Check[], breaksClaim: boolean): string {
