@@ -71,7 +71,8 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   };
   const always = async ({ databaseUrl = '' }) => {
     const [{ now }] = await resultAt(databaseUrl, 'SELECT unix_timestamp() AS now');
-    aheadHours.push(Math.round((now - began / 1000) / 3600));
+    /** Adding 0 turns -0 into 0. */
+    aheadHours.push(Math.round((now - began / 1000) / 3600) + 0);
   };
   const options = { database: { kind: 'mysql', setup }, ledger, always, cases: ['hooks-time'], runs: 1 } as const;
   const { ok, text } = await runConformance('hooks', createHooks, options);
