@@ -105,6 +105,19 @@ function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): r
 }
 
 /**
+ * Returns a test of whether a branch has its guard from a branch that the printed chart of `builtIn` leaves out. Either
+ * no printed branch has that guard, or the same handler has it on a branch that is not printed.
+ */
+function unprintedGuardsOf(builtIn: RoleMachine): (transition: AnyTransitionDefinition) => boolean {
+  const used = usedIn(builtIn);
+  const branches = nodesOf(builtIn.machine.root).flatMap(transitionsOf);
+  const placeOf = (each: AnyTransitionDefinition): string => `${pathOf(each.source)} ${triggerOf(each)} ${each.guard}`;
+  const printedGuards = new Set(branches.filter((each) => used.has(each)).map(({ guard }) => guard));
+  const unprintedPlaces = new Set(branches.filter((each) => !used.has(each)).map(placeOf));
+  return (transition) => !printedGuards.has(transition.guard) || unprintedPlaces.has(placeOf(transition));
+}
+
+/**
  * The outline that reports show. A built-in chart also has branches for rules that this draft does not choose, so only
  * its reachable parts are listed. What the author has written is listed even if it is unreachable.
  */
@@ -113,13 +126,20 @@ export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.mac
   const used = usedIn(role);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const isBuiltIn = (each: OutlinedTransition): boolean => builtInSignatures.has(signatureOf(each));
+  /** This searches all states of the built-in machine, so it waits until a branch needs it. */
+  let isUnprinted: ((transition: AnyTransitionDefinition) => boolean) | undefined;
+  const hasUnprintedGuard = (transition: AnyTransitionDefinition): boolean => {
+    isUnprinted ??= unprintedGuardsOf({ ...role, machine: builtIn });
+    return isUnprinted(transition);
+  };
   /** An edit of all branches of a handler, or a copy of the handler, also covers the branches that are not printed. */
   const isUnprintedCompanion = (transition: AnyTransitionDefinition): boolean =>
     !used.has(transition) &&
     String(transition.guard) in builtIn.implementations.guards &&
     transitionsOf(transition.source).some(
       (other) => used.has(other) && triggerOf(other) === triggerOf(transition) && !isBuiltIn(outlined(other, words)),
-    );
+    ) &&
+    hasUnprintedGuard(transition);
   const listed = (transition: AnyTransitionDefinition): readonly OutlinedTransition[] => {
     const each = outlined(transition, words);
     if (isBuiltIn(each)) return used.has(transition) ? [each] : [];

@@ -108,7 +108,7 @@ export class Redraws {
 
   /** Runs one edit. An edit must change the chart in place, so it is a mistake if it returns a new object instead. */
   private edit(change: () => unknown, chart: object, place: string): void {
-    // A watched run gets a new proxy at each read, so its objects cannot be compared. The first run has checked them.
+    // The first run has made these checks, and a watched run must record only what the author's function reads.
     if (this.isWatchedRun) return void change();
     const [partsBefore, textBefore] = [partsOf(chart), JSON.stringify(chart)];
     const returned = change();

@@ -24,11 +24,14 @@ class Watch {
   readonly missed: Miss[] = [];
   /** The names of the fields that were there and were deleted. */
   readonly deleted = new Set<string>();
+  /** Each object has one proxy, which also stands for itself. So an edit that compares objects goes as it does without a watch. */
+  private readonly proxies = new WeakMap<object, object>();
 
   /** Wraps the value, and all that is read from it, in proxies that record reads and deletions. */
   over<T>(value: T): T {
     if (typeof value !== 'object' || value === null) return value;
-    return new Proxy(value, {
+    if (this.proxies.has(value)) return this.proxies.get(value) as T;
+    const proxy = new Proxy(value, {
       get: (target, name) => {
         const found: unknown = Reflect.get(target, name);
         if (typeof name === 'string')
@@ -41,6 +44,8 @@ class Watch {
         return Reflect.deleteProperty(target, name);
       },
     });
+    this.proxies.set(value, proxy).set(proxy, proxy);
+    return proxy;
   }
 }
 

@@ -8,6 +8,7 @@ import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
 import { changedChart } from '../../../model/composite/own-charts.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
+import { outlineOf } from '../../../model/machine/outline.ts';
 import { branchesIn, branchesOf, statesIn } from '../../../model/machine/redraw.ts';
 import { prunedChart, usedIn } from '../../../model/plain/pruned.ts';
 import { delegationFrom } from '../../../runs/inputs/delegated-task.ts';
@@ -148,4 +149,33 @@ test.each<[(chart: Chart) => unknown, string]>([
 test('an edit of a branch that is not printed leaves the machine unchanged, and gets a warning', () => {
   const { notes } = edited('child', (chart) => (waiting(chart).on.RESTART[0].target = '#child.POST_DUE'));
   expect(notes.map(({ name }) => name)).toEqual(['unchanged-machine']);
+});
+
+test.each<[(chart: Chart) => unknown, string]>([
+  [(c) => delete c.states.PREPARED.on.STOPP, '"STOPP" is deleted, but the chart has no such name'],
+  [(c) => (c.states.PREPARD.on.STOP = RELEASE), 'the chart has no "PREPARD" there'],
+])('after a field was set on a list, %s is still refused by name', (slip, reason) => {
+  const edit = (chart: Chart) => {
+    waiting(chart).on.RESTART.target = RELEASE;
+    slip(chart);
+  };
+  expect(() => edited('child', edit)).toThrow(reason);
+});
+
+/** The branches that the outline lists as the author's, and that no event takes. */
+const untaken = (edit: (chart: Chart) => unknown) =>
+  outlineOf(edited('child', edit).role, ROLES.child.machine)
+    .filter(({ rows }) => rows?.length === 0)
+    .map(({ guard }) => guard);
+
+test.each(['it cannot post', 'the TTL has expired'])('a shadowed branch with the guard "%s" is listed', (guard) => {
+  const shadow = (chart: Chart) => {
+    chart.states.PREPARED.states.reading.on['READ.EMPTY'] = [{ target: 'casing' }, { guard, target: RELEASE }];
+  };
+  expect(untaken(shadow)).toEqual([guard]);
+});
+
+test('an edit of all branches, or a copy of a handler, lists no branch that is not printed', () => {
+  expect(untaken((c) => branchesOf(waiting(c), 'RESTART').map((each) => each.actions.push('note expiry')))).toEqual([]);
+  expect(untaken((c) => (waiting(c).on.REVOKED = waiting(c).on.RESTART))).toEqual([]);
 });
