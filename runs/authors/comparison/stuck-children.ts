@@ -1,6 +1,7 @@
 /** A run that breaks closure ends when nothing more happens. This says which children have not ended by then. */
 
 import type { Observation } from '../../../model/observation.ts';
+import { type ChildFacts, childAfter, isPromised, NEW_CHILD } from '../../../properties/composite/promise.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 
 export interface RunEnd {
@@ -17,21 +18,20 @@ export function endOfRun({ events, parties }: Timeline, trace: readonly Observat
   return { states: Object.fromEntries(changes), hasNoTimers: last?.type === 'run.ended' && last.quiet };
 }
 
-/** The children whose last reservation has been neither posted nor given up. */
-function childrenWithReservations(trace: readonly Observation[]): readonly string[] {
-  const reserved = new Set<string>();
-  for (const { type, child } of trace) {
-    if (child === undefined) continue;
-    if (type === 'reserved') reserved.add(child);
-    if (type === 'posted' || type === 'dropped') reserved.delete(child);
+/** The children that keep closure from holding by an open promise. A reservation without a promise ends with no observation. */
+function childrenWithOpenPromises(trace: readonly Observation[]): readonly string[] {
+  const facts = new Map<string, ChildFacts>();
+  for (const observation of trace) {
+    const { child } = observation;
+    if (child !== undefined) facts.set(child, childAfter(facts.get(child) ?? NEW_CHILD, observation, 'model'));
   }
-  return [...reserved];
+  return [...facts].flatMap(([child, own]) => (isPromised(own) ? [child] : []));
 }
 
 /** Undefined if the run names no child. */
 export function stuckText(trace: readonly Observation[], { states, hasNoTimers }: RunEnd): string | undefined {
   const stateOf = (child: string): string => (states[child] === undefined ? '' : ` in the state ${states[child]}`);
-  const stuck = childrenWithReservations(trace).map(
+  const stuck = childrenWithOpenPromises(trace).map(
     (child) => `${child} is stuck${stateOf(child)} with its reservation`,
   );
   const children = [...new Set(trace.flatMap(({ child }) => child ?? []))].filter((child) => child in states);
