@@ -130,7 +130,9 @@ describe('a name that nothing would play is refused', () => {
 });
 
 describe('what is known but has no effect gets a warning', () => {
-  test.each<[string, string, RegExp]>([
+  const UNCHANGED = /as before/;
+
+  test.each<[string, string, ...RegExp[]]>([
     [
       'a timer that does not run there',
       edit('head', "s.COMMITTING.on['TIMER.deadline'] = 'ABORTING'"),
@@ -145,15 +147,22 @@ describe('what is known but has no effect gets a warning', () => {
       'a branch behind one without a guard',
       edit('head', "s.COLLECTING.on.CRASH = [s.COLLECTING.on.CRASH, 'IDLE']"),
       /"CRASH" in COLLECTING/,
+      UNCHANGED,
     ],
-    ['a state that is never entered', edit('head', "s.LOST = { on: { CRASH: 'DOWN' } }"), /"CRASH" in LOST/],
-    ['a deletion in the wrong state', edit('head', "delete s.COMMITTING.on['TIMER.deadline']"), /is deleted where/],
+    ['a state that is never entered', edit('head', "s.LOST = { on: { CRASH: 'DOWN' } }"), /"CRASH" in LOST/, UNCHANGED],
+    [
+      'a deletion in the wrong state',
+      edit('head', "delete s.COMMITTING.on['TIMER.deadline']"),
+      /is deleted where/,
+      UNCHANGED,
+    ],
     ['a new alert code', edit('head', "s.STALLED.entry.push(observe({ type: 'alert', code: 'PAGED' }))"), /"PAGED"/],
     ['a tag of a head', edit('head', "s.STALLED.tags.push('stuck')"), /nothing reads the tag "stuck"/],
-  ])('%s', (_, text, message) => {
+  ])('%s', (_, text, ...messages) => {
     const { draft, warnings } = read(text);
     expect(draft.ok).toBe(true);
-    expect(warnings).toEqual([expect.stringMatching(message)]);
+    expect(warnings).toHaveLength(messages.length);
+    expect(warnings).toEqual(expect.arrayContaining(messages.map((message) => expect.stringMatching(message))));
   });
 });
 

@@ -14,7 +14,7 @@ import { settingsOfTask } from '../../../../runs/authors/comparison/task-setting
 import { searchDraft, type ViolatingPath } from '../../../../runs/authors/search/search.ts';
 import type { NamedSetting } from '../../../../runs/authors/search/setting.ts';
 import { propertiesCheckedIn } from '../../../../runs/authors/search/setting.ts';
-import { usualSagaSettings } from '../../../../runs/extras/sagas/settings.ts';
+import { SETTINGS_OF_HOLDS, usualSagaSettings } from '../../../../runs/extras/sagas/settings.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import { ALL_MUTANTS, type Mutant } from '../../../sims/mutants.ts';
 
@@ -34,7 +34,7 @@ function violatingWords({ path: { trace, lastIndex: at }, endless }: ViolatingPa
 
 function settingsOf({ setting }: Mutant): readonly NamedSetting[] {
   if ('act' in setting) return [setting];
-  return 'task' in setting ? settingsOfTask(setting.task) : usualSagaSettings();
+  return 'task' in setting ? settingsOfTask(setting.task) : [...usualSagaSettings(), ...SETTINGS_OF_HOLDS];
 }
 
 /** Checks the runs of the first search that finds any. Short searches come first. */
