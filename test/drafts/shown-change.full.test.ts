@@ -120,7 +120,8 @@ test('a run among several composites shows one of them, names it, and has as man
 describe('a change of the delegation gate', () => {
   test('that frees the budget early has that step in its run, and its Markdown explains the change', () => {
     const { code, out } = compare('gate-reference', input('outbox'), '--on', TASK);
-    expect([code, stepsIn(out).at(-1)]).toEqual([1, expect.stringContaining('FREES the budget')]);
+    const leak = ['FREES the budget', 'COMMITS an effect'].map((step) => expect.stringContaining(step));
+    expect([code, stepsIn(out).slice(-2)]).toEqual([1, leak]);
     const markdown = finality(['report', 'latest', '--format', 'markdown']).out;
     expect(markdown).toContain(
       '| delegator | budget.held | always if in task.ended.canceled and obligation.open | added |  | go to budget.lent |',
