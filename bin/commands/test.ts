@@ -24,6 +24,8 @@ interface TestOptions extends ConformanceOptions, Reporting {
   readonly header?: readonly string[];
 }
 
+const IN_CI = 'In CI:';
+
 export function testCommand(): Command {
   const command = new Command('test')
     .usage('[options] [role] <target>')
@@ -102,12 +104,12 @@ export function testCommand(): Command {
     .option('--left-standing <verdict>', 'warn (the default) or fail, if a canceled task leaves an effect standing')
     .option('--allow-origin <origins>', 'other origins that its card may send requests to, with commas between')
     .option('--card-key <file>', 'the public key that delegators verify its card with, as a JWK or in PEM')
-    .optionsGroup('In CI:')
+    .optionsGroup(IN_CI)
     .option('--sources <files...>', 'files and folders that the target consists of, if its command does not name them')
     .option('--shard <i/n>', 'do only part i of n; `finality runs merge` puts the parts together')
     .option('--resume', 'continue a run with the same options that was killed, if the target is unchanged');
   return withReporting(
-    withWarningRules(command),
+    withWarningRules(command, IN_CI),
     "print every step, cause and clause, and the target's log and messages of each failed case",
   )
     .configureHelp({

@@ -21,16 +21,16 @@ export const withReporting = (command: Command, verbose = 'print every step, cau
       ).helpGroup(REPORTS),
     );
 
-export const withWarningRules = (command: Command): Command =>
+export const withWarningRules = (command: Command, helpGroup = WARNINGS): Command =>
   command
     .addOption(
-      new Option('--fail-on-warnings', 'a run with a warning is no pass, and exits with 2').helpGroup(WARNINGS),
+      new Option('--fail-on-warnings', 'a run with a warning is no pass, and exits with 2').helpGroup(helpGroup),
     )
     .addOption(
       new Option(
         '--accept-warnings <ids...>',
         'the warnings that you mean, by the ids in their square brackets',
-      ).helpGroup(WARNINGS),
+      ).helpGroup(helpGroup),
     );
 
 export const withWorkers = (command: Command): Command =>

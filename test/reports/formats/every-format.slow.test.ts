@@ -1,9 +1,12 @@
 /** A failing check is a failure in every format, and what could not be judged, or never ended, is never a pass. */
+
 import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
+import { isWarning } from '../../../properties/results/remarks/index.ts';
 import type { Conclusion } from '../../../reports/checks.ts';
 import { formatted, RUN_FORMATS, type RunFormat } from '../../../reports/formats/index.ts';
 import { PLAIN } from '../../../reports/paint.ts';
+import { remarksOfRun } from '../../../reports/run/about.ts';
 import type { RunEnvelope, RunRecord } from '../../../reports/run/record.ts';
 import { ASSETS } from '../html/assets.ts';
 import { anyEnvelope, anyRun } from './any-run.ts';
@@ -44,7 +47,9 @@ describe('every format of a run', () => {
     const [heading] = tokensOf(as('markdown', run, envelope));
     expect(heading?.raw).toMatch(new RegExp(`^### composite-finality ${run.header.kind}: ${conclusion}: `));
     const commands = readCommands(as('annotations', run));
-    expect(commands.every(({ kind }) => kind === (conclusion === 'held' ? 'notice' : 'error'))).toBe(true);
+    const verdicts = commands.filter(({ kind }) => kind !== 'warning').map(({ kind }) => kind);
+    expect(new Set(verdicts)).toEqual(new Set([conclusion === 'held' ? 'notice' : 'error']));
+    expect(commands.length - verdicts.length).toBe(Math.min(remarksOfRun(run).filter(isWarning).length, 9));
     const status = as('implementation-status', run).replaceAll(/\n {6}(?=\S)/g, ' ');
     expect(status.match(/^ {3}\* {2}Result: (\w+)/m)?.[1]).toBe(conclusion);
   });
