@@ -43,7 +43,7 @@ interface Sarif {
     readonly results: readonly { readonly level: string }[];
     readonly invocations: readonly {
       readonly executionSuccessful: boolean;
-      readonly toolExecutionNotifications: readonly unknown[];
+      readonly toolExecutionNotifications: readonly { readonly level: string }[];
     }[];
   }[];
 }
@@ -53,7 +53,9 @@ export function readSarif(source: string): Conclusion {
   const [invocation] = run?.invocations ?? [];
   if (run === undefined || invocation === undefined) throw new Error('no run');
   if (run.results.some(({ level }) => level === 'error')) return 'violated';
-  return invocation.executionSuccessful && invocation.toolExecutionNotifications.length === 0 ? 'held' : 'inconclusive';
+  /** A notification of the level "warning" is a warning of the run, which may still pass. */
+  const hasError = invocation.toolExecutionNotifications.some(({ level }) => level !== 'warning');
+  return invocation.executionSuccessful && !hasError ? 'held' : 'inconclusive';
 }
 
 /** A workflow command as the runner of GitHub Actions takes it apart. */
