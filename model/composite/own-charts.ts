@@ -5,6 +5,7 @@
 
 import type { AnyStateMachine } from 'xstate';
 import { checkedChart, NameRefused } from '../machine/chart-names.ts';
+import { type AsPrinted, printedUnder } from '../machine/printed-handlers.ts';
 import type { GivenMachine } from '../machine/redraw.ts';
 import { Redraws, surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
@@ -53,15 +54,16 @@ export function changedChart<Values>(
   change: (given: GivenMachine<Record<never, never>>, rules: Values) => unknown,
   given: RoleMachine,
   rules: Values,
+  asPrinted: AsPrinted = (role) => role,
 ) {
   const runWith = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
   // `Redraws` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
   const source = String(change);
   // JavaScript does not say which state an edit has misspelt. To find out, the function is run once more, on a copy of
   // the chart that records the names that are asked for.
-  const rerunOnCopy: Edit = (copy) => runWith(new Redraws(given, source, copy));
+  const rerunOnCopy: Edit = (copy) => runWith(new Redraws(given, asPrinted, source, copy));
   try {
-    const redraws = new Redraws(given, source);
+    const redraws = new Redraws(given, asPrinted, source);
     const returned = redraws.unwrapped(machineIn(runWith(redraws), name));
     const machine = checkedChart(returned, given.machine);
     const events = given.alphabet.map(({ type }) => type);
@@ -81,11 +83,12 @@ export function changedChart<Values>(
 /**
  * Runs all the edits of a file. `firstChild` and `lastChild` start from the edited `child`, if there is one. `say`
  * reports progress to the parent process, which quotes the last line that begins with `@` if the file's code hangs.
- * This throws what that code throws, and `MachineRefused`.
+ * `rulesOfFile` lacks what the name of the draft adds to `rules`. This throws what that code throws, and `MachineRefused`.
  */
 export function ownCharts(
   changes: NonNullable<DraftDefinition['machines']>,
   rules: Rules,
+  rulesOfFile: Rules,
   say: (line: string) => void,
 ): { readonly charts: OwnCharts; readonly notes: readonly ModelRemark[] } {
   const charts: { [Name in ChartName]?: RoleMachine } = {};
@@ -96,7 +99,9 @@ export function ownCharts(
     if (change === undefined) continue;
     say(`@making the machine "${name}"`);
     const kind = kindOfChart(name);
-    const made = within(name, () => changedChart(name, change, charts[kind] ?? BUILT[kind](rules), rules));
+    const builtIn = BUILT[kind](rules);
+    const asPrinted = printedUnder(() => BUILT[kind](rulesOfFile), builtIn);
+    const made = within(name, () => changedChart(name, change, charts[kind] ?? builtIn, rules, asPrinted));
     charts[name] = made.role;
     written.push(...made.written);
     notes.push(...aboutMachine(name, made.notes));

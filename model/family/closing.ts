@@ -8,6 +8,7 @@ import { changedChart } from '../composite/own-charts.ts';
 import { within as namingMachineInErrors } from '../composite/own-machines.ts';
 import type { InputProblem } from '../input.ts';
 import type { OutlinedTransition, Outlines } from '../machine/outline.ts';
+import { printedUnder } from '../machine/printed-handlers.ts';
 import { surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { aboutMachine, type ModelRemark, withoutRepeats } from '../model-remark.ts';
@@ -53,6 +54,7 @@ interface ClosedForAct {
 function closedForAct(
   family: Family,
   draft: FamilyDraft,
+  draftOfFile: FamilyDraft,
   { machines: edits = {}, unreachable }: FamilyDefinition,
   act: unknown,
   say: Context['say'],
@@ -65,7 +67,8 @@ function closedForAct(
     const edit = edits[name];
     if (edit === undefined) return undefined;
     say(`@making the machine "${name}"`);
-    const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules));
+    const asPrinted = printedUnder(() => family.given(draftOfFile, act, name), builtIn);
+    const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules, asPrinted));
     notes.push(...aboutMachine(name, edited.notes));
     authorsMachines.push(edited.written);
     return edited.role.machine;
@@ -104,8 +107,10 @@ export function closedForActs(
   const data = { ...read.value, machines: Object.keys(edits) };
   const draft = familyDraftOf(family, data, [], path, more);
   if (!draft.ok) return draft;
+  const ofFile = familyDraftOf(family, data, [], path, []);
+  const draftOfFile = ofFile.ok ? ofFile.value : draft.value;
   const actsOfFamily = acts?.kind === family.kind ? acts.all : [];
-  const results = actsOfFamily.map((act) => closedForAct(family, draft.value, read.value, act, say));
+  const results = actsOfFamily.map((act) => closedForAct(family, draft.value, draftOfFile, read.value, act, say));
   // A handler that one act never triggers may be meant for another act. So only what holds for all acts is reported.
   const [first] = results;
   const unchecked = [...(first?.unchecked ?? [])].filter((text) => results.every((each) => each.unchecked.has(text)));

@@ -33,15 +33,39 @@ function fieldOfList(field: string, event: string, path: readonly string[]): Nam
   );
 }
 
+/** Returns a role as its author has seen it in print. */
+export type AsPrinted = (role: RoleMachine) => RoleMachine;
+
+/**
+ * The name of a draft may add rules to those of its file, as `./my-draft.ts+M-17` does. An edit must still reach the
+ * branch that is printed for the file alone, or else it would undo the mutation. `current` is the built-in machine under
+ * all rules, and `ofFile` returns it under the file's own. The guards and actions that the author has provided stay.
+ */
+export const printedUnder =
+  (ofFile: () => RoleMachine, current: RoleMachine): AsPrinted =>
+  (role) => {
+    const builtIn = ofFile();
+    const restored = (kind: 'guards' | 'actions'): object => {
+      const isBuiltIn = (name: string): boolean =>
+        role.machine.implementations[kind][name] === current.machine.implementations[kind][name];
+      return Object.fromEntries(
+        Object.entries(builtIn.machine.implementations[kind]).filter(([name]) => isBuiltIn(name)),
+      );
+    };
+    return { ...builtIn, machine: role.machine.provide({ guards: restored('guards'), actions: restored('actions') }) };
+  };
+
 /**
  * Prepares the copy `chart` of the role's chart for an author's edits. Call the result after the edits: it carries out
  * deletions, and throws `NameRefused` for a field that no branch has received.
  */
-export function withPrintedHandlers(chart: NewState, role: RoleMachine): () => void {
+export function withPrintedHandlers(chart: NewState, edited: RoleMachine, asPrinted: AsPrinted): () => void {
+  let role: RoleMachine | undefined;
   /** This searches all states of the machine, so it waits until an edit needs it. */
   let used: ReadonlySet<object> | undefined;
 
   function printedBranch(original: readonly Branch[], event: string, path: readonly string[]): Branch | undefined {
+    role ??= asPrinted(edited);
     used ??= usedIn(role);
     const node = path.reduce((parent, name) => parent.states[name] as AnyStateNode, role.machine.root as AnyStateNode);
     const transitions = (event === 'always' ? node.always : node.transitions.get(event)) ?? [];

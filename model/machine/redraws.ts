@@ -11,7 +11,7 @@ import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
 import { type ModelRemark, remarksNamed } from '../model-remark.ts';
 import { NameRefused } from './chart-names.ts';
-import { withPrintedHandlers } from './printed-handlers.ts';
+import { type AsPrinted, withPrintedHandlers } from './printed-handlers.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
 import type { RoleMachine } from './setup.ts';
 import { placeOfCall, warningsIn } from './surplus.ts';
@@ -47,6 +47,7 @@ const CALL_AS_STATEMENT = /(?:[;{})]|\belse)\s*(?:\w+\.)?redraw\(/;
 
 export class Redraws {
   private readonly builtIn: RoleMachine;
+  private readonly asPrinted: AsPrinted;
   private readonly copy: typeof copyOf;
   /** This is the second run of the author's function, on the proxies of `watched-edits.ts`. */
   private readonly isWatchedRun: boolean;
@@ -57,9 +58,10 @@ export class Redraws {
   private readonly isChained: boolean;
 
   /** `source` is the code of the author's function. Only `watched-edits.ts` has another way to `copy` a chart. */
-  constructor(builtIn: RoleMachine, source: string, copy = copyOf) {
+  constructor(builtIn: RoleMachine, asPrinted: AsPrinted, source: string, copy = copyOf) {
     this.isChained = CALL_AS_STATEMENT.test(source.replace(COMMENTS, ''));
     this.builtIn = builtIn;
+    this.asPrinted = asPrinted;
     this.copy = copy;
     this.isWatchedRun = copy !== copyOf;
   }
@@ -71,7 +73,7 @@ export class Redraws {
     const earlier = this.isChained ? this.machines.at(-1) : undefined;
     const base = earlier === undefined ? this.builtIn : { ...this.builtIn, machine: earlier };
     const change: Change = (states, chart) => {
-      const finish = withPrintedHandlers(chart, base);
+      const finish = withPrintedHandlers(chart, base, this.asPrinted);
       for (const each of changes) this.edit(() => each(states, chart), chart, place);
       finish();
     };

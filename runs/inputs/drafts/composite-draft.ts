@@ -76,7 +76,8 @@ export function closedDraft(
   const without = draftOf(definition, {}, path, more);
   if (!without.ok) return without;
   const { rules } = without.value;
-  const { charts, notes } = ownCharts(changes, rules, say);
+  const ofFile = draftOf(definition, {}, path);
+  const { charts, notes } = ownCharts(changes, rules, ofFile.ok ? ofFile.value.rules : rules, say);
   const machines = Object.entries({ ...charts, ...roles }).map(([name, { machine }]) => [name, machine] as const);
   refuseUnknownMark(unreachable, machines);
   const isAddressing = CHARTS.some(

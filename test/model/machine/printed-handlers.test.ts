@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assign } from 'xstate';
 import { outputs } from '../../../index.ts';
-import { REFERENCE } from '../../../model/composite/draft.ts';
+import { parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
 import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
-import { changedChart } from '../../../model/composite/own-charts.ts';
+import { changedChart, ownCharts } from '../../../model/composite/own-charts.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { outlineOf } from '../../../model/machine/outline.ts';
@@ -178,4 +178,19 @@ test.each(['it cannot post', 'the TTL has expired'])('a shadowed branch with the
 test('an edit of all branches, or a copy of a handler, lists no branch that is not printed', () => {
   expect(untaken((c) => branchesOf(waiting(c), 'RESTART').map((each) => each.actions.push('note expiry')))).toEqual([]);
   expect(untaken((c) => (waiting(c).on.REVOKED = waiting(c).on.RESTART))).toEqual([]);
+});
+
+test('a mutation that is added to a file does not draw the edit to its own branch', () => {
+  const mutated = parseDraft('reference+M-17');
+  if (!mutated.ok) throw new Error('M-17 is no mutation');
+  const child = ({ redraw }: Chart) =>
+    redraw((_: unknown, chart: Chart) => {
+      waiting(chart).on['TIMER.reservation'].target = 'casing';
+    });
+  const timerUnder = (rules: typeof REFERENCE.rules) =>
+    waiting(prunedChart(ownCharts({ child }, rules, REFERENCE.rules, () => {}).charts.child as Chart)).on[
+      'TIMER.reservation'
+    ].target;
+  expect(timerUnder(REFERENCE.rules)).toBe('casing');
+  expect(timerUnder(mutated.value.rules)).toBe(RELEASE);
 });
