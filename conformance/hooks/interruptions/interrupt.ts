@@ -108,11 +108,12 @@ async function race(
 }
 
 /** The clocks jump while the last call of this order is held. */
-async function delay({ driver }: HooksTrial, order: Order, ms: number): Promise<void> {
+async function delay({ driver }: HooksTrial, order: Order, source: PausePoints, ms: number): Promise<void> {
   const held = driver.history.calls.findLast((called) => called.order === order);
   if (held !== undefined) held.wasDelayed = true;
   driver.fixture.beforeFault();
-  await driver.fixture.clock?.jump(ms);
+  const jump = async (): Promise<void> => driver.fixture.clock?.jump(ms);
+  await (source.isInService === true ? driver.provider.whileHeldInService(jump) : jump());
 }
 
 /** Kills the hooks while their call is held. The held step then never reaches its server. */
@@ -153,7 +154,7 @@ export async function interrupt(
     const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
     if (isReportedByProvider) driver.fixture.beforeFault();
     else announce(pause);
-    if (row.delayMs !== undefined) await delay(trial, order, row.delayMs);
+    if (row.delayMs !== undefined) await delay(trial, order, source, row.delayMs);
     if (plannedRivals.length > 0) {
       const resume = (): void => {
         if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');

@@ -59,13 +59,18 @@ export async function untilQuiet(
   return true;
 }
 
-/**
- * Waits for the end of a background job, which goes on for as long as its steps follow each other at once. Returns whether it has ended by
- * the deadline.
- */
-export async function untilJobEnds(relay: Traffic, deadline: number): Promise<boolean> {
+/** How long a background job is awaited. */
+export interface JobWait {
+  /** After this real time, a job still gets one wait of its relay, in which a short job ends. */
+  readonly deadline: number;
+  /** Ends the wait at once, also in the middle of a job. */
+  isOver(): boolean;
+}
+
+/** Waits for the end of a background job, which goes on for as long as its steps follow each other at once. Returns whether it has ended. */
+export async function untilJobEnds(relay: Traffic, { deadline, isOver }: JobWait): Promise<boolean> {
   do {
-    if (await untilQuiet(relay, 2 * POLL_MS)) return true;
-  } while (preciseTime() < deadline);
+    if (await untilQuiet(relay, 2 * POLL_MS, undefined, isOver)) return true;
+  } while (preciseTime() < deadline && !isOver());
   return false;
 }

@@ -10,7 +10,7 @@
 import type { Followers } from '../../harness/clock/followers.ts';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Values } from '../../io/values.ts';
-import type { Traffic } from '../pause-points/idle.ts';
+import type { JobWait, Traffic } from '../pause-points/idle.ts';
 import type { PausePoints } from '../pause-points/pause-points.ts';
 import type { ServerSite } from './server-site.ts';
 
@@ -30,7 +30,7 @@ export interface Store extends PausePoints, Traffic {
   /** The line under `Not tested` if the server's clock cannot be moved. */
   readonly gapIfClockIsReal: string;
   /** Waits for the end of a background job that uses the store. Returns whether the job has ended by the deadline. */
-  untilJobEnds(deadline: number): Promise<boolean>;
+  untilJobEnds(wait: JobWait): Promise<boolean>;
   /** Cuts the connections that killed hooks have left open. That is for hooks in this process, whose connections outlive a kill. */
   cutLeftovers?(): Promise<void>;
   /**

@@ -16,7 +16,7 @@ import { SharedClock } from '../../harness/clock/shared-clock.ts';
 import { catchUp, preciseTime, within } from '../../io/clock.ts';
 import { isPromise } from '../../io/realms.ts';
 import { areTimersFake } from '../../io/timers.ts';
-import type { Traffic } from '../pause-points/idle.ts';
+import type { JobWait, Traffic } from '../pause-points/idle.ts';
 import type { VendorService } from '../provider/vendor-service.ts';
 import type { Store } from '../stores/store.ts';
 import { SkippingClock } from './skipping-clock.ts';
@@ -75,8 +75,8 @@ export class HooksClock {
   private readonly relays: readonly Relay[];
   /** The hooks or their service are processes, whose timers are read from outside. */
   private readonly hasPrograms: boolean;
-  /** The real time at which the current skip stops waiting for jobs. */
-  private jobsDeadline = 0;
+  /** How long the current skip or jump waits for jobs. */
+  private jobWait: JobWait = { deadline: 0, isOver: () => false };
   private isJobUnfinished = false;
 
   constructor(setting: ClockSetting) {
@@ -137,7 +137,7 @@ export class HooksClock {
 
   /** Moves the clocks until `now` is `end`, and lets the timers fire on the way. */
   async skipTo(end: number): Promise<void> {
-    this.jobsDeadline = preciseTime() + JOBS_OF_SKIP_MS;
+    this.jobWait = { deadline: preciseTime() + JOBS_OF_SKIP_MS, isOver: () => false };
     await this.untilJobsEnd();
     await this.untilIdle();
     const began = this.now;
@@ -153,16 +153,18 @@ export class HooksClock {
 
   /** Moves all clocks in one step, as a program sees it after its machine has stood still. Each timer that is due fires once. */
   async jump(ms: number): Promise<void> {
-    this.jobsDeadline = preciseTime() + JOBS_OF_JUMP_MS;
+    const deadline = preciseTime() + JOBS_OF_JUMP_MS;
+    this.jobWait = { deadline, isOver: () => preciseTime() > deadline };
     await this.step(ms);
-    await this.untilIdle();
+    /** The step has awaited the threads of programs already. Those of a store must still be woken. */
+    if (!this.hasPrograms || !this.jobWait.isOver()) await this.untilIdle();
   }
 
   /** Waits until no background job sends anything through a relay any more. */
   async untilJobsEnd(): Promise<void> {
     this.isJobUnfinished = false;
     for (const relay of this.relays.filter(({ traffic }) => traffic > 0))
-      if (!(await relay.untilJobEnds(this.jobsDeadline))) this.isJobUnfinished = true;
+      if (!(await relay.untilJobEnds(this.jobWait))) this.isJobUnfinished = true;
   }
 
   /**
@@ -219,7 +221,8 @@ export class HooksClock {
 
   private async awaitPrograms(): Promise<number> {
     let rounds = 0;
-    while (rounds < MOST_ROUNDS_OF_JOB && (await this.usesRelays(() => this.untilIdle()))) rounds++;
+    while (await this.usesRelays(() => this.untilIdle()))
+      if (++rounds === MOST_ROUNDS_OF_JOB || this.jobWait.isOver()) break;
     return rounds === 0 ? COST.ofProcess : COST.working;
   }
 
@@ -236,7 +239,7 @@ export class HooksClock {
       });
     });
     if (!(await this.usesRelays(catchUp)) && hasEnded) return COST.idle;
-    await this.usesRelays(() => within(ended, JOB_MS));
+    if (!this.jobWait.isOver()) await this.usesRelays(() => within(ended, JOB_MS));
     return COST.working;
   }
 

@@ -5,7 +5,7 @@
  */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
+import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
@@ -116,8 +116,8 @@ export class OpaqueStore implements Store {
     };
   }
 
-  untilJobEnds(deadline: number): Promise<boolean> {
-    return untilJobEnds(this.relay, deadline);
+  untilJobEnds(wait: JobWait): Promise<boolean> {
+    return untilJobEnds(this.relay, wait);
   }
 
   async close(): Promise<void> {

@@ -10,7 +10,7 @@ import type { Engine, Link } from '../../../harness/stores/engine.ts';
 import { preciseTime, sleep } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../io/values.ts';
-import { POLL_MS, quietTimeFor } from '../../pause-points/idle.ts';
+import { type JobWait, POLL_MS, quietTimeFor } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
 import type { Store, StoreUser } from '../store.ts';
@@ -159,19 +159,20 @@ export class SqlStore implements Store {
    * Waits for the end of a background job, or of a call that has responded too early. Such work goes on for as long as its statements
    * follow each other at once.
    */
-  private untilWorkEnds(): Promise<void> {
-    return this.untilIdle(2 * POLL_MS);
+  private untilWorkEnds(isOver?: () => boolean): Promise<void> {
+    return this.untilIdle(2 * POLL_MS, isOver);
   }
 
   /**
    * Returns whether a job has ended by the deadline. It waits repeatedly, since a job may send the same statements for each row that
    * earlier cases have left, and so look like a polling loop.
    */
-  async untilJobEnds(deadline: number): Promise<boolean> {
+  async untilJobEnds({ deadline, isOver }: JobWait): Promise<boolean> {
     const { statements } = this.relayed;
     do {
       const { traffic } = statements;
-      await this.untilWorkEnds();
+      await this.untilWorkEnds(isOver);
+      if (isOver()) return false;
       if (traffic === statements.traffic && statements.unanswered.length === 0) return true;
     } while (preciseTime() < deadline);
     return false;

@@ -255,3 +255,23 @@ test.each([
   const { headers } = await responseOf(request(relayed, { method }).end());
   expect([headers['content-length'], headers.trailer]).toEqual([length, undefined]);
 });
+
+test('while a call is held inside the service, only the replies to later requests are awaited', async () => {
+  const service = createServer(() => {});
+  const { relay, provider } = await relayTo(service);
+  const sendUnanswered = (): Promise<unknown> => {
+    request(relay.url, { agent: false })
+      .on('error', () => {})
+      .end();
+    return once(service, 'request');
+  };
+  await sendUnanswered();
+  await sendUnanswered();
+  const awaited = [provider.isAwaitingReply];
+  await provider.whileHeldInService(async () => {
+    awaited.push(provider.isAwaitingReply);
+    await sendUnanswered();
+    awaited.push(provider.isAwaitingReply);
+  });
+  expect(awaited).toEqual([true, false, true]);
+});
