@@ -1,0 +1,90 @@
+/** Reads an OpenAPI 3 or Swagger 2 document: its operations, and the fields of their requests and responses. */
+
+import { filledText, isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
+import { oneForEachAction } from './body-actions.ts';
+import { AMOUNT } from './leaves.ts';
+import { has, type Node, type Operation, shapeOf } from './operations.ts';
+import { listOf, type Schemas } from './schemas.ts';
+import { HOLDS, LOGS_IN } from './words.ts';
+
+/** The servers of an operation replace those of its path, and those the document's. */
+function baseOf(document: Node, ...inner: readonly Node[]): string {
+  const [server] = [...inner, document].flatMap(({ servers }) => listOf(servers));
+  const url = String(document.basePath ?? pointedAt(server, '/url') ?? '');
+  const whole = filledText(url, (name) => pointedAt(server, `/variables/${name}/default`));
+  return /^(?:[^/]*\/\/[^/]*)?(\/[^{?]*?)\/?$/.exec(whole)?.[1]?.replace(/^\/$|^\/\/.*/, '') ?? '';
+}
+
+export class ApiDocument {
+  readonly operations: readonly Operation[];
+  private readonly schemas: Schemas;
+  private readonly responseFields = new Map<Operation, ReturnType<typeof leavesOf>>();
+
+  constructor(document: Node, schemas: Schemas) {
+    this.schemas = schemas;
+    this.operations = Object.entries(this.schemas.node(document.paths)).flatMap(([path, written]) => {
+      const item = path.startsWith('/') ? this.schemas.node(written) : {};
+      return ['post', 'put', 'patch', 'delete', 'get']
+        .filter((method) => isObject(item[method]))
+        .flatMap((method) => {
+          const node = this.schemas.node(item[method]);
+          const all = [item, node].flatMap((each) => listOf(each.parameters)).map((each) => this.schemas.node(each));
+          const parameters = [...new Map(all.map((each) => [`${each.in} ${each.name}`, each])).values()];
+          const operation = {
+            method: method.toUpperCase(),
+            path,
+            base: baseOf(document, node, item),
+            node,
+            parameters,
+          };
+          return oneForEachAction(operation, this.bodyOf(operation)[1], this.schemas);
+        });
+    });
+  }
+
+  /** `/auth` may also authorize a card, and `/sessions` begin a checkout. */
+  logsIn(operation: Operation): boolean {
+    if (!has(LOGS_IN)(operation)) return false;
+    const fields = this.fieldsOf(operation)
+      .map(([name]) => name)
+      .join();
+    return /passw|secret/i.test(fields) || !(AMOUNT.test(fields) || /card|iban|\bpan\b/i.test(fields));
+  }
+
+  /** The `/authorize` of OAuth holds nothing. */
+  grantsAccess(operation: Operation): boolean {
+    if (!has(HOLDS)(operation)) return false;
+    const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
+    return /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
+  }
+
+  /** Those of its body, its form and its query, with their examples. */
+  fieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+    const named = operation.parameters.filter((each) => each.in === 'query' || each.in === 'formData');
+    const examples = named.map(
+      (each) => [String(each.name), this.schemas.sample(each, String(each.name), true)] as const,
+    );
+    return [...leavesOf(this.schemas.sample(this.bodyOf(operation)[1], '', true)), ...examples];
+  }
+
+  at(method: string, path: string): Operation | undefined {
+    return this.operations.find((each) => each.method === method && shapeOf(each.path) === shapeOf(path));
+  }
+
+  responseFieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+    const fields = this.responseFields.get(operation) ?? leavesOf(this.successOf(operation)[1]);
+    this.responseFields.set(operation, fields);
+    return fields;
+  }
+
+  bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {
+    return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
+  }
+
+  successOf(operation: Operation): readonly [code: string, sample: unknown] {
+    const responses = this.schemas.node(operation.node.responses);
+    const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
+    const [, media] = this.schemas.mediaOf(responses[code]);
+    return [code, this.schemas.sample(media?.schema, '', false) ?? this.schemas.sample(media, '', false)];
+  }
+}

@@ -1,0 +1,137 @@
+/**
+ * Finds the *maker* of an id in an OpenAPI document: the operation that a client must send first in order to get that id. For example,
+ * `POST /carts` is the maker for `/carts/{id}/checkout`. The document does not say so, and so this is a guess from paths and field names.
+ */
+
+import { leavesOf } from '../../../conformance/io/values.ts';
+import type { ApiDocument } from './api-document.ts';
+import { fieldNamed, fieldOfNewId, type IdFields, idFieldsIn, namesOneKindOfId } from './id-fields.ts';
+import {
+  actionOf,
+  has,
+  isLater,
+  type Operation,
+  parametersInPath,
+  parentOf,
+  shapeOf,
+  stepsBefore,
+} from './operations.ts';
+import { HOLDS, lastWord, MAKES, nounOf, objectOf, REGISTERS, WEBHOOK } from './words.ts';
+
+/** A request names what an earlier one has made, outside its path. */
+export interface Link extends IdFields {
+  readonly earlier: Operation;
+  readonly later: Operation;
+}
+
+/** An operation that makes an id, and the field of its response that has the id. */
+interface IdSource {
+  readonly maker: Operation;
+  readonly field: string;
+}
+
+export class IdMakers {
+  private readonly api: ApiDocument;
+  private readonly sources = new Map<string, IdSource | undefined>();
+  private idNames: readonly string[] | undefined;
+
+  constructor(api: ApiDocument) {
+    this.api = api;
+  }
+
+  /** The operation that makes the thing which `later` commits, aborts or deletes. */
+  makerOfSubject(later: Operation): Operation | undefined {
+    const [name, pathBefore] = parametersInPath(later.path).at(-1) ?? [];
+    if (name === undefined || pathBefore === undefined) return this.chainTo(later).find((each) => each !== later);
+    return this.makerAt(pathBefore) ?? this.sourceOf(name)?.maker;
+  }
+
+  /** The operation, after those that it must follow although its path does not say so. */
+  chainTo(operation: Operation): readonly Operation[] {
+    const steps = stepsBefore(
+      operation,
+      this.api.operations.filter((each) => !this.api.grantsAccess(each)),
+    );
+    if (steps.length === 0) return [operation];
+    const namesItsMaker = this.api.fieldsOf(operation).some(([name]) => this.makerOfField(name, operation));
+    const follows = steps.some(has(HOLDS)) || this.linkOf(operation, steps).length > 0;
+    return follows && !namesItsMaker ? [...steps, operation] : [operation];
+  }
+
+  /** At most one: to the last of the steps whose response shows the id, or else to the first. */
+  linkOf(later: Operation, steps: readonly Operation[]): readonly Link[] {
+    const clientsOwn = steps.slice(0, 1).flatMap((first) => this.api.fieldsOf(first));
+    const links = steps.flatMap((earlier) => {
+      const fields = idFieldsIn(this.api.fieldsOf(later), clientsOwn, leavesOf(this.api.successOf(earlier)[1]));
+      return fields === undefined ? [] : { ...fields, earlier, later };
+    });
+    return [links.findLast(({ given }) => given !== undefined) ?? links[0] ?? []].flat();
+  }
+
+  /** What makes the things of a collection. If the path is a verb, as `/capture_intent` is, that is one beside it. */
+  makerAt(path: string): Operation | undefined {
+    const beside = this.api.operations.filter(
+      (each) => each.method === 'POST' && parentOf(each.path) === parentOf(path) && !isLater(lastWord(each.path)),
+    );
+    const noun = objectOf(lastWord(path)).toLowerCase();
+    const makers = beside
+      .filter(has(/^(create|new)/i))
+      .filter((each) => !REGISTERS.test(objectOf(lastWord(each.path))));
+    const guess = makers.find((each) => each.path.toLowerCase().includes(noun)) ?? beside.find(has(MAKES)) ?? makers[0];
+    return this.api.at('POST', path) ?? (isLater(lastWord(path)) ? guess : this.makerBelow(path));
+  }
+
+  /** A collection without a POST of its own may have a verb for that, as `/deposits` has `/deposits/authorize`. */
+  private makerBelow(path: string): Operation | undefined {
+    const verbs = this.api.operations
+      .filter((each) => each.method === 'POST' && shapeOf(parentOf(each.path)) === shapeOf(path))
+      .filter((each) => !each.path.endsWith('}') && !isLater(lastWord(each.path)) && !this.api.grantsAccess(each));
+    return [HOLDS, /^(create|new)/i, MAKES].flatMap((words) => verbs.filter(has(words)))[0];
+  }
+
+  /**
+   * Finds the maker of an id by the fields of the responses, for an id whose maker no path shows. An operation that is given
+   * the id only repeats it.
+   */
+  sourceOf(name: string): IdSource | undefined {
+    if (!namesOneKindOfId(name)) return undefined;
+    if (this.sources.has(name)) return this.sources.get(name);
+    const isGivenTheId = (each: Operation): boolean =>
+      each.path.includes(`{${name}}`) || fieldNamed(name, this.api.fieldsOf(each)) !== undefined;
+    const sources = this.api.operations
+      .filter((each) => each.method === 'POST' && !isLater(actionOf(each)) && !WEBHOOK.test(each.path))
+      .flatMap((maker) => {
+        const field = fieldOfNewId(name, actionOf(maker), () => this.api.responseFieldsOf(maker));
+        return field === undefined || isGivenTheId(maker) || this.api.logsIn(maker) ? [] : [{ maker, field }];
+      });
+    const [source] = [HOLDS, MAKES, /./].flatMap((words) => sources.filter(({ maker }) => has(words)(maker)));
+    this.sources.set(name, source);
+    return source;
+  }
+
+  /** The fields of an operation's response from which the paths or the bodies of other operations take an id. */
+  fieldsTakenFrom(maker: Operation): readonly string[] {
+    this.idNames ??= this.namesOfAllIds();
+    return this.idNames
+      .filter((name) => fieldOfNewId(name, actionOf(maker), () => this.api.responseFieldsOf(maker)) !== undefined)
+      .flatMap((name) => this.sourceOf(name) ?? [])
+      .filter((source) => source.maker === maker)
+      .map(({ field }) => field);
+  }
+
+  /** The ids that the paths and the bodies of the document take. A member of a nested object gets no id from a response. */
+  private namesOfAllIds(): readonly string[] {
+    const names = this.api.operations.flatMap((each) => [
+      ...parametersInPath(each.path).map(([name]) => name),
+      ...(each.method === 'GET' ? [] : this.api.fieldsOf(each).map(([name]) => name)),
+    ]);
+    return [...new Set(names)].filter((name) => !name.includes('.') && namesOneKindOfId(name));
+  }
+
+  makerOfField(name: string, operation: Operation): Operation | undefined {
+    const posts = this.api.operations.filter((each) => each !== operation && each.method === 'POST');
+    const namesakes = posts.filter(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));
+    /** A response without content gives no id. */
+    return namesakes.find((each) => this.api.successOf(each)[0] !== '204');
+  }
+}
