@@ -13,6 +13,7 @@ import { kindOf } from '../../inputs/document-file.ts';
 import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { kindOfDraft } from '../../inputs/drafts/family-draft.ts';
 import type { ModelKind } from '../../kinds/kind.ts';
+import { notice } from '../../notices.ts';
 import { sagaExample, sagaSystemFrom, sagaUnder } from './saga.ts';
 
 export const SAGA_KIND: ModelKind = {
@@ -21,7 +22,8 @@ export const SAGA_KIND: ModelKind = {
   accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
   idleInSimulation: [],
   simulation(file, options) {
-    const { plan: act } = sagaUnder(file, { ...options, holdsExpire: options.faults === LAPSES.name });
+    const { plan: act, remarks } = sagaUnder(file, { ...options, holdsExpire: options.faults === LAPSES.name });
+    for (const { text } of remarks) notice(text);
     const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
     const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
     return { kind: 'saga', system: system as System, act, scenarios };

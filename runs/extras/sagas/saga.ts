@@ -32,7 +32,9 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
     .check(document)
     .map(({ pointer, message }) => remark('unchecked-invariant', `${file} at ${pointer}: ${message}`));
   const hasLastingHolds = options.holdsExpire !== true && document.steps.some((step) => step.class === 'tentative');
-  const ofHolds = hasLastingHolds ? [remark('lasting-holds', 'No hold has expired: add "lapses" to --allow.')] : [];
+  const ofHolds = hasLastingHolds
+    ? [remark('lasting-holds', 'No hold has expired: give the fault "lapses" to --allow, or to --faults of sim.')]
+    : [];
   if (fitsTheEngines(plan)) return { plan, remarks: [...ofInvariants, ...ofHolds] };
   const reason = `the model cannot follow so many dependencies among ${plan.steps.length} steps with an effect`;
   throw new InputError(file, [{ pointer: '/steps', reason, remedy: 'run a part of the workflow' }]);

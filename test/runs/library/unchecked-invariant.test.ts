@@ -1,7 +1,9 @@
 /** An invariant that the model of a saga leaves out is a warning of `verify`, which can fail the run. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { simulate } from '../../../runs/library/simulate.ts';
 import { verify } from '../../../runs/library/verify.ts';
+import { NOTICES } from '../../../runs/notices.ts';
 
 const booking = JSON.parse(readFileSync('examples/workflows/seat-booking.workflow.json', 'utf8'));
 const survey = {
@@ -27,4 +29,15 @@ test('the result has a warning for an invariant that names a read', { timeout: 6
 test('a search in which no hold expires names that gap', { timeout: 60_000 }, async () => {
   const { result } = await verify(booking, { allow: 'none', closure: false });
   expect(result.remarks).toMatchObject([{ id: 'lasting-holds', kind: 'not tested' }]);
+});
+
+test.each([
+  ['main', true],
+  ['lapses', false],
+])('a simulation under the faults %s says that no hold has expired: %s', async (faults, isSaid) => {
+  const notices: unknown[] = [];
+  const listener = (text: unknown) => void notices.push(text);
+  NOTICES.subscribe(listener);
+  await simulate(booking, { faults, runs: 5 }).finally(() => NOTICES.unsubscribe(listener));
+  expect(notices.join().includes('No hold has expired')).toBe(isSaid);
 });
