@@ -19,6 +19,7 @@ import { holdLasts, plainOrders, repeatAfterRestarts, repeatEveryCall } from './
 import { expectServiceInUse, tryOutage, tryRequestFaults, trySilence } from './request-faults.ts';
 import { reversals } from './reversals.ts';
 import { postSimilarOrders, releaseOneOfTwo, secondAttempt } from './similar-orders.ts';
+import { skippingSilences } from './skipped-silence.ts';
 import { slowCalls } from './slow-call.ts';
 import { tryStoreFaults } from './store-faults.ts';
 import { letTimePass } from './time.ts';
@@ -80,7 +81,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   alsoInService(
     defineCase('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
   ),
-  ...requestCases('meets-silence', 'gets no reply, and its request arrives late.', trySilence),
+  ...requestCases('meets-silence', 'gets no reply, and its request arrives late.', trySilence).map(skippingSilences),
   defineCase('hold-lasts', 'A hold is posted some seconds after it was made.', ['holds'], holdLasts),
   ...requestCases('meets-faults', 'meets every fault of the provider, at each of its requests.', tryRequestFaults),
   ...requestCases('meets-outage', 'fails many times in a row, until the provider is back.', tryOutage),

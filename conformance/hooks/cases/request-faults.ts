@@ -165,7 +165,7 @@ export async function tryRequestFaults(
 }
 
 /**
- * `hooks-…-meets-silence`: no reply comes until the hooks give up, and the request arrives later. That takes seconds, so only one state is
+ * `hooks-…-meets-silence`: no reply comes until the hooks give up, and the request arrives later. That can take seconds, so only one state is
  * tried.
  */
 export async function trySilence(trial: HooksTrial, hook: HookName, ready = usualStateOf(hook)): Promise<void> {

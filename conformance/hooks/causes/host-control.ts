@@ -57,13 +57,13 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
 }
 
 /**
- * Withdraws the verdict of a trial that has had the wrong `Host`, and lets later cases run again. The runner plays a trial that ends with
- * `NotReached` once more.
+ * Withdraws the verdict of a trial, by default because it has had the wrong `Host`, and lets later cases run again. The runner plays a
+ * trial that ends with `NotReached` once more.
  */
-export function playAgain(trial: HooksTrial): never {
+export function playAgain(trial: HooksTrial, why = NEEDS_OWN_HOST): never {
   trial.withdrawFailures();
   trial.hopeless = null;
-  throw new NotReached(NEEDS_OWN_HOST);
+  throw new NotReached(why);
 }
 
 /** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */

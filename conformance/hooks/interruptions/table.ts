@@ -347,7 +347,7 @@ export const PROVIDER_QUIRKS: readonly Interruption[] = OBEYED_QUIRKS.map((quirk
   };
 });
 
-/** No reply comes until the hooks give up. That takes seconds, so this row has cases of its own. */
+/** No reply comes until the hooks give up. That can take seconds, so this row has cases of its own. */
 export const SILENCE = atRequest('late', {
   reply: 'silence',
   text: 'no reply comes, and the request is still on its way',

@@ -15,11 +15,13 @@ import { Followers } from '../../harness/clock/followers.ts';
 import { SharedClock } from '../../harness/clock/shared-clock.ts';
 import { catchUp, preciseTime, within } from '../../io/clock.ts';
 import { isPromise } from '../../io/realms.ts';
-import { areTimersFake } from '../../io/timers.ts';
+import { areTimersFake, clearTimeout } from '../../io/timers.ts';
 import type { JobWait, Traffic } from '../pause-points/idle.ts';
+import type { Silence } from '../provider/silence.ts';
 import type { VendorService } from '../provider/vendor-service.ts';
 import type { Store } from '../stores/store.ts';
 import { SkippingClock } from './skipping-clock.ts';
+import { SocketTimeouts } from './socket-timeouts.ts';
 
 /**
  * A skip has three segments, which end at these shares of it. In each, timers fire at their exact times, as a cron job needs, until the
@@ -40,6 +42,10 @@ const JOBS_OF_SKIP_MS = 20_000;
 /** The same for a jump. A call is held during a jump, and must still end before its timeout. */
 const JOBS_OF_JUMP_MS = 300;
 const MAX_IDLE_WAIT_MS = 3_000;
+/** The clock moves through a silence by at least so much, so that a timer with a short period does not make many steps of it. */
+const LEAST_STEP_OF_SILENCE_MS = 250;
+/** Matches Node's names for work that ends by itself soon, such as `GetAddrInfoReqWrap`, `FSReqPromise` and `ConnectWrap`. */
+const NATIVE_REQUEST = /Req|ConnectWrap/;
 
 /** These four strings are parts of lines under `Not tested`. */
 const OUTSIDE_FUNCTION = "timers outside createHooks and its hooks, and SQLite's clock: use hooks:module:FILE";
@@ -59,7 +65,7 @@ export interface ClockSetting {
   readonly dataDir: string;
   readonly provider: Relay;
   readonly stores: readonly Store[];
-  /** Absent without a service of the vendor. */
+  /** Absent without a service of the vendor, and if the service is to keep the real time. */
   readonly service: Pick<VendorService, 'isStarted'> | undefined;
 }
 
@@ -67,6 +73,7 @@ export class HooksClock {
   skippedMs = 0;
   /** The clock of the test's own functions. There is none if the test runner has replaced the timers already. */
   private readonly inProcess = areTimersFake() ? undefined : new SkippingClock();
+  private readonly socketTimeouts = new SocketTimeouts();
   /** The processes on the shared clock: the hooks, their service, and the first store that the harness has started. */
   private readonly followers: Followers | undefined;
   /** Each further server that the option `database` has started has a clock of its own. */
@@ -160,6 +167,40 @@ export class HooksClock {
     if (!this.hasPrograms || !this.jobWait.isOver()) await this.untilIdle();
   }
 
+  /**
+   * Moves the clocks from timer to timer until the client gives up, which it shows by closing its connection, ending its call or sending
+   * another request. The clocks move only while the hooks wait, so the timeout of a retry cannot end before the reply. Returns whether the
+   * whole silence has passed for the hooks. That is never known of a function, whose timeout may be in native code.
+   */
+  async skipSilence({ longestMs, clientPort, isOver }: Silence): Promise<boolean> {
+    const { isOfFunction, provider } = this.setting;
+    const end = this.now + longestMs;
+    /** Requests that the call has sent together with the silent one are answered first. */
+    await this.untilHooksWait(isOver);
+    const { traffic } = provider;
+    const hasGivenUp = (): boolean => isOver() || provider.traffic !== traffic;
+    const socketTimer = this.inProcess && this.socketTimeouts.mirror(clientPort, this.inProcess);
+    try {
+      while (!hasGivenUp() && this.whyNotOfHooks === undefined) {
+        const leftMs = end - this.now;
+        if (isOfFunction && (leftMs <= 0 || this.nextTimerMs > leftMs)) return false;
+        if (leftMs <= 0) return true;
+        this.advance(Math.min(leftMs, Math.max(this.nextTimerMs, LEAST_STEP_OF_SILENCE_MS)));
+        if (isOfFunction) Array.from(this.inProcess?.fireDue() ?? []);
+        await this.untilHooksWait(hasGivenUp);
+      }
+      return false;
+    } finally {
+      clearTimeout(socketTimer);
+    }
+  }
+
+  /** Sets the clock of a function back to the real time. */
+  putBack(): void {
+    this.inProcess?.advance(-this.skippedMs);
+    this.skippedMs = 0;
+  }
+
   /** Waits until no background job sends anything through a relay any more. */
   async untilJobsEnd(): Promise<void> {
     this.isJobUnfinished = false;
@@ -177,6 +218,7 @@ export class HooksClock {
 
   close(): void {
     this.inProcess?.close();
+    this.socketTimeouts.close();
     for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
@@ -208,12 +250,30 @@ export class HooksClock {
     return Math.min(ofFunction ?? Infinity, ...ofPrograms);
   }
 
-  /** Moves all clocks by so much, waits for the work that this has started, and returns the cost of that work. */
-  private async step(ms: number): Promise<number> {
+  /** Resolves once the hooks wait for nothing but a timer or a withheld reply, or once `isOver` returns true. */
+  private async untilHooksWait(isOver: () => boolean): Promise<void> {
+    const { isOfFunction } = this.setting;
+    const hasNativeWork = (): boolean =>
+      isOfFunction && process.getActiveResourcesInfo().some((name) => NATIVE_REQUEST.test(name));
+    const totalTraffic = (): number => this.relays.reduce((sum, { traffic }) => sum + traffic, 0);
+    let before: number;
+    do {
+      before = totalTraffic();
+      if (this.whyNotOfHooks === undefined) await this.followers?.rest(isOver);
+      for (const relay of this.relays) await relay.untilJobEnds({ deadline: Infinity, isOver });
+    } while (!isOver() && (totalTraffic() !== before || hasNativeWork()));
+  }
+
+  private advance(ms: number): void {
     const wholeMs = Math.max(0, Math.ceil(ms));
     this.skippedMs += wholeMs;
     this.inProcess?.advance(wholeMs);
     for (const each of [this.followers, ...this.furtherFollowers]) each?.clock.advance(wholeMs);
+  }
+
+  /** Moves all clocks by so much, waits for the work that this has started, and returns the cost of that work. */
+  private async step(ms: number): Promise<number> {
+    this.advance(ms);
     let cost = this.hasPrograms ? await this.awaitPrograms() : 0;
     if (this.setting.isOfFunction) for (const job of this.inProcess?.fireDue() ?? []) cost += await this.awaitJob(job);
     return Math.max(cost, COST.idle);

@@ -1,4 +1,4 @@
-/** Whether the suite may skip time for these hooks. Each function returns the reason if it may not. */
+/** Whether the suite may skip time for these hooks, and the reason if it may not. */
 
 import type { TrialOptions } from '../../harness/trial.ts';
 import type { Order } from '../record/history.ts';
@@ -13,15 +13,24 @@ export function whyNoClockIn({ target, power }: TrialOptions<HooksTarget>): stri
   return power === undefined ? undefined : 'the run has --power-loss';
 }
 
+/** Watches a payment. Returns its order, and whether the hooks have reached their books through the relays. */
+async function routeOf(driver: HooksDriver, paying: Promise<Order>) {
+  const [order, ...steps] = await Promise.all([paying, ...driver.fixture.stores.map((store) => store.stepsOf(paying))]);
+  const bypassesStore = driver.fixture.bypassedStore(steps) !== undefined;
+  return { order, bypassesStore, isRelayed: !bypassesStore && (driver.hasUsedProviderUrl || steps.flat().length > 0) };
+}
+
+/** The part of `whyJobsMustNotRunEarly` that needs no restart of the hooks. Jobs may run early if this is true. */
+export const areBooksRelayed = async (driver: HooksDriver, paying: Promise<Order>): Promise<boolean> =>
+  (await routeOf(driver, paying)).isRelayed;
+
 /**
  * Jobs that run early must not meet books that others may use. So the books must be behind a relay, which the vendor has asked for or
  * which leads to the harness's provider, or else in the data folder. `paying` has just begun to post an order. The hooks may be started anew.
  */
 export async function whyJobsMustNotRunEarly(driver: HooksDriver, paying: Promise<Order>): Promise<string | undefined> {
-  const { stores, service } = driver.fixture;
-  const [order, ...steps] = await Promise.all([paying, ...stores.map((store) => store.stepsOf(paying))]);
-  const bypassesStore = driver.fixture.bypassedStore(steps) !== undefined;
-  const isRelayed = !bypassesStore && (driver.hasUsedProviderUrl || steps.flat().length > 0);
+  const { service } = driver.fixture;
+  const { order, bypassesStore, isRelayed } = await routeOf(driver, paying);
   if (isRelayed) return undefined;
   const elsewhere = await lookUpInEmptyFolder(driver, order);
   if (elsewhere === 'absent') return undefined;

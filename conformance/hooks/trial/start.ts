@@ -1,6 +1,6 @@
 /** Starts the hooks for one case, and tells a failure of that case from one that would end every case in the same way. */
 import type { TrialOptions } from '../../harness/trial.ts';
-import { CannotStart, CouldNotRun, NotApplicable, Unanswered } from '../../io/could-not-run.ts';
+import { CannotStart, CouldNotRun, NotApplicable, NotReached, Unanswered } from '../../io/could-not-run.ts';
 import type { FixtureNeeds } from '../fixture/fixture.ts';
 import type { Order } from '../record/history.ts';
 import type { Learnt } from '../record/learnt.ts';
@@ -15,6 +15,8 @@ import type { MoneyComparison } from './money-comparison.ts';
 export interface StartDemands {
   /** The case moves the clocks ahead. */
   readonly skipsTime?: boolean;
+  /** The case moves the clock of the hooks through its silences, unless it is being played again. */
+  readonly skipsSilences?: boolean;
   /** The case also holds calls at the SQL statements of the vendor's service. */
   readonly holdsService?: boolean;
 }
@@ -29,8 +31,11 @@ export function fixtureNeedsOf(
   /** If the service needs its own `Host` header, the first case has ended early, before it could see every connection. */
   const hasFirstCaseEndedEarly = options.target.setup.backends.vendorService?.host.needsOwnHost === true;
   const worksThroughRelays = learnt.holdsService && learnt.whyServiceIsDirect === null;
+  const mayHaveClock = whyNoClockIn(options) === undefined;
+  const isFirstPlay = (options.slower ?? 1) === 1;
   return {
-    skipsTime: demands.skipsTime === true && whyNoClockIn(options) === undefined,
+    skipsTime: demands.skipsTime === true && mayHaveClock,
+    skipsSilences: demands.skipsSilences === true && mayHaveClock && isFirstPlay,
     watchesSockets: isFirstCase || hasFirstCaseEndedEarly,
     relaysService: demands.holdsService === true && worksThroughRelays,
   };
@@ -41,8 +46,11 @@ export async function startHooks(driver: HooksDriver, money: MoneyComparison): P
   const hasStartedBefore = driver.records !== null;
   await startWithEitherHost(driver).catch((error: unknown) => {
     /** The harness moves a process's clock by a preloaded library. Hooks that have started without that library are not blamed. */
-    const isDueToClock = hasStartedBefore && error instanceof CannotStart && driver.fixture.clock?.variables.LD_PRELOAD;
-    throw isDueToClock ? new NotApplicable(`the hooks do not start on the harness's clock: ${error.message}`) : error;
+    if (!(error instanceof CannotStart) || driver.fixture.clock?.variables.LD_PRELOAD === undefined) throw error;
+    const why = `the hooks do not start on the harness's clock: ${error.message}`;
+    /** The runner plays the case again, which then needs no clock. */
+    if (driver.fixture.needs.skipsSilences) throw new NotReached(why);
+    throw hasStartedBefore ? new NotApplicable(why) : error;
   });
   await money.begin();
   driver.records ??= await findRecords(driver, (order) => checkInvariantAfter(order, money));

@@ -93,7 +93,8 @@ export class HooksTrial extends Trial<HooksTarget> {
     const hasStartedBefore = this.driver.records !== null;
     const whyNot = hasStartedBefore ? this.demands.whyNotStarted?.(this) : null;
     if (whyNot) throw new NotApplicable(whyNot);
-    await this.locks.acquire(this.setup.backends, this.demands.skipsTime === true);
+    const movesClock = this.demands.skipsTime === true || this.driver.fixture.needs.skipsSilences === true;
+    await this.locks.acquire(this.setup.backends, movesClock);
     await startHooks(this.driver, this.money);
     if (this.money.wasBrokenBefore) this.findings.gaps.add(BROKEN_BEFORE);
   }

@@ -107,6 +107,12 @@ export class Verdict {
     if (!hasInterruption(history)) this.firstFailedCall ??= { saw, order, history: snapshotOf(history) };
   }
 
+  /** Call this if the case will be played again. Its violation then needs no explanation. */
+  dropControlRuns(): void {
+    this.awaitsControl = undefined;
+    this.firstFailedCall = undefined;
+  }
+
   /** Runs the work as a control run, and returns what it has found. It never rejects. */
   async runControl(work: () => Promise<void>): Promise<ControlResult> {
     const counterexamples: Counterexample[] = [];
