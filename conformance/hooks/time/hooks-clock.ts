@@ -41,16 +41,22 @@ const JOB_MS = 200;
 const JOBS_OF_SKIP_MS = 20_000;
 /** The same for a jump. A call is held during a jump, and must still end before its timeout. */
 const JOBS_OF_JUMP_MS = 300;
+/** After so much real time, the rest of a skip is made in jumps. */
+const STEPS_OF_SKIP_MS = 60_000;
 const MAX_IDLE_WAIT_MS = 3_000;
+/** If so many waits in a row have found a thread at work, it is taken to never sleep. Further waits are short, and the clock only jumps. */
+const WAITS_UNTIL_RESTLESS = 3;
 /** The clock moves through a silence by at least so much, so that a timer with a short period does not make many steps of it. */
 const LEAST_STEP_OF_SILENCE_MS = 250;
 /** Matches Node's names for work that ends by itself soon, such as `GetAddrInfoReqWrap`, `FSReqPromise` and `ConnectWrap`. */
 const NATIVE_REQUEST = /Req|ConnectWrap/;
 
-/** These four strings are parts of lines under `Not tested`. */
+/** These strings are parts of lines under `Not tested`. */
 const OUTSIDE_FUNCTION = "timers outside createHooks and its hooks, and SQLite's clock: use hooks:module:FILE";
 const UNFINISHED =
   'what a job does in the end, since it was still sending statements when the test went on: begin with empty tables';
+const ONLY_JUMPED =
+  'timers at their exact times, since a thread kept working and the clock could only jump: let idle threads sleep, and switch busy polling off for the test';
 const OF_SERVICE = "expiry by the service's own clock, which stood still";
 const ONLY_IF_STARTED = 'let the test start the service, by `provider: { run: COMMAND }`';
 /** A job of a process may send several requests, and sleep between them. The clock waits for so many of those. */
@@ -85,6 +91,10 @@ export class HooksClock {
   /** How long the current skip or jump waits for jobs. */
   private jobWait: JobWait = { deadline: 0, isOver: () => false };
   private isJobUnfinished = false;
+  /** How many waits for the threads have run out of time since the last one that did not. */
+  private failedIdleWaits = 0;
+  /** A skip has jumped over timers because it could not wait for the threads. */
+  private hasOnlyJumped = false;
 
   constructor(setting: ClockSetting) {
     const { isOfFunction, dataDir, provider, stores, service } = setting;
@@ -125,6 +135,7 @@ export class HooksClock {
     const outside = this.setting.isOfFunction ? [OUTSIDE_FUNCTION] : [];
     return [
       ...(this.isJobUnfinished ? [UNFINISHED] : []),
+      ...(this.hasOnlyJumped ? [ONLY_JUMPED] : []),
       ...this.gapsOfServers,
       ...(whyNotOfHooks === undefined ? outside : [`the clock and the timers of the hooks, since ${whyNotOfHooks}`]),
     ];
@@ -137,21 +148,28 @@ export class HooksClock {
 
   /** Resolves once the processes have started and sleep. Only then is it known whether they follow the clock. */
   async untilIdle(): Promise<void> {
-    const deadline = preciseTime() + MAX_IDLE_WAIT_MS;
-    for (const each of [this.followers, ...this.furtherFollowers])
-      if (each?.clock.whyNot === undefined) await each?.rest(() => preciseTime() > deadline);
+    const deadline = preciseTime() + (this.isRestless ? JOB_MS : MAX_IDLE_WAIT_MS);
+    let areAllAsleep = true;
+    for (const each of [this.followers, ...this.furtherFollowers]) {
+      if (each === undefined || each.clock.whyNot !== undefined) continue;
+      if (!(await each.rest(() => preciseTime() > deadline))) areAllAsleep = false;
+    }
+    this.failedIdleWaits = areAllAsleep ? 0 : this.failedIdleWaits + 1;
   }
 
   /** Moves the clocks until `now` is `end`, and lets the timers fire on the way. */
   async skipTo(end: number): Promise<void> {
     this.jobWait = { deadline: preciseTime() + JOBS_OF_SKIP_MS, isOver: () => false };
+    const stepsDeadline = preciseTime() + STEPS_OF_SKIP_MS;
+    const canStep = (): boolean => !this.isRestless && preciseTime() < stepsDeadline;
     await this.untilJobsEnd();
     await this.untilIdle();
     const began = this.now;
     for (const share of SEGMENT_ENDS) {
       const segmentEnd = began + share * (end - began);
-      for (let spent = 0; spent < BUDGET_OF_SEGMENT && this.now + this.nextTimerMs < segmentEnd; )
+      for (let spent = 0; spent < BUDGET_OF_SEGMENT && canStep() && this.now + this.nextTimerMs < segmentEnd; )
         spent += await this.step(this.nextTimerMs);
+      this.hasOnlyJumped ||= !canStep();
       await this.step(segmentEnd - this.now);
       await this.untilIdle();
     }
@@ -222,6 +240,10 @@ export class HooksClock {
     for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
+  }
+
+  private get isRestless(): boolean {
+    return this.failedIdleWaits >= WAITS_UNTIL_RESTLESS;
   }
 
   private get whyNotOfHooks(): string | undefined {
