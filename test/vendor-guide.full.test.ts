@@ -74,7 +74,7 @@ test('its commands print what it shows, and the run of the fresh starter is shor
     DATABASE_URL: await postgres.create('wallet'),
   };
   const { ran } = runBlocks(blocks, undefined, { path: project, env: withServers });
-  expect(ran).toHaveLength(8);
+  expect(ran).toHaveLength(9);
   for (const { commands, code, output, shown } of ran)
     expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
   expectShort(ran.find(({ commands }) => commands.trim() === 'npx vitest run')?.output ?? '');

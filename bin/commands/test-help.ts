@@ -91,6 +91,7 @@ Examples:
 
 With your own files:
   finality test sink hooks:"python3 hooks.py"                   # after finality init hooks python
+  finality test sink hooks:"python3 hooks.py" --case short      # the short run of hooks, for daily work
   finality test sink stdio:"python3 sink.py" --schedule .finality/failures/sink-0a1b2c3d4e.json
   finality test sink stdio:"java -jar sink.jar" --probe "python3 look_at_the_bank.py"
   finality test sink http://127.0.0.1:8080/rpc --yes-sandbox --start-cmd ./up.sh --kill-cmd ./down.sh`;
@@ -152,6 +153,7 @@ Examples:
   finality init hooks typescript --module                # then: npx vitest run
   finality init hooks python                             # writes hooks.py
   finality test sink hooks:"python3 hooks.py"
+  finality test sink hooks:"python3 hooks.py" --case short   # for daily work
   finality test sink builtin:reference+releasesByTimer   # a sink with one bug`;
 
 /** The help of a sink is the first that a vendor reads, so it has only these options, and fits on two screens. */

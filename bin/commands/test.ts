@@ -37,7 +37,7 @@ export function testCommand(): Command {
       '[target]',
       'stdio:"COMMAND", http://…, module:FILE, or builtin:reference; for a sink also hooks:"COMMAND"; for a log also a store, such as redis:URL; for a system or effects a file',
     )
-    .option('--case <ids...>', 'only these cases; `finality list cases` names them all')
+    .option('--case <ids...>', 'only these cases, or for hooks `short`; `finality list cases` names them all')
     .addOption(
       new Option('--only-failed', 'only the cases that did not hold in the last run against this target').conflicts([
         'case',

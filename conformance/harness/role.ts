@@ -93,6 +93,8 @@ export interface RoleDefinition<
   learn?(trial: T): Partial<Learnt>;
   /** False if the case is for another profile: it is then left out of the result, unless it was named. */
   isAsked?(each: Case, learnt: Learnt): boolean;
+  /** Only of a role with a short run: whether that run has the case. Without `learnt`, whether it has the case for some target. */
+  isInShortRun?(each: NoInfer<Case>, learnt?: NoInfer<Learnt>): boolean;
   summary?(learnt: Learnt, question: SummaryQuestion): Summary;
 }
 
@@ -153,6 +155,16 @@ export interface SummaryQuestion {
   readonly open: readonly string[];
   readonly isDriven: boolean;
   readonly probe: string | undefined;
+  /** Only of a short run. */
+  readonly omissions?: Omissions | undefined;
+}
+
+/** What the whole suite has, and a short run has left out. */
+export interface Omissions {
+  /** The ids of the cases. */
+  readonly cases: readonly string[];
+  /** True if no schedules were generated. */
+  readonly hasNoSearch: boolean;
 }
 
 /** What only the role can say of a result. */

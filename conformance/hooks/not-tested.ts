@@ -8,9 +8,11 @@
 
 import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
+import type { Omissions } from '../harness/role.ts';
 import { addressText, remoteHostOf } from '../io/address.ts';
 import type { Contact } from '../io/socket-watch.ts';
 import { gapOfService, insideGap, mayEnterService, ONE_PROCESS_OF_SERVICE } from './cases/inside-service.ts';
+import { gapOfShortRun } from './cases/short-run.ts';
 import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
@@ -93,6 +95,8 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     canReverse,
     needsOwnHost: setup.backends.vendorService?.host.needsOwnHost === true,
     hasLedger: accounts !== undefined,
+    hasStore: setup.backends.stores.size > 0,
+    sendsRequests: trial.driver.sendsRequests,
     lacksFree: accounts?.hasFree === false,
     holdsService: fixture.storesOfService.length > 0,
     whyServiceIsDirect: trial.findings.whyServiceIsDirect,
@@ -148,7 +152,17 @@ function slowCallLeftOut({ relayed, records, hasLedger }: Learnt, judged: readon
 }
 
 /** Returns all lines, with the largest gap first. `judged` has the ids of the cases that have a verdict. */
-export function notTested(learnt: Learnt, judged: readonly string[]): readonly string[] {
+export function notTested(learnt: Learnt, judged: readonly string[], omissions?: Omissions): readonly string[] {
+  if (omissions === undefined) return gapsOfCases(learnt, judged);
+  /**
+   * One line stands for all cases that a short run leaves out, so none of those cases gets a line of its own. But without a ledger, the
+   * whole suite could not close those gaps either, so their lines stay, and ask for a ledger.
+   */
+  const covered = learnt.hasLedger ? [...judged, ...omissions.cases] : judged;
+  return [gapOfShortRun(omissions), ...gapsOfCases(learnt, covered)];
+}
+
+function gapsOfCases(learnt: Learnt, judged: readonly string[]): readonly string[] {
   const { hasFiles, canReverse, ownLinks, bypasses, unmovedClocks, unseen } = learnt;
   const faults = faultsLeftOut(learnt);
   const money = moneyLeftOut(learnt, judged);

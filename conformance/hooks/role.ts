@@ -14,6 +14,7 @@ import type { Check, TrialOptions } from '../harness/trial.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
 import { whyNotApplicable } from './cases/case.ts';
 import { HOOKS_CASES } from './cases/cases.ts';
+import { isInShortRun } from './cases/short-run.ts';
 import { explainViolation } from './causes/control-run.ts';
 import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
@@ -106,8 +107,9 @@ export const HOOKS = defineRole({
     for (const { clause, ok, saw } of checks) note(clause, ok, saw, fix);
   },
   learn: learntIn,
-  summary: (learnt, { judged }) => ({
+  isInShortRun,
+  summary: (learnt, { judged, omissions }) => ({
     profile: learnt.records === null ? null : learnt.canReserve ? 'strict' : 'mitigation',
-    limitations: notTested(learnt, judged),
+    limitations: notTested(learnt, judged, omissions),
   }),
 });

@@ -265,6 +265,7 @@ export const conformanceResultSchema = z.object({
       'The strictest profile that it can be judged by: a sink that cannot prepare cannot have the strict one, and composites cannot with a log that breaks a rule. Null if that is not known.',
     ),
   level: conformanceLevelSchema.describe('The lowest binding level that counts.'),
+  isShortRun: z.literal(true).optional().describe('Only if `cases` has selected the short run of the suite.'),
   clauses: z.array(clauseResultSchema),
   cases: z.array(caseResultSchema),
   coverage: pathsWalkedSchema,

@@ -10,6 +10,7 @@ import { PLAIN } from '../paint.ts';
 import { warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
+import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionText } from '../text/conclusion.ts';
 import { causeLines } from '../text/failure.ts';
 import { judgedChecks, openChecks } from './judged-checks.ts';
@@ -20,7 +21,7 @@ const LONGEST_LINE = 1_000;
 
 /** Ends with a line break. */
 export function annotations(...runs: readonly RunRecord[]): string {
-  const conclusion = [conclusionText(runs.flatMap(judgedChecks), runs.flatMap(remarksOfRun))];
+  const conclusion = [conclusionText(runs.flatMap(judgedChecks), runs.flatMap(remarksOfRun), shortRunCaveat(runs))];
   const warnings = runs.flatMap(warningsOf).slice(0, SHOWN);
   if (runs.every((run) => openChecks(judgedChecks(run)).length === 0))
     return [...warnings, command('notice', null, 'composite-finality', conclusion)].join('');

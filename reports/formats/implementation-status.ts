@@ -2,12 +2,14 @@
  * The section "Implementation Status" of an Internet-Draft, as in RFC 7942: ASCII text with 72 columns. A run does not
  * know everything that belongs there (the organization, the maturity), so these places contain visible placeholders.
  */
+
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { rulesInDoubt, warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
+import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionText } from '../text/conclusion.ts';
 import { judgedChecks, worstFirst } from './judged-checks.ts';
 
@@ -60,7 +62,7 @@ export function implementationStatus(run: RunRecord): string {
     ...item('Level of maturity', isSink ? UNKNOWN : 'research'),
     ...item('Coverage', `${coverage(checks, rulesInDoubt(remarksOfRun(run)))}${cases}`),
     ...item('Version compatibility', revision),
-    ...item('Result', `${conclusionText(checks, remarksOfRun(run))}.`),
+    ...item('Result', `${conclusionText(checks, remarksOfRun(run), shortRunCaveat([run]))}.`),
     ...remarksOfRun(run)
       .filter(isWarning)
       .flatMap((each) => item('Warning', warningText(each))),

@@ -15,6 +15,7 @@ import { PLAIN } from '../paint.ts';
 import { warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import { type Named, type RunEnvelope, type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
+import { isShortRun, SHORT_RUN_FACT } from '../run/short-run.ts';
 import { explanationLines } from '../text/failure.ts';
 import { judgedChecks } from './judged-checks.ts';
 
@@ -43,13 +44,15 @@ function suitesOf({ record, envelope }: TimedRun, label: string | undefined, nam
     ...record.about,
     ...summedClauses(judged).map(({ name, verdict }) => ({ name: `clause ${name}`, value: verdict })),
   ]);
+  /** Few readers show the properties, so the name of a suite says it too. */
+  const selection = isShortRun(record) ? ` (${SHORT_RUN_FACT.value})` : '';
   const firstSuite = SUITES.find((suite) => checks.some((check) => check.suite === suite));
   return SUITES.flatMap((suite) => {
     const cases = checks
       .filter((check) => check.suite === suite)
       .map((check) => testcase({ ...check, subject: label ?? check.subject }, names, durationOf(check, envelope)));
     if (cases.length === 0) return [];
-    const name = attribute(label === undefined ? suite : `${suite} of ${label}`);
+    const name = attribute(`${label === undefined ? suite : `${suite} of ${label}`}${selection}`);
     const open = `  <testsuite name="${name}"${counted(cases)} skipped="${numberOf(cases, 'skipped')}">`;
     const body = [facts, ...cases.map(({ xml }) => xml), suite === firstSuite ? warningsOutput(record) : ''];
     return [{ cases, xml: `${open}\n${body.join('')}  </testsuite>\n` }];

@@ -13,6 +13,7 @@ import { warningText } from '../remarks.ts';
 import { isWarningFact, remarksOfRun } from '../run/about.ts';
 import { isComparisonRow } from '../run/comparison-facts.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
+import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionText } from '../text/conclusion.ts';
 import { comparisonMarkdown } from './comparison-markdown.ts';
 import { judgedChecks, openChecks } from './judged-checks.ts';
@@ -48,7 +49,7 @@ function failureLines(run: RunRecord, checks: readonly Check[], earlier: readonl
   const repeated = repeatedFailures(run.header.kind === 'conformance' ? checks : []);
   const open = openChecks(checks).filter((check) => !repeated.has(check));
   return [
-    `### composite-finality ${run.header.kind}: ${conclusionText(checks, remarksOfRun(run))}`,
+    `### composite-finality ${run.header.kind}: ${conclusionText(checks, remarksOfRun(run), shortRunCaveat([run]))}`,
     ...newCauses(causesOf(checks), run, earlier)
       .slice(0, COUNTEREXAMPLES)
       .flatMap((cause) => ['', ...section(cause)]),

@@ -6,6 +6,7 @@ import { PLAIN } from '../paint.ts';
 import { warningCount } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import { type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
+import { isShortRun, shortRunCaveat } from '../run/short-run.ts';
 import { annotations } from './annotations.ts';
 import { ctrfOfRuns } from './ctrf.ts';
 import { formatted, type Means, type RunFormat } from './index.ts';
@@ -53,6 +54,7 @@ function summary(records: readonly RunRecord[]): string {
   const counts = [
     `${held} of ${counted(records.length, 'run')} held`,
     warningCount(records.flatMap(remarksOfRun)) ?? [],
+    shortRunCaveat(records) ?? [],
   ];
   return `${conclusionOf(records.flatMap(judgedChecks))}: ${counts.flat().join('; ')}`;
 }
@@ -69,6 +71,9 @@ function pooled(records: readonly RunRecord[]): RunRecord {
   const remarks = records.flatMap((record) =>
     remarksOfRun(record).map((each) => ({ ...each, text: `${subjectOf(record)}: ${each.text}` })),
   );
-  const header = { ...first.header, artifact: counted(records.length, 'run') };
+  /** The plan in the header decides whether the page calls all of its runs short. */
+  const { header: sample } = records.find((record) => !isShortRun(record)) ?? first;
+  const caveat = records.every(isShortRun) ? undefined : shortRunCaveat(records);
+  const header = { ...sample, artifact: [counted(records.length, 'run'), caveat ?? []].flat().join('; ') };
   return { header, units: [], about, checks, end: { conclusion: conclusionOf(checks), exitCode: 0, remarks } };
 }

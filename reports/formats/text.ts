@@ -5,6 +5,7 @@ import { comparisonReport } from '../comparison-report.ts';
 import { type Paint, PLAIN } from '../paint.ts';
 import { isWarningFact, remarksOfRun } from '../run/about.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
+import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionLines, type Fact, framed } from '../text/conclusion.ts';
 import { storedComparisonLines } from '../text/stored-comparison.ts';
 import { judgedChecks } from './judged-checks.ts';
@@ -26,7 +27,7 @@ export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Pai
       .filter((fact) => !isWarningFact(fact))
       .map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),
   ];
-  return framed({ checks, facts, remarks }, paint, isVerbose);
+  return framed({ checks, facts, remarks, beside: shortRunCaveat([run]) }, paint, isVerbose);
 }
 
 function lasted(envelope: RunEnvelope | null): string {

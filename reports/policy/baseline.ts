@@ -2,9 +2,11 @@
  * A baseline: checks that are known to fail, each with a reason, a responsible person and an expiry date. It excuses
  * violations only; a check that could not be judged is not a known failure.
  */
+
 import * as z from 'zod';
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunRecord } from '../run/index.ts';
+import { isShortRun } from '../run/short-run.ts';
 import { noneTwice } from './none-twice.ts';
 import { isForPlace, type Place, placeOf, suiteInFileOf } from './place.ts';
 
@@ -75,7 +77,8 @@ export type PlacedCheck = Check & {
  */
 export function placedChecksOf(records: readonly RunRecord[]): readonly PlacedCheck[] {
   const runs = records.map((record) => {
-    const checks = checksOfRun(record);
+    /** What holds in a short run may still fail in the whole suite, so a short run takes no entry out of a baseline. */
+    const checks = checksOfRun(record).filter(({ verdict }) => verdict === 'violated' || !isShortRun(record));
     const subjects = new Set(checks.map(({ subject }) => subject));
     return { checks, subjects, place: placeOf(record.header), isInFile: suiteInFileOf(record.header) !== undefined };
   });

@@ -2,9 +2,10 @@
 
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import { type NamedRecord, planKeyOf } from '../run/index.ts';
+import { isShortRun } from '../run/short-run.ts';
 import { effortOf, leftOpen } from './effort.ts';
 import type { Gate } from './gate.ts';
-import { factsOf, matchesEntry, type PolicyEntry } from './policy.ts';
+import { factsOf, hasSubjectOf, matchesEntry, type PolicyEntry } from './policy.ts';
 import { isObjection, type Reason } from './reason.ts';
 import { entryWithoutDemands, reasonsForRun } from './run-verdict.ts';
 import { shortfalls } from './shortfalls.ts';
@@ -53,7 +54,10 @@ function whyTooFewRuns(entry: PolicyEntry, count: number, { counting, setAside }
       (run) =>
         `${run.path} is about another ${differingFiles(entry, run).join(', ')} than the one here: run it here, or name its folder in the policy`,
     );
-  const nearMisses = [...whySetAside, ...whyOfOtherFolder];
+  const whyTooShort = counting
+    .filter(({ record }) => isShortRun(record) && hasSubjectOf(entry, record) && !matchesEntry(entry, record))
+    .map(({ path }) => `${path} is only the short run: run the whole suite`);
+  const nearMisses = [...whySetAside, ...whyOfOtherFolder, ...whyTooShort];
   if (nearMisses.length > 0) return nearMisses.join('; ');
   const found = count === 0 ? 'no run' : `${count} of ${entry.runs} runs`;
   const facts = Object.entries(entry.facts).map(([name, value]) => `${name} ${value}`);

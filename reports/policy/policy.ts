@@ -8,9 +8,10 @@ import { effortSchema } from '../../properties/results/effort.ts';
 import { isAsked } from '../check.ts';
 import { isWarningCheck } from '../remarks.ts';
 import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
+import { hasAllCases, isShortRun, SHORT_RUN_FACT } from '../run/short-run.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { noneTwice } from './none-twice.ts';
-import { folderOf, suiteInFileOf } from './place.ts';
+import { areOtherSuites, folderOf, suiteInFileOf } from './place.ts';
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
   a < b ? -1 : a > b ? 1 : 0;
@@ -106,12 +107,20 @@ const POLICY_FACTS: Readonly<Record<RunRecord['header']['kind'], FactNames>> = {
  */
 const SELF_REPORTED = /^(requirements|profile)$/;
 
-/** Whether the run has the kind and the facts that the entry asks for. */
-export function matchesEntry({ kind, facts }: PolicyEntry, record: RunRecord): boolean {
+const acceptsShortRun = ({ facts }: PolicyEntry): boolean => facts[SHORT_RUN_FACT.name] === SHORT_RUN_FACT.value;
+
+/** Whether the entry is about this run. A short run counts only for an entry that says so, and the whole suite counts there too. */
+export const matchesEntry = (entry: PolicyEntry, record: RunRecord): boolean =>
+  hasSubjectOf(entry, record) && (acceptsShortRun(entry) || !isShortRun(record));
+
+/** Whether the run has the kind and the facts that the entry asks for, be it a short run or not. */
+export function hasSubjectOf(entry: PolicyEntry, record: RunRecord): boolean {
+  const { [SHORT_RUN_FACT.name]: _, ...withoutSelection } = entry.facts;
+  const facts = acceptsShortRun(entry) ? withoutSelection : entry.facts;
   const present = new Set(factsOf(record).flatMap((fact) => (fact.value === '' ? [] : [fact.name])));
   const wasNeverReported = (name: string): boolean => SELF_REPORTED.test(name) && !present.has(name);
   return (
-    record.header.kind === kind &&
+    record.header.kind === entry.kind &&
     Object.entries(facts).every(([name, value]) => hasFact(record, name, value) || wasNeverReported(name))
   );
 }
@@ -167,9 +176,19 @@ function draftFileOf({ plan }: RunRecord['header']): readonly Named[] {
 
 const isRole = ({ name }: Named): boolean => name === 'role';
 
+/** Whether both runs test the same subject in the same folder and the same suite of a test file. */
+export const isOfSameSuite = (a: RunRecord, b: RunRecord): boolean =>
+  testsSameSubject(a, b) && a.header.folder === b.header.folder && !areOtherSuites(a.header, b.header);
+
+/** A short run from daily work may lie beside a whole run of its suite. The policy then asks only for the whole run. */
+const withoutSpareShortRuns = (runs: readonly RunRecord[]): readonly RunRecord[] =>
+  runs.filter((run) => !isShortRun(run) || !runs.some((other) => hasAllCases(other) && isOfSameSuite(run, other)));
+
 /** The strictest policy that these runs satisfy. The entries of the runs in `elsewhere` always name their folder. */
 export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunRecord[] = []): Policy {
-  const distinctRuns = new Map(runs.map((run) => [`${folderOf(run.header)} ${planKeyOf(run.header)}`, run]));
+  const distinctRuns = new Map(
+    withoutSpareShortRuns(runs).map((run) => [`${folderOf(run.header)} ${planKeyOf(run.header)}`, run]),
+  );
   const bySubject = new Map<string, PolicyEntry>();
   for (const entry of withSuites(entriesWithFolders([...distinctRuns.values()], elsewhere))) {
     const subject = subjectKeyOf(entry);
@@ -252,10 +271,10 @@ function strictestEntryFor(run: RunRecord): PolicyEntry {
   const identifying = facts.filter(({ name }) => names.facts.test(name));
   const sizes = facts.filter(({ name }) => names.atLeast.test(name) && !(test && BOUNDS_IN_WORDS.test(name)));
   return {
-    name: entryNameOf(run),
+    name: isShortRun(run) ? `${entryNameOf(run)}, ${SHORT_RUN_FACT.value}` : entryNameOf(run),
     kind,
     runs: 1,
-    facts: asObject(identifying),
+    facts: asObject([...identifying, ...(isShortRun(run) ? [SHORT_RUN_FACT] : [])]),
     atLeast: asObject(sizes),
     effort: effortOf(run),
     checks: run.checks.filter((check) => isAsked(check) && !isWarningCheck(check)).map(({ name }) => name),

@@ -1,15 +1,11 @@
 /** A failure stands until the same test has run again. This file decides whether a later run is such a repeat. */
 import type { RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
-import { areOtherSuites } from './place.ts';
-import { testsSameSubject } from './policy.ts';
+import { isOfSameSuite } from './policy.ts';
 
 /** A smaller run, or a run of another service, may pass although the bug is still there. */
 export function repeatsTest(failed: RunRecord, later: RunRecord): boolean {
-  const isInSamePlace = failed.header.folder === later.header.folder && !areOtherSuites(failed.header, later.header);
-  return (
-    testsSameSubject(failed, later) && isInSamePlace && injectsAsMuch(failed, later) && hasFailedCases(failed, later)
-  );
+  return isOfSameSuite(failed, later) && injectsAsMuch(failed, later) && hasFailedCases(failed, later);
 }
 
 /** The later run must inject as many faults into one schedule (its depth), and must leave out no further fault. */

@@ -2,6 +2,7 @@
 
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import type { Check } from '../check.ts';
+import { isShortRun } from '../run/short-run.ts';
 import { type Accepted, isExpired, isOf, placedChecksOf, placesExcusedBy } from './baseline.ts';
 import { type Gate, isShard } from './gate.ts';
 import { isForPlace, type Place, placeOf, placeText } from './place.ts';
@@ -19,9 +20,9 @@ const staleExcuse = (run: string | null, why: string): Reason => ({ about: 'base
 const baselineWarning = (why: string): Reason => ({ about: 'baseline', run: null, answer: 'yes', why });
 
 export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): readonly Reason[] {
-  /** A shard does not show which checks hold. */
-  const withoutShards = counting.filter(({ record }) => !isShard(record));
-  const allChecks = withoutShards.flatMap(({ path, record }) =>
+  /** A shard does not show which checks hold. Neither does a short run, since a case that it leaves out may break any clause. */
+  const wholeRuns = counting.filter(({ record }) => !isShard(record) && !isShortRun(record));
+  const allChecks = wholeRuns.flatMap(({ path, record }) =>
     record.checks.map((check): CheckOfRun => ({ check, path, place: placeOf(record.header) })),
   );
   return baseline.accepted.flatMap((excuse): readonly Reason[] => {

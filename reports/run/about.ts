@@ -6,6 +6,7 @@ import { proofCaveat } from '../proof-checks.ts';
 import type { Report } from '../report.ts';
 import { comparisonFacts } from './comparison-facts.ts';
 import type { Named, RunRecord } from './record.ts';
+import { SHORT_RUN_FACT } from './short-run.ts';
 
 const named = (name: string, value: string | number): Named => ({ name, value });
 
@@ -122,6 +123,7 @@ export function aboutOf(report: Report): readonly Named[] {
         named('sink version', sink?.version ?? ''),
         named('sink id', sink?.sinkId ?? ''),
         named('suite', suite),
+        ...(report.result.isShortRun === true ? [SHORT_RUN_FACT] : []),
         named('requirements', requirements),
         named('profile', profile ?? ''),
         named('level', level),

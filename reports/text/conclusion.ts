@@ -81,9 +81,9 @@ function warningFacts(remarks: readonly Remark[], checks: readonly Check[]): rea
 const countsText = (checks: readonly Check[], remarks: readonly Remark[]): string =>
   [tallyText(checks), warningCount(remarks) ?? []].flat().join('; ');
 
-/** `violated: 2 failed, 3 passed (5)`. */
-export const conclusionText = (checks: readonly Check[], remarks: readonly Remark[] = []): string =>
-  `${conclusionOf(checks)}: ${countsText(checks, remarks)}`;
+/** `violated: 2 failed, 3 passed (5)`. `beside` says what the verdict does not cover. */
+export const conclusionText = (checks: readonly Check[], remarks: readonly Remark[] = [], beside?: string): string =>
+  [`${conclusionOf(checks)}: ${countsText(checks, remarks)}`, beside ?? []].flat().join('; ');
 
 /** For a text that has shown its failures itself. */
 export const conclusionLines = (

@@ -7,6 +7,7 @@
  */
 
 import type { CaseResult, ConformanceResult } from '../../properties/results/result.ts';
+import { ONLY_SHORT_RUN } from '../../properties/results/short-run.ts';
 import { counted, oneLine } from '../characters.ts';
 import { type Check, checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
@@ -76,8 +77,9 @@ function isReplay({ search, party, cases, random }: ConformanceResult): boolean 
   return (search ?? party)?.isReplay ?? (cases.length === 0 && random?.kept === 1 && random.requested === 0);
 }
 
-/** Someone who reads only the last line of the report must still learn of a party's gaps. */
-function caveatOf({ party }: ConformanceResult, hasPassed: boolean): string | undefined {
+/** Someone who reads only the last line of the report must still learn of a party's gaps, and that a run was short. */
+function caveatOf({ party, isShortRun }: ConformanceResult, hasPassed: boolean): string | undefined {
+  if (isShortRun === true) return ONLY_SHORT_RUN;
   const caveats = party === undefined ? [] : partyCaveats(party, hasPassed);
   return caveats.length === 0 ? undefined : `but ${caveats.join(', and ')}`;
 }

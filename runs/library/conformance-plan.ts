@@ -7,6 +7,7 @@ import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.
 import { type NamedSchedule, readGivenSchedule, type Schedule } from '../../conformance/harness/search/saved.ts';
 import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
+import { asksForShortRun, SHORT_RUN } from '../../properties/results/short-run.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
@@ -23,8 +24,8 @@ import type { TargetOptions } from './target-options.ts';
 import type { WarningOptions } from './warning-rules.ts';
 
 export interface ConformanceOptions extends TargetOptions, RunOptions, WarningOptions {
-  /** The ids of the cases to run. By default, all cases run. */
-  readonly cases?: readonly string[];
+  /** The ids of the cases to run. By default, all cases run. For hooks, `['short']` selects the short run, which is for daily work. */
+  readonly cases?: readonly string[] | undefined;
   /** Only the cases that did not hold in the last stored run against this target. */
   readonly onlyFailed?: boolean;
   /** Stop at the first failure. The remaining cases count as not judged. */
@@ -75,6 +76,16 @@ export const CONFORMANCE_DEFAULTS = {
   jobs: '4',
 } as const;
 
+/** Returns why the role cannot obey this value of `cases`, apart from an unknown id. */
+export function problemOfCases(role: Role, cases: ConformanceOptions['cases']): string | undefined {
+  if (typeof cases === 'string') return `the option cases takes a list: write cases: ['${cases}']`;
+  if (!asksForShortRun(cases) || role.isInShortRun !== undefined) return undefined;
+  return `the role ${role.name} has no short run, which only hooks have: leave out "${SHORT_RUN}", or name single cases`;
+}
+
+export const unknownCaseIn = (role: Role, cases: ConformanceOptions['cases']): string | undefined =>
+  cases?.find((id) => id !== SHORT_RUN && !role.cases.some((each) => each.id === id));
+
 export function planned(
   role: Role,
   { name, shown, conceal, isInProcess }: Naming,
@@ -86,7 +97,9 @@ export function planned(
     throw usageError(`--workflow: the role ${role.name} has no use for it; leave it out`);
   const [idle] = role.withExtras === undefined ? hooksOptionsIn(options) : [];
   if (idle !== undefined) throw usageError(`${idle}: the role ${role.name} has no use for it; leave it out`);
-  const unknown = cases?.find((id) => !role.cases.some((each) => each.id === id));
+  const problem = problemOfCases(role, cases);
+  if (problem !== undefined) throw usageError(problem);
+  const unknown = unknownCaseIn(role, cases);
   if (unknown !== undefined)
     throw usageError(
       `--case ${unknown}: no such case for the role ${role.name}; \`finality list cases\` names them all`,

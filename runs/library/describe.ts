@@ -1,13 +1,14 @@
 /** A suite as tests of a test runner, which can select, time and report them. */
 
-import { isWanted } from '../../conformance/harness/case-row.ts';
 import { type CreateTarget, inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
 import type { Target } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
 import { withSharedState } from '../../conformance/harness/runner/named-target.ts';
+import { candidatesOf } from '../../conformance/harness/runner/selection.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
-import type { ConformanceOptions } from './conformance-plan.ts';
+import { asksForShortRun } from '../../properties/results/short-run.ts';
+import { type ConformanceOptions, problemOfCases, unknownCaseIn } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
 import type { AsRole, OptionsFor } from './options-for.ts';
 import { RUNNER_OPTIONS } from './suite-options.ts';
@@ -39,6 +40,7 @@ const LONGEST_SECONDS = Math.floor(2 ** 31 / 1000);
  * Registers the suite for hooks with your test runner, as one test for each case. The suite repeats, races and interrupts the calls of
  * your hooks. A test fails if its case failed, could not run or was not judged. If `hooks-plain` fails, the other tests are skipped.
  * Cases that need `reverse` or an option that is missing share one test for each need, unless you list them in `cases`.
+ * For daily work, `cases: ['short']` selects the short run.
  *
  * @example
  * describeConformance('hooks', createHooks, { describe, it, ledger, provider: process.env.PAYMENTS_URL });
@@ -76,7 +78,9 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const { describe, it, only, patienceMs, ...others } = options;
   const role = roleFrom(roleName, target);
   const isCase = (id: string): boolean => role.cases.some((each) => each.id === id);
-  const unknown = options.cases?.find((id) => !isCase(id));
+  const problem = problemOfCases(role, options.cases);
+  if (problem !== undefined) throw new RangeError(problem);
+  const unknown = unknownCaseIn(role, options.cases);
   if (unknown !== undefined) throw new RangeError(`the role ${role.name} has no case ${unknown}`);
   const { cases = only?.filter(isCase), callTimeout = patienceMs } = others;
   const asked = { ...others, ...(cases && { cases }), ...(callTimeout !== undefined && { callTimeout }) };
@@ -89,7 +93,7 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const ofRunner = runnerTestsOf(suite, tests);
   const title = `${options.name ?? role.name} conformance`;
   const conclusion: RunnerTest = {
-    name: 'some case applies',
+    name: asksForShortRun(cases) ? 'some case of the short run applies' : 'some case applies',
     /** A runner may start it together with the others, and it waits for them. */
     seconds: Math.max(...ofRunner.map(({ seconds }) => seconds)),
     async run({ note, place }) {
@@ -145,17 +149,15 @@ const secondsFor = (usual: number, { timeout, callTimeout = 0 }: ConformanceOpti
 function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] {
   const { cases, schedule, searchOnly, powerLoss } = options;
   if (schedule !== undefined || searchOnly === true) return [];
-  const tests = role.cases
-    .filter((each) => isWanted(each, cases, powerLoss))
-    .map((each): Test => {
-      const { id, title } = each;
-      const group = cases === undefined ? role.onlyFor?.(each, options) : undefined;
-      const test = { id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) };
-      if (group === undefined) return test;
-      /** Such a case may try every fault of a slow provider. */
-      const seconds = secondsFor(SECONDS.several, options);
-      return { ...test, group: `the cases for ${group.targets}`, isPartOfOneTest: group.isOneTest === true, seconds };
-    });
+  const tests = candidatesOf(role, { only: cases, cutsPower: powerLoss }).map((each): Test => {
+    const { id, title } = each;
+    const group = cases?.includes(id) ? undefined : role.onlyFor?.(each, options);
+    const test = { id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) };
+    if (group === undefined) return test;
+    /** Such a case may try every fault of a slow provider. */
+    const seconds = secondsFor(SECONDS.several, options);
+    return { ...test, group: `the cases for ${group.targets}`, isPartOfOneTest: group.isOneTest === true, seconds };
+  });
   const groups = new Set([undefined, ...tests.map(({ group }) => group)]);
   return [...groups].flatMap((group) => tests.filter((test) => test.group === group));
 }

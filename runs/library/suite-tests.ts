@@ -5,6 +5,7 @@ import { SuiteInPieces } from '../../conformance/harness/runner/suite.ts';
 import { areTimersFake } from '../../conformance/io/timers.ts';
 import { isWarning, type Remark, textsOf } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
+import { asksForShortRun } from '../../properties/results/short-run.ts';
 import { conformanceChecks } from '../../reports/conformance-checks.ts';
 import { type Cause, causesOf, isSameCause } from '../../reports/explanation/causes.ts';
 import { type Check, oneLine } from '../../reports/index.ts';
@@ -40,6 +41,14 @@ interface Verdict {
   /** The test has no verdict only because the first test of the suite has failed. */
   readonly isBlocked?: boolean;
 }
+
+interface BegunSuite {
+  readonly run: ConformanceRun;
+  readonly suite: SuiteInPieces;
+}
+
+/** Only the running target shows which cases its short run has, and the tests are registered before that. */
+const NOT_IN_SHORT_RUN: Verdict = { is: 'skipped', text: 'the short run of this target leaves the case out' };
 
 const FAKE_TIMERS =
   'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }). In Jest, that option is advanceTimers.';
@@ -80,7 +89,7 @@ export class SuiteTests {
   /** Some case or schedule has held, or has shown a violation. */
   private hasVerdict = false;
   private hasThrown = false;
-  private begun: { readonly run: ConformanceRun; readonly suite: SuiteInPieces } | undefined;
+  private begun: BegunSuite | undefined;
 
   constructor(role: RoleName, target: AnyTarget, options: ConformanceOptions, tests: readonly Test[]) {
     this.begin = (place) => {
@@ -155,7 +164,10 @@ export class SuiteTests {
     const result = run.described(suite.result(run.shown));
     const remarks = remarksOf({ kind: 'conformance', result });
     const textsOfKind = (kind: Remark['kind']) => textsOf(remarks.filter((each) => each.kind === kind));
-    const gaps = withoutRepeats([...result.unseen, ...textsOfKind('not tested')], title, place);
+    const allGaps = [...result.unseen, ...textsOfKind('not tested')];
+    /** The first gap of a short run says that it is one, which each suite must say for itself. */
+    const ownGaps = result.isShortRun === true ? allGaps.slice(0, 1) : [];
+    const gaps = [...ownGaps, ...withoutRepeats(allGaps.slice(ownGaps.length), title, place)];
     const lines = [...gaps.map((gap) => `Not tested: ${gap}.`), ...textsOfKind('note').map((text) => `Note: ${text}.`)];
     return lines.map((line) => withOptionNames(oneLine(line))).join('\n') || undefined;
   }
@@ -171,6 +183,18 @@ export class SuiteTests {
       this.begun = { run, suite: new SuiteInPieces(run.role, run.question) };
     }
     const { run, suite } = this.begun;
+    const isLeftOut = asksForShortRun(this.options.cases) && !test.cases.every((id) => suite.hasCase(id));
+    const verdict = isLeftOut ? NOT_IN_SHORT_RUN : await this.runPiece(test, this.begun);
+    this.verdicts.set(test, verdict);
+    if (this.verdicts.size < this.tests.length) return verdict;
+    run.finish(suite.result(run.shown));
+    const { store, events } = this.options;
+    if ((store === true || events !== undefined) && run.record?.isWritten !== true)
+      throw new Error(`the record of this suite could not be written to ${events ?? '.finality/runs'}`);
+    return verdict;
+  }
+
+  private async runPiece(test: Test, { run, suite }: BegunSuite): Promise<Verdict> {
     const isSearch = test.cases.length === 0;
     const wasHopeless = suite.isHopeless;
     const piece = await run.judge(
@@ -181,14 +205,7 @@ export class SuiteTests {
     const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
     const own = this.verdictOn(run.described({ ...piece, cases }), test);
     const isBlocked = wasHopeless && own.checks?.every(({ verdict }) => verdict !== 'violated') === true;
-    const verdict = { ...own, isBlocked };
-    this.verdicts.set(test, verdict);
-    if (this.verdicts.size < this.tests.length) return verdict;
-    run.finish(suite.result(run.shown));
-    const { store, events } = this.options;
-    if ((store === true || events !== undefined) && run.record?.isWritten !== true)
-      throw new Error(`the record of this suite could not be written to ${events ?? '.finality/runs'}`);
-    return verdict;
+    return { ...own, isBlocked };
   }
 
   private verdictOn(result: ConformanceResult, test: Test): Verdict {

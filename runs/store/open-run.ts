@@ -39,7 +39,14 @@ import { VERSION } from '../version.ts';
 import { Gating, KEEPS_ITS_VERDICT, type Ruling, type WrittenRun } from './gating.ts';
 import { currentJob, isGated } from './job.ts';
 import { nameOf, newRecord } from './new-record.ts';
-import { keepDisplaced, killedRun, removeNeverBegun, removeRefused, settled } from './other-records.ts';
+import {
+  keepDisplaced,
+  killedRun,
+  removeInterruptedShortRuns,
+  removeNeverBegun,
+  removeRefused,
+  settled,
+} from './other-records.ts';
 import { envelopePath, RUNS } from './run-folders.ts';
 import { hasItsOwnRecord, isRecorded } from './started-command.ts';
 
@@ -228,7 +235,10 @@ export class OpenRun implements Journal {
     this.reason = undefined;
     this.whole = record;
     isRecorded(() => this.ruling());
-    if (this.isStored) removeNeverBegun(record);
+    if (this.isStored) {
+      removeNeverBegun(record);
+      removeInterruptedShortRuns(record);
+    }
     if (!lstatSync(this.file).isFile()) return;
     if (!this.isNamed) this.file = settled(this.file, this.header, text);
     this.gating.ended(this.written);

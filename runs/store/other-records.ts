@@ -14,6 +14,8 @@ import {
   type RunRecord,
   type RunUnit,
 } from '../../reports/index.ts';
+import { isOfSameSuite } from '../../reports/policy/policy.ts';
+import { hasAllCases, isShortRun } from '../../reports/run/short-run.ts';
 import { readBytes } from '../files.ts';
 import { neverBegan } from '../fingerprints/absent-program.ts';
 import { InputError, usageError } from '../input-error.ts';
@@ -116,6 +118,15 @@ export function removeNeverBegun(record: RunRecord): void {
   for (const path of runsKept().filter((each) => runName(each).startsWith('conformance-'))) {
     const read = readRun(path);
     if (read.ok && neverBegan(read.value) && suiteOf(read.value) === suiteOf(record)) remove(path);
+  }
+}
+
+/** The short runs of the same suite that a person has stopped or filtered: the whole run has now done their work. */
+export function removeInterruptedShortRuns(record: RunRecord): void {
+  if (!hasAllCases(record) || record.end?.conclusion === 'part') return;
+  for (const path of runsKept().filter((each) => runName(each).startsWith('conformance-') && wasInterrupted(each))) {
+    const read = readRun(path);
+    if (read.ok && isShortRun(read.value) && isOfSameSuite(read.value, record)) remove(path);
   }
 }
 

@@ -10,22 +10,23 @@ import type {
   ConformanceResult,
   RandomResult,
 } from '../../../properties/results/result.ts';
+import { asksForShortRun } from '../../../properties/results/short-run.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import { breathe, preciseTime } from '../../io/clock.ts';
-import { isWanted } from '../case-row.ts';
 import { ruleNamed } from '../contract/rules.ts';
 import { PowerCoverage, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
 import { withPowerFaults } from '../power/faults.ts';
 import { powerLossFor } from '../power/run.ts';
 import type { TargetBase } from '../process/targets/target.ts';
-import type { CaseRow, Role } from '../role.ts';
+import type { CaseRow, Omissions, Role } from '../role.ts';
 import { pooled } from '../search/pooled.ts';
 import { caseKey, caseRecord, recalledCase } from './case-record.ts';
 import { clausesOf } from './clause-results.ts';
 import { emptyNotes, type Notes, remarksIn, runCase } from './one-case.ts';
 import { Search, type SearchOptions } from './search.ts';
 import { SEARCH_DEFAULTS, type Searched, type SearchPlan } from './search-record.ts';
+import { candidatesOf, type Selection, staysInRun } from './selection.ts';
 import { Turns } from './turns.ts';
 
 /** In real time most of a case is waiting. */
@@ -33,13 +34,9 @@ const REAL_TIME_JOBS = 4;
 const NO_COVERAGE = { paths: [0, 0], states: [0, 0], transitions: [0, 0] } as const;
 
 /** What is asked of a suite, on one machine or on several. */
-export interface SuiteQuestion {
+export interface SuiteQuestion extends Selection {
   readonly level: ConformanceLevel;
-  /** Ids of the cases to run; absent: all. */
-  readonly only?: readonly string[];
   readonly probe?: string;
-  /** `--power-loss`. */
-  readonly cutsPower?: boolean;
 }
 
 /** The first case is in every `part`, because the others depend on what it learns. */
@@ -100,6 +97,11 @@ export class SuiteInPieces {
   /** The first piece has failed in such a way that no further case can be judged. */
   get isHopeless(): boolean {
     return this.whole.hopeless !== null;
+  }
+
+  /** Whether the run has this case, after what the pieces so far have learnt about the target. */
+  hasCase(id: string): boolean {
+    return askedOf(this.whole).some((each) => each.id === id);
   }
 
   /** The result of this piece alone. */
@@ -186,21 +188,28 @@ export function suiteFrom(
   return { result: resultOf(target, progress, searched) };
 }
 
-const wantedBy = ({ role, question: { only, cutsPower } }: Progress): readonly CaseRow[] =>
-  role.cases.filter((each) => isWanted(each, only, cutsPower));
+const wantedBy = ({ role, question }: Progress): readonly CaseRow[] => candidatesOf(role, question);
 
-/** Cases for another profile are left out of the result, unless they were named. */
+/** The cases of the result. A short run keeps every case that it has run, whatever a later case has learnt. */
 function askedOf(progress: Progress): readonly CaseRow[] {
-  const { role, question, notes } = progress;
+  const { role, question, notes, results } = progress;
+  const isShortRun = asksForShortRun(question.only);
   return wantedBy(progress).filter(
-    (each) => question.only !== undefined || (role.isAsked?.(each, notes.learnt) ?? true),
+    (each) => staysInRun(role, question, each, notes.learnt) || (isShortRun && results.has(each)),
   );
+}
+
+function omissionsOf(progress: Progress, searched: Searched | undefined): Omissions {
+  const asked = askedOf(progress);
+  const cases = progress.role.cases.filter((each) => !asked.includes(each)).map(({ id }) => id);
+  return { cases, hasNoSearch: (searched?.random?.runs ?? 0) === 0 };
 }
 
 function resultOf(target: string, progress: Progress, searched?: Searched): ConformanceResult {
   const { role, question, notes, results, power } = progress;
   const judged = askedOf(progress).filter((each) => results.has(each));
   const cases = [...judged.flatMap((each) => results.get(each) ?? []), ...(power ? [power.result] : [])];
+  const isShortRun = asksForShortRun(question.only);
   const summary = role.summary?.(notes.learnt, {
     judged: cases
       .filter(({ verdict }) => verdict.verdict === 'passed' || verdict.verdict === 'failed')
@@ -209,6 +218,7 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
     open: cases.filter(({ verdict }) => verdict.verdict === 'could not run').map(({ id }) => id),
     isDriven: notes.isDriven,
     probe: question.probe,
+    omissions: isShortRun ? omissionsOf(progress, searched) : undefined,
   });
   const { profile = null, coverage = NO_COVERAGE, limitations = [], posture } = summary ?? {};
   const remarks = [...remarksIn(notes), ...(searched?.remarks ?? []), ...(summary?.remarks ?? [])];
@@ -222,6 +232,7 @@ function resultOf(target: string, progress: Progress, searched?: Searched): Conf
     requirements: role.requirements.id,
     profile,
     level: question.level,
+    ...(isShortRun && { isShortRun }),
     clauses: clausesOf(judged, [...cases, ...fresh], (id) => ruleNamed(id, role.rules)),
     cases,
     coverage,

@@ -14,6 +14,10 @@ export interface Learnt {
   readonly canReserve: boolean;
   readonly canReverse: boolean;
   readonly hasLedger: boolean;
+  /** The option `database`, or the effects file, names a store. */
+  readonly hasStore: boolean;
+  /** The hooks have a `provider`, or call the test provider or a mock. */
+  readonly sendsRequests: boolean;
   /** The balances of the ledger have no `free`. */
   readonly lacksFree: boolean;
   /** The vendor's service refuses the relay's address in the HTTP header `Host`, so the relay sends the service's own. */
@@ -55,6 +59,8 @@ export const learntSchema: z.ZodType<Learnt> = z
     canReverse: z.boolean().default(false),
     needsOwnHost: z.boolean().default(false),
     hasLedger: z.boolean().default(false),
+    hasStore: z.boolean().default(false),
+    sendsRequests: z.boolean().default(false),
     lacksFree: z.boolean().default(false),
     holdsService: z.boolean().default(false),
     whyServiceIsDirect: z.string().nullable().default(null),

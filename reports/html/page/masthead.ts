@@ -1,4 +1,5 @@
 /** What a reader sees first: the verdict, how the checks are divided, and what was not tried. */
+
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
@@ -6,6 +7,7 @@ import { type Conclusion, conclusionOf } from '../../checks.ts';
 import { type Cause, countedChecks, OUTCOMES, outcomeOf, tallyOf } from '../../explanation/index.ts';
 import { remarksOfRun } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
+import { shortRunCaveat } from '../../run/short-run.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { durationText, LOOKS } from './outcomes.ts';
 import { remarksPart } from './remarks.ts';
@@ -27,6 +29,7 @@ export function masthead(
   const { header, about } = run;
   const remarks = remarksOfRun(run);
   const conclusion = conclusionOf(checks);
+  const caveat = shortRunCaveat([run]);
   const facts = about.filter((fact) => FACTS.includes(fact.name) && fact.value !== header.artifact);
   /** Only an implementation that is no sink has this fact. */
   const role = about.find((fact) => fact.name === 'role')?.value ?? 'sink';
@@ -35,7 +38,7 @@ export function masthead(
     (fact) =>
       html`, ${fact.name === 'sink' ? String(role) : fact.name} ${name(String(fact.value))}${fact.name === 'draft' && changesIn(String(fact.value), textOf)}`,
   )}</p>
-<h1><span class="mark" aria-hidden="true">${MARKS[conclusion]}</span> ${sentenceOf(checks, causes.length, remarks)}</h1>
+<h1><span class="mark" aria-hidden="true">${MARKS[conclusion]}</span> ${sentenceOf(checks, causes.length, remarks)}${caveat !== undefined && ` This was ${caveat}.`}</h1>
 ${tally(checks, ms)}
 ${tried(about)}
 ${causes.length > 1 && contents(causes)}
