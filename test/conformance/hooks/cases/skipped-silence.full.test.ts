@@ -122,3 +122,10 @@ test(
     expect([run.exitCode, wasAhead], run.text).toEqual([0, true]);
   },
 );
+
+test('a broken invariant fails the first play, since a second play would ignore it', KNOWN, async () => {
+  const { provider, received } = await serviceFor('fetch,retries');
+  const always = (): boolean => !received.some(({ isRetry }) => isRetry);
+  const run = await runConformance('hooks', createHooks, { provider, always, cases: ['hooks-post-meets-silence'] });
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+});
