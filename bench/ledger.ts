@@ -1,82 +1,39 @@
 /**
- * `npm run bench -- ledger [BUILT] [--runs N]`: the whole suite on right hooks. A wallet on PostgreSQL and the starter in Python run beside
- * release 0.8.0, of which BUILT names a built checkout. An adapter, and hooks on Redis and on MongoDB, run beside that wallet.
+ * `npm run bench -- ledger [BUILT] [--only service|stores] [--runs N]`: the suite on right hooks with a `ledger`. It has two parts:
  *
- * Those four are functions, and run one case at a time, as in a test runner. Their processor time is that of the test's process, without
- * its imports. The starter's is that of the command and its children. Run `npm run build` first. Needs GNU time.
+ * - `service`: a service and its database, which the suite starts, beside release 0.10.0 and beside the floor. The floor is the time that
+ *   the same requests take without the harness. BUILT names a built checkout of that release, which is otherwise built first.
+ * - `stores`: hooks on each kind of store, and the starter in Python.
+ *
+ * Run `npm run build` first. Needs Linux, Python and PostgreSQL, and for `stores` also Redis and MongoDB.
  */
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { loadavg, tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { HooksOptions } from '../conformance/harness/hooks-options.ts';
-import { type MongodbServer, startMongodb } from '../test/conformance/hooks/one-verdict/mongodb-server.ts';
-import { Postgres, serverFolder } from '../test/runs/extras/campaigns/postgres.ts';
+import { serverFolder } from '../test/runs/extras/campaigns/postgres.ts';
 import { buildOfCommit } from './support/builds.ts';
+import { measureStores } from './support/hooks-on-stores.ts';
+import { measureStartedService } from './support/started-service.ts';
 
-interface Seconds {
-  readonly wall: number;
-  readonly processor: number;
-}
-
-const SERVICE = 'node test/conformance/hooks/one-verdict/wallet/server.mjs';
-
-function secondsOfWallet(root: string, route: string, options: HooksOptions): Seconds {
-  const words = ['bench/support/hooks-run.mjs', root, route, JSON.stringify(options)];
-  const env = { ...process.env, BUG: 'right-locks' };
-  return JSON.parse(execFileSync(process.execPath, words, { env, encoding: 'utf8' }));
-}
-
-function secondsOfStarter(root: string, parent: string): Seconds {
-  const cwd = mkdtempSync(join(parent, 'starter-'));
-  const command = join(root, 'dist/bin/finality.js');
-  execFileSync(process.execPath, [command, 'init', 'hooks', 'python'], { cwd });
-  const test = [process.execPath, command, 'test', 'sink', 'hooks:python3 hooks.py'];
-  execFileSync('/usr/bin/time', ['-f', '%e %U %S', '-o', 'times', ...test], { cwd, stdio: 'pipe', encoding: 'utf8' });
-  const [wall = 0, user = 0, system = 0] = readFileSync(join(cwd, 'times'), 'utf8').split(' ').map(Number);
-  return { wall, processor: user + system };
-}
-
-function printRatios(name: string, measured: Seconds, base: Seconds): void {
-  const ratios = (['processor', 'wall'] as const).map(
-    (key) =>
-      `${key} ${measured[key].toFixed(1)} s / ${base[key].toFixed(1)} s = ${(measured[key] / base[key]).toFixed(2)}`,
-  );
-  process.stdout.write(`${name}: ${ratios.join(', ')}; load ${loadavg()[0]?.toFixed(1)}\n`);
-}
+const RELEASE = 'a1b72475';
+const PARTS = ['service', 'stores'];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { runs: { type: 'string', default: '3' } },
+  options: { runs: { type: 'string', default: '3' }, only: { type: 'string' } },
 });
 const runs = Number(values.runs);
 if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs ${values.runs}: give a whole number from 1`);
+if (values.only !== undefined && !PARTS.includes(values.only))
+  throw new Error(`--only ${values.only}: give ${PARTS.join(' or ')}`);
+const parts = values.only === undefined ? PARTS : [values.only];
 const binaries = serverFolder();
 if (binaries === undefined) throw new Error('PostgreSQL is not installed');
 const work = mkdtempSync(join(tmpdir(), 'finality-bench-'));
-const postgres = await Postgres.start(binaries);
-let mongodb: MongodbServer | undefined;
 try {
-  mongodb = await startMongodb();
-  const release = buildOfCommit('e59c3cc5', work, positionals[0]).root;
-  const current = resolve();
-  const database = await postgres.create('wallet');
-  const otherRoutes: Readonly<Record<string, HooksOptions>> = {
-    redis: { database: { kind: 'redis' } },
-    service: { provider: { run: SERVICE } },
-    mongodb: { database: mongodb.url },
-  };
-  for (let round = 0; round < runs; round++) {
-    const releasedWallet = secondsOfWallet(release, 'postgres', { database });
-    const wallet = secondsOfWallet(current, 'postgres', { database });
-    printRatios('postgres beside the release', wallet, releasedWallet);
-    for (const [route, options] of Object.entries(otherRoutes))
-      printRatios(`${route} beside postgres`, secondsOfWallet(current, route, options), wallet);
-    printRatios('the starter beside the release', secondsOfStarter(current, work), secondsOfStarter(release, work));
-  }
+  if (parts.includes('service')) measureStartedService(runs, buildOfCommit(RELEASE, work, positionals[0]).root, work);
+  if (parts.includes('stores')) await measureStores(runs, binaries, work);
 } finally {
-  await mongodb?.stop();
-  await postgres.stop();
   rmSync(work, { recursive: true, force: true });
 }

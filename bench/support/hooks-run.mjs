@@ -1,10 +1,10 @@
-/** One default run of the suite on right hooks, by the build in ROOT. Prints its seconds, without those of the imports. */
+/** One default run of the suite on right hooks, by the build in `dist/`. Prints its seconds, without those of the imports. */
 import { hooksOf, ledgerOf } from '../../test/conformance/hooks/one-verdict/wallet/hooks.mjs';
 import * as postgresWallet from '../../test/conformance/hooks/programs/postgres-wallet.mjs';
 
-const [root, route, optionsAsJson] = process.argv.slice(2);
+const [route, optionsAsJson] = process.argv.slice(2);
 const options = JSON.parse(optionsAsJson);
-const { runConformance } = await import(`${root}/dist/index.js`);
+const { runConformance } = await import(new URL('../../dist/index.js', import.meta.url).href);
 
 if (route === 'postgres') await postgresWallet.rowsAt(options.database, postgresWallet.schema());
 else await import(`../../test/conformance/hooks/one-verdict/wallet/books/${route}.mjs`);
