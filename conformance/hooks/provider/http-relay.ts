@@ -10,6 +10,7 @@ import { noAnswerFrom, refuseIfLive } from '../../harness/mocks/forwarding.ts';
 import type { RawReply } from '../../harness/mocks/request.ts';
 import { MAX_HEADER_BYTES } from '../../harness/process/wire/outliving-server.ts';
 import { beginningOf } from './bodies.ts';
+import { KeptConnections } from './kept-connections.ts';
 import { OwnLinks } from './own-links.ts';
 import { type Field, fieldsIn, fieldsOfRequest, fieldsOfResponse, without } from './relayed-fields.ts';
 import { secretsHider } from './url-secrets.ts';
@@ -65,6 +66,8 @@ export class HttpRelay {
   mayBreakOff = false;
   /** How many replies have given the hooks their header, while their body still flows. */
   openStreams = 0;
+  /** The connections to the service that serve more than one request. */
+  readonly keptConnections: KeptConnections;
   private readonly service: URL;
   private readonly relay: URL;
   private readonly signal: AbortSignal;
@@ -76,6 +79,7 @@ export class HttpRelay {
     this.relay = new URL(relayUrl);
     this.signal = signal;
     this.keepsHost = this.service.protocol === 'http:' && isLoopback(this.service.hostname);
+    this.keptConnections = new KeptConnections(signal);
     this.ownLinks = new OwnLinks(this.service);
     this.withoutSecrets = secretsHider(directUrl);
   }
@@ -116,15 +120,22 @@ export class HttpRelay {
    * the key or the host of a production system.
    */
   private send(request: IncomingMessage, beginning: Buffer, endsWithCaller: boolean) {
-    const { service, signal } = this;
+    const { service, signal, keptConnections } = this;
     const { method, url: path = '', headers: incomingHeaders, socket: caller } = request;
     refuseIfLive(service, { headers: incomingHeaders, url: path });
     const host = this.keepsHost ? (incomingHeaders.host ?? this.relay.host) : service.host;
     const headers = fieldsOfRequest(request, beginning, host).flat();
-    const options = { method, path, headers, agent: false, signal, maxHeaderSize: MAX_HEADER_BYTES };
+    const isSecure = service.protocol === 'https:';
+    const agent = !isSecure && keptConnections.agentFor(request);
+    const options = { method, path, headers, agent, signal, maxHeaderSize: MAX_HEADER_BYTES };
     return new Promise<IncomingMessage | undefined>((resolve, reject) => {
-      const outgoing = (service.protocol === 'https:' ? secure : plain)(service.origin, options, resolve);
+      const outgoing = (isSecure ? secure : plain)(service.origin, options, (reply) => {
+        if (agent !== false) keptConnections.noteReply(outgoing, reply);
+        resolve(reply);
+      });
+      let isStopped = false;
       const stop = (): void => {
+        isStopped = true;
         resolve(undefined);
         outgoing.destroy();
       };
@@ -132,7 +143,13 @@ export class HttpRelay {
       const onLeave = (): void =>
         void (outgoing.writableEnded && !outgoing.writableFinished ? outgoing.once('finish', stop) : stop());
       if (endsWithCaller) caller.once('close', onLeave);
-      outgoing.on('error', (error) => (this.mayBreakOff ? resolve(undefined) : reject(noAnswerFrom(service, error))));
+      outgoing.on('error', (error) => {
+        /** The service may have closed the connection before it got the request, which the hooks can meet without the relay too. */
+        const hasKeptConnectionBroken = outgoing.reusedSocket && !isStopped;
+        if (hasKeptConnectionBroken) keptConnections.giveUp();
+        if (this.mayBreakOff || hasKeptConnectionBroken) resolve(undefined);
+        else reject(noAnswerFrom(service, error));
+      });
       outgoing.once('close', () => {
         caller.off('close', onLeave);
         /** The service may respond without reading the whole request. */

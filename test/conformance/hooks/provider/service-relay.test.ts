@@ -1,12 +1,12 @@
 /** The relay by itself: both ends see what they would see without it, apart from what docs/reference/hooks-suite.md lists. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type OutgoingMessage, type RequestListener, request } from 'node:http';
-import { connect, createServer as createTcpServer, type Server } from 'node:net';
+import { connect, createServer as createTcpServer, type Server, Socket } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { send } from '../../../../conformance/harness/mocks/request.ts';
 import { forwarded } from '../../../../conformance/harness/mocks/upstream.ts';
 import { ProviderServer } from '../../../../conformance/hooks/provider/provider-server.ts';
@@ -127,6 +127,64 @@ test('the fields of one connection end at the relay', async () => {
   const response = await responseOf(request(relay.url, { headers }).end());
   expect(await text(response)).toBe('host,x-kept,connection');
   expect(Object.keys(response.headers)).toEqual(['date', 'connection', 'transfer-encoding']);
+});
+
+/** Returns a relay to a service that announces this `Keep-Alive`, and hangs up at the path /hang-up. It counts the service's connections. */
+async function countingConnections(keepAlive: string | undefined) {
+  const sockets: Socket[] = [];
+  const service = createTcpServer((socket) => {
+    sockets.push(socket);
+    socket.on('error', () => {});
+    socket.on('data', (bytes) => {
+      const announced = keepAlive === undefined ? '' : `Keep-Alive: ${keepAlive}\r\n`;
+      if (String(bytes).includes('/hang-up')) socket.destroy();
+      else socket.write(`HTTP/1.1 200 OK\r\n${announced}Content-Length: 2\r\n\r\nok`);
+    });
+  });
+  const { relay, provider } = await relayTo(service);
+  const get = async (path = '/', headers = {}): Promise<string> =>
+    text(await responseOf(request(`${relay.url}${path}`, { headers }).end()));
+  return { relay, provider, sockets, get };
+}
+
+const untilClosed = (socket: Socket): Promise<unknown> =>
+  socket.closed ? Promise.resolve() : new Promise((resolve) => socket.once('close', resolve));
+
+/** The relay closes an idle connection, so on a busy machine a request may find none. */
+async function untilConnectionIsReused({ sockets, get }: Awaited<ReturnType<typeof countingConnections>>) {
+  let requests = 0;
+  for (; requests < 20 && sockets.length === requests; requests++) await get();
+  expect(sockets.length).toBe(requests - 1);
+}
+
+test('a service that announces its timeout gets several requests on one connection, which the relay closes once it is idle', async () => {
+  const service = await countingConnections('timeout=5');
+  await untilConnectionIsReused(service);
+  await Promise.all(service.sockets.map(untilClosed));
+});
+
+test.each([
+  ['the service announces no timeout', undefined, {}],
+  ['its timeout is short', 'timeout=1', {}],
+  ['the hooks close their own connection', 'timeout=5', { connection: 'close' }],
+])('each request has a connection of its own if %s', async (_, keepAlive, headers) => {
+  const { sockets, get } = await countingConnections(keepAlive);
+  for (let count = 0; count < 3; count++) expect(await get('/', headers)).toBe('ok');
+  expect(sockets).toHaveLength(3);
+  await Promise.all(sockets.map(untilClosed));
+});
+
+test('a kept connection that breaks is broken for the hooks too, and only a new one that breaks ends the case', async () => {
+  const { provider, sockets, get } = await countingConnections('timeout=5');
+  /** Without the timers of the sockets, no idle connection ends between the two requests. */
+  const setSocketTimeout = vi.spyOn(Socket.prototype, 'setTimeout').mockReturnThis();
+  onTestFinished(() => setSocketTimeout.mockRestore());
+  await get();
+  await expect(get('/hang-up')).rejects.toThrow('socket hang up');
+  expect([provider.problem, sockets.length]).toEqual([undefined, 1]);
+  await get();
+  await expect(get('/hang-up')).rejects.toThrow('socket hang up');
+  expect([provider.problem?.fault, sockets.length]).toEqual(['target', 3]);
 });
 
 test('an endless response is read no faster than the caller reads, and ends when the caller leaves', async () => {
