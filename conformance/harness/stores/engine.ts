@@ -63,6 +63,9 @@ export interface Passage {
   deal(statement: Statement): Promise<unknown>;
 }
 
+/** A connection whose statements nobody watches. */
+export type UnreadPassage = Pick<Passage, 'near' | 'far' | 'enter'>;
+
 export interface Premises {
   /** Empty, and writable by the server. */
   readonly folder: string;
@@ -140,4 +143,6 @@ export interface Engine {
   /** A text as it stands between single quotes. */
   escaped(text: string): string;
   pass(passage: Passage): void;
+  /** A cheaper way than `pass` to a server without TLS. It rejects if the connection ends before the program has named its database. */
+  passUnread?(passage: UnreadPassage): Promise<void>;
 }

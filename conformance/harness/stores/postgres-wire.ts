@@ -6,13 +6,15 @@
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StatementResponse } from '../events/events.ts';
-import type { Passage } from './engine.ts';
+import type { Passage, UnreadPassage } from './engine.ts';
 import { nextBytes, onMessages, Relay } from './relay.ts';
 import { digestOf } from './transactions.ts';
 
 const ASKS_FOR_TLS = 80877103;
 const ASKS_FOR_ENCRYPTION = [ASKS_FOR_TLS, 80877104];
 const CANCEL = 80877102;
+/** The server refuses a longer first message. */
+const MAX_STARTUP_BYTES = 10_000;
 /** The answers that the program gets. A COPY cannot be carried out until it has been asked for its data, so that is never lost. */
 const HEARD = { all: /./, lost: /[12G]/, notifications: /A/, outcome: /[AEZ]/, beforeCommit: /[^Z]/ };
 /** The last message of an answer: to a Query or a Sync, and to an Execute that a Flush follows. */
@@ -70,7 +72,7 @@ function guarded(message: Buffer, guard: Passage['guard']): Buffer {
 }
 
 /** The program's first message, with the database that it gets in place of the one that it asks for. */
-function startupFor(startup: Buffer, { enter, guard, user }: Passage): Buffer {
+function startupFor(startup: Buffer, { enter, guard, user }: Pick<Passage, 'enter' | 'guard' | 'user'>): Buffer {
   const words = startup.toString('utf8', 8, startup.length - 2).split('\0');
   const parameter = (name: string) => words.findLast((_, index) => index % 2 === 1 && words[index - 1] === name);
   guard?.loggedIn(parameter('user') ?? '');
@@ -79,6 +81,29 @@ function startupFor(startup: Buffer, { enter, guard, user }: Passage): Buffer {
   const others = words.filter((_, index) => !Object.hasOwn(replaced, words[index - (index % 2)] ?? ''));
   const parameters = Buffer.from(`${[...others, ...Object.entries(replaced).flat()].join('\0')}\0\0`);
   return framed('', Buffer.concat([startup.subarray(4, 8), parameters]));
+}
+
+/** A message before the login has no type. It begins with its length, and a code that says what it asks for. */
+async function nextUntypedMessage(near: Socket): Promise<{ readonly code: number; readonly message: Buffer }> {
+  const head = await nextBytes(near, 8);
+  const restSize = head.readInt32BE(0) - head.length;
+  if (restSize > MAX_STARTUP_BYTES) throw new Error('the program does not speak the protocol of PostgreSQL');
+  const message = restSize > 0 ? Buffer.concat([head, await nextBytes(near, restSize)]) : head;
+  return { code: head.readInt32BE(4), message };
+}
+
+/** Reads only the program's first message, which names the database. All further bytes pass as they come. */
+export async function passPostgresUnread(passage: UnreadPassage): Promise<void> {
+  const { near, far } = passage;
+  far.on('close', () => near.destroySoon());
+  let first = await nextUntypedMessage(near);
+  while (ASKS_FOR_ENCRYPTION.includes(first.code)) {
+    near.write('N');
+    first = await nextUntypedMessage(near);
+  }
+  far.write(first.code === CANCEL ? first.message : startupFor(first.message, passage));
+  near.on('close', () => far.end()).pipe(far);
+  far.pipe(near);
 }
 
 /** The keys of the connections whose statement has not been sent yet. The server gives each its own. */

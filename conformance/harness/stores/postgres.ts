@@ -5,7 +5,7 @@ import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { jsonIn } from '../../io/values.ts';
 import type { Engine, Link } from './engine.ts';
-import { askForTls, passPostgres } from './postgres-wire.ts';
+import { askForTls, passPostgres, passPostgresUnread } from './postgres-wire.ts';
 import { START_MS } from './premises.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
@@ -171,4 +171,5 @@ export const POSTGRES: Engine = {
   },
   escaped: (text) => text.replaceAll("'", "''"),
   pass: passPostgres,
+  passUnread: passPostgresUnread,
 };

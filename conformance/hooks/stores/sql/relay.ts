@@ -31,7 +31,7 @@ export class DatabaseRelay {
     this.watch = watch;
   }
 
-  /** Without a watch, every statement passes at once. */
+  /** Without a watch, every statement passes at once, and is not even read if the engine can do without that. */
   static async open(destination: Destination, watch?: StatementWatch): Promise<DatabaseRelay> {
     const relay = new DatabaseRelay(destination, watch);
     relay.listener.on('connection', (near) => relay.pass(near)).listen(0, '127.0.0.1');
@@ -71,7 +71,11 @@ export class DatabaseRelay {
     this.watch?.noteConnecting(toServer);
     once(toServer, 'connect')
       .then(() => secured(engine, account, near, toServer))
-      .then((far) => engine.pass({ near, far, enter, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) }))
+      .then((far) => {
+        const mayPassUnread = this.watch === undefined && account.tls === undefined;
+        if (mayPassUnread && engine.passUnread !== undefined) return engine.passUnread({ near, far, enter });
+        return engine.pass({ near, far, enter, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) });
+      })
       .catch(hangUp);
   }
 }
