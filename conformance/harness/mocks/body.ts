@@ -75,11 +75,12 @@ export function bodyOf(headers: IncomingHttpHeaders, bytes: Buffer): Body {
     ?.toString()
     .replace(/^\uFEFF/, '');
   if (text === undefined) return { text: bytes.toString(), fields: {}, unread: `cannot be unpacked as ${encoding}` };
+  if (text === '') return { text, fields: {} };
   const json = jsonIn(text);
   if (isObject(json)) return { text, fields: json };
   const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(headers['content-type'] ?? '')?.[1];
   if (boundary !== undefined) return { text, fields: partFields(text, boundary) };
   if (text.trimStart().startsWith('<')) return xmlBody(text);
   if (/^[^\s=&]+=/.test(text)) return { text, fields: formFields(text) };
-  return { text, fields: {}, ...(text === '' ? {} : { unread: 'is neither JSON, a form, multipart nor XML' }) };
+  return { text, fields: {}, unread: 'is neither JSON, a form, multipart nor XML' };
 }

@@ -317,7 +317,13 @@ export class HooksDriver {
     const { withoutSecrets } = this.fixture;
     const shown = { ...call, reservationReference: withoutSecrets(call.reservationReference) };
     if (call.parentReference) shown.parentReference = withoutSecrets(call.parentReference);
-    this.options.transcript?.note('>', { hook, fields: Object.fromEntries(new URLSearchParams(formOf(shown))) });
+    this.options.transcript?.note('>', {
+      hook,
+      /** Most calls are never shown, so the fields are only worked out on demand. */
+      get fields() {
+        return Object.fromEntries(new URLSearchParams(formOf(shown)));
+      },
+    });
   }
 
   private logResponse(hook: keyof Hooks, response: Heard): void {
