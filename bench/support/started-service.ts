@@ -9,7 +9,9 @@ import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts'
 import { medianOf, ratioOf, ratioText, type Seconds, secondsOfNode, secondsText } from './seconds.ts';
 
 /** Further passes of the working tree, each with its options. Their times are compared with those of its whole pass. */
-const OTHER_PASSES: Readonly<Record<string, ConformanceOptions>> = {};
+const OTHER_PASSES: Readonly<Record<string, ConformanceOptions>> = {
+  'the short run': { cases: ['short'] },
+};
 
 /** What `service-pass.mjs` writes down. */
 interface Recorded {
