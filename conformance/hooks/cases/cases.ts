@@ -155,12 +155,6 @@ export const HOOKS_CASES: readonly HooksCase[] = [
       letTimePass,
     ),
   ),
-  defineCase(
-    'many-orders',
-    'One account gets many orders, and its first keys are still known.',
-    ['ledger'],
-    manyOrders,
-  ),
   alsoInService(
     skippingTime(
       defineCase(
@@ -170,5 +164,12 @@ export const HOOKS_CASES: readonly HooksCase[] = [
         slowCalls,
       ),
     ),
+  ),
+  /** A service is started anew after each case that skips time. As the last case, this one shares that start with the schedules. */
+  defineCase(
+    'many-orders',
+    'One account gets many orders, and its first keys are still known.',
+    ['ledger'],
+    manyOrders,
   ),
 ];
