@@ -59,6 +59,16 @@ function destinationOf(socket: Socket): Address | undefined {
   return host === undefined || port === undefined ? undefined : { host, port };
 }
 
+/**
+ * Takes the wrappers away, unless a watch is open. Call this at the end of a run, and not after each case: whenever the methods of sockets
+ * change, Node discards the optimised code that uses them.
+ */
+export function restoreSockets(): void {
+  if (watches.size > 0) return;
+  for (const unwrap of unwrappers) unwrap();
+  unwrappers = [];
+}
+
 export class SocketWatch {
   private readonly onContact: (contact: Contact) => void;
   private readonly known = new WeakSet<Socket>();
@@ -67,7 +77,7 @@ export class SocketWatch {
   /** `onContact` is told of the first write to each connection. */
   constructor(onContact: (contact: Contact) => void) {
     this.onContact = onContact;
-    if (watches.size === 0)
+    if (unwrappers.length === 0)
       unwrappers = [
         wrap('connect', noteDestination),
         wrap('write', (socket, [data]) => current.getStore()?.noteWrite(socket, data)),
@@ -85,10 +95,9 @@ export class SocketWatch {
     return thrownOf(this.lastWrites.get(localPort)).stack[0];
   }
 
+  /** The wrappers stay for the next watch, until `restoreSockets` is called. */
   close(): void {
-    if (!watches.delete(this) || watches.size > 0) return;
-    for (const unwrap of unwrappers) unwrap();
-    current.disable();
+    if (watches.delete(this) && watches.size === 0) current.disable();
   }
 
   private noteWrite(socket: Socket, data: unknown): void {

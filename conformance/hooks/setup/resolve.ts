@@ -5,10 +5,12 @@
  * For example, `describeConformance('hooks', createHooks, { ledger })` gives a `program` with `create`, `backends` with the test
  * provider and no store, and `books` with `hasLedger`.
  */
+
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { allowed } from '../../harness/effects-file/spec.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
 import type { TargetExtras } from '../../harness/role.ts';
+import { restoreSockets } from '../../io/socket-watch.ts';
 import { canReserve, connect } from '../../kit/hooks/open.ts';
 import { boundText } from '../file/binding-text.ts';
 import { ignoredFields } from '../file/fields.ts';
@@ -39,6 +41,7 @@ export function resolveSetup(hooks: NamedHooks, options: TargetExtras): Parsed<H
     },
     severalAtOnce: hooks.severalAtOnce && !mustRunOneByOne(source, options, checked),
     async end() {
+      restoreSockets();
       for (const store of checked.stores.values()) await store.end?.();
     },
   });
