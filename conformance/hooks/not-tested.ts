@@ -47,6 +47,9 @@ const OWN_LINKS =
 
 const WITHOUT_REVERSE = 'compensations by the hook reverse: see the case hooks-reverse';
 
+const WITHOUT_JOBS =
+  'faults in the job, if any, that moves the money while a balance lags: let its writes go to a store of `database`, from the hooks or a service that the test starts, and run the cases hooks-…-statements';
+
 const NO_MONEY = 'the balances, so a double debit would pass: give a `ledger`';
 
 const withoutFree = (canReverse: boolean): string =>
@@ -98,6 +101,8 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     hasStore: setup.backends.stores.size > 0,
     sendsRequests: trial.driver.sendsRequests,
     lacksFree: accounts?.hasFree === false,
+    hasJobs: trial.jobs.areKnown,
+    interruptsJobs: trial.jobs.wereInterrupted,
     holdsService: fixture.storesOfService.length > 0,
     whyServiceIsDirect: trial.findings.whyServiceIsDirect,
     gapOfService: gapOfService(setup),
@@ -137,9 +142,14 @@ function moneyLeftOut({ records, hasLedger }: Learnt, judged: readonly string[])
 }
 
 /** Returns a line if the statements of the vendor's service have met no fault. */
-function insideLeftOut({ holdsService, whyServiceIsDirect, gapOfService }: Learnt): readonly string[] {
+function insideLeftOut(
+  { holdsService, whyServiceIsDirect, gapOfService }: Learnt,
+  judged: readonly string[],
+): readonly string[] {
   if (whyServiceIsDirect !== null) return [insideGap(whyServiceIsDirect)];
-  return holdsService || gapOfService === null ? [] : [gapOfService];
+  /** `hooks-time` has the service behind relays too, but holds only its jobs. */
+  const hasHeldCalls = holdsService && judged.some((id) => /-(statements|last-funds|slow-call)$/.test(id));
+  return hasHeldCalls || gapOfService === null ? [] : [gapOfService];
 }
 
 /** Returns a line if the hooks have a real server, on which a lease could expire, and the case `hooks-slow-call` has no verdict. */
@@ -174,7 +184,8 @@ function gapsOfCases(learnt: Learnt, judged: readonly string[]): readonly string
     ...ownLinks,
     ...bypasses.toSorted(),
     ...largest.toSpliced(1, 0, ...learnt.ofFile),
-    ...insideLeftOut(learnt),
+    ...insideLeftOut(learnt, judged),
+    ...(learnt.hasJobs && !learnt.interruptsJobs ? [WITHOUT_JOBS] : []),
     ...(learnt.lacksFree ? [withoutFree(canReverse)] : []),
     ...(hasFiles ? [ERRORS_OF_FILES] : []),
     ...[...unseen, ...slowCallLeftOut(learnt, judged)].toSorted(),

@@ -15,6 +15,7 @@ import { REQUIREMENTS } from '../sink/requirements.ts';
 import { whyNotApplicable } from './cases/case.ts';
 import { HOOKS_CASES } from './cases/cases.ts';
 import { isInShortRun } from './cases/short-run.ts';
+import { prepareClockForJobs } from './cases/time.ts';
 import { explainViolation } from './causes/control-run.ts';
 import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
@@ -81,7 +82,8 @@ export const HOOKS = defineRole({
   notApplicable: ({ needs }, trial) => whyNotApplicable(needs, trial),
   /** Runs the case, and compares all balances once more. The control runs then look for the cause of any violation. */
   async play(hooksCase, trial) {
-    await trial.watchForFatalError(hooksCase.run(trial).then(() => trial.money.compareAll())).finally(async () => {
+    const running = prepareClockForJobs(trial).then(() => hooksCase.run(trial));
+    await trial.watchForFatalError(running.then(() => trial.money.compareAtEnd())).finally(async () => {
       await explainViolation(trial);
       await ruleOutRelay(trial);
       /**

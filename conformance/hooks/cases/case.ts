@@ -76,6 +76,7 @@ export function defineCase(id: string, title: string, needs: HooksCase['needs'],
     clauses: Object.values(RULE_OF).filter((rule) => rule !== RULE_OF.reverse || needs.includes('reverse')),
     hint: 'see the duties in docs/hooks.md',
     needs,
+    clockForJobs: 'on demand',
     whyNotStarted: (trial) => whyNotApplicable(needsBeforeStart, trial),
     run,
   };

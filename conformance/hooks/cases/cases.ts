@@ -69,6 +69,9 @@ const alsoInService = (hooksCase: HooksCase): HooksCase => ({
 /** Starts the hooks of the case on a clock that the case can move ahead. */
 const skippingTime = (hooksCase: HooksCase): HooksCase => ({ ...hooksCase, skipsTime: true });
 
+/** Lets the case move the clocks from its start, if an earlier case has found that the hooks have jobs. */
+const interruptingJobs = (hooksCase: HooksCase): HooksCase => ({ ...hooksCase, clockForJobs: 'from the start' });
+
 /** `hooks-plain` must be first, since the other cases use what it finds out. Cases that wait come early, so that others run beside them. */
 export const HOOKS_CASES: readonly HooksCase[] = [
   defineCase(
@@ -77,7 +80,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     [],
     plainOrders,
   ),
-  ...STATEMENT_CASES.map(alsoInService),
+  ...STATEMENT_CASES.map(alsoInService).map(interruptingJobs),
   alsoInService(
     defineCase('last-funds', 'Two orders compete for funds that cover only one.', ['ledger'], competeForLastFunds),
   ),
@@ -147,12 +150,14 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     ['balance'],
     balances,
   ),
-  skippingTime(
-    defineCase(
-      'time',
-      'A reservation is posted just before its time is over, and its key is still known a day later.',
-      [],
-      letTimePass,
+  alsoInService(
+    skippingTime(
+      defineCase(
+        'time',
+        'A reservation is posted just before its time is over, and its key is still known a day later.',
+        [],
+        letTimePass,
+      ),
     ),
   ),
   alsoInService(

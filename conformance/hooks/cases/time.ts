@@ -4,6 +4,8 @@
  * - A hold must last as long as it was asked for. The case reserves for an hour, skips all but 45 seconds of that, and posts.
  * - A key that was posted or released must stay known. The case skips a day, and then looks the key up and sends a late reserve.
  *
+ * If a job writes to a store during that day, `job-faults.ts` then lets each of its writes meet a fault.
+ *
  * The clocks are *skewed* if only some of them can be moved, such as that of the hooks but not that of their database. Right hooks may stop
  * working then, for example if they sign their requests with the time. So such hooks are not blamed.
  */
@@ -15,6 +17,7 @@ import type { HooksClock } from '../time/hooks-clock.ts';
 import { whyJobsMustNotRunEarly, whyNoClockIn } from '../trial/may-skip.ts';
 import { callUnchecked, endOrder, expectReleased, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { tryFaultsInTimedJobs, untilBooked, watchBalance, writesDuring } from './job-faults.ts';
 
 /** A line under `Not tested` begins so if no time was skipped. */
 export const WITHOUT_TIME = 'a release on a timeout, and keys that are forgotten after a day';
@@ -33,6 +36,8 @@ const LATE_TRIES = 3;
 
 const KILLED_IN_SKIP =
   'what later timers do, since an uncaught error ended the hooks while time was skipped: catch the errors of your timers and jobs';
+const WITHOUT_TIMED_JOBS =
+  'faults in the jobs that run as time passes, such as a sweep of expired holds: the suite interrupts those only for hooks with holds, a `ledger` and a `database`';
 const CLOCKS_DISAGREE =
   'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
 
@@ -49,7 +54,14 @@ export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | str
   if (whyNot !== undefined) return whyNot;
   await trial.calls.untilDefinite('lookUp', await payment);
   await clock.untilIdle();
+  if (clock.whyNot === undefined) trial.jobs.allowSkips(clock);
   return clock.whyNot ?? clock;
+}
+
+/** Call this first in every case. If the case has a clock only for the retries of jobs, this finds out whether it may skip time. */
+export async function prepareClockForJobs(trial: HooksTrial): Promise<void> {
+  if (trial.driver.fixture.needs.isClockForJobs === true && !trial.findings.callsOtherMachine)
+    await clockOrWhyNot(trial);
 }
 
 function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
@@ -79,17 +91,22 @@ async function touchAccount(trial: HooksTrial, { call: { act } }: Order): Promis
     await callUnchecked(trial, hook, other);
 }
 
+interface Skip {
+  /** A job has written to a store while the time passed. */
+  readonly hasWrites: boolean;
+}
+
 /**
  * Moves the clocks to `end`, and lets timers and jobs run meanwhile. `text` describes the skip in the report. The case ends without a
  * verdict if skew has stopped the hooks.
  */
-async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<void> {
+async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<Skip> {
   const { driver } = trial;
   await trial.money.compareAll();
   driver.note('timer', text);
   driver.fixture.beforeFault();
   const eventsBefore = driver.history.events.length;
-  await clock.skipTo(end);
+  const writes = await writesDuring(trial, clock.skipTo(end));
   const meanwhile = driver.history.events.slice(eventsBefore);
   if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
     trial.findings.unmovedClocks.add(KILLED_IN_SKIP);
@@ -98,6 +115,7 @@ async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: num
   const isSkewed = clock.isSkewed || driver.hasProviderRecords;
   if (isSkewed && !(await driver.offRecord(() => worksDespiteSkew(trial))))
     throw withoutVerdict(trial, CLOCKS_DISAGREE);
+  return { hasWrites: writes.length > 0 };
 }
 
 /**
@@ -206,7 +224,10 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   for (const each of laterOrders) await expectKnown(trial, each);
   /** This hold is neither posted nor released before the day passes. */
   const abandoned = reservesInLedger ? await furtherHeldOrder(trial) : undefined;
-  await skipAndCheckClocks(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
+  if (abandoned !== undefined) await untilBooked(trial, abandoned);
+  const hasBalanceChanged = abandoned && (await watchBalance(trial, abandoned));
+  const { hasWrites } = await skipAndCheckClocks(trial, clock, clock.now + MORE_THAN_A_DAY_MS, 'a day passes');
+  const givesHoldsBack = (await hasBalanceChanged?.()) === true;
   await restartIfBalancesShow(trial);
   /** The abandoned hold may have expired by now. Its money must come back exactly once either way. */
   if (abandoned !== undefined) await callUnchecked(trial, 'release', abandoned);
@@ -216,4 +237,6 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
     await touchAccount(trial, each);
     await expectKnown(trial, each, 'hooks/forgets-key');
   }
+  if (hasWrites && reservesInLedger) await tryFaultsInTimedJobs(trial, clock, givesHoldsBack);
+  else if (hasWrites || givesHoldsBack) trial.findings.gaps.add(WITHOUT_TIMED_JOBS);
 }

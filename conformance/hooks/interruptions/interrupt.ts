@@ -6,9 +6,9 @@
  * checks both responses.
  */
 
-import { catchUp } from '../../io/clock.ts';
+import { catchUp, within } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
-import type { Pause, PausePoints, Point } from '../pause-points/pause-points.ts';
+import { IN_STORES, type Pause, type PausePoints, type Point } from '../pause-points/pause-points.ts';
 import type { Call, CompletedCall, Order } from '../record/history.ts';
 import { withNames } from '../record/narration.ts';
 import { endOrder } from '../trial/steps.ts';
@@ -107,6 +107,24 @@ async function race(
   return { rivals, lastWriter: [last.hook, last.order] };
 }
 
+/** A read of the ledger that takes longer is blocked by the held step. */
+const LEDGER_READ_MS = 300;
+
+/**
+ * Call this while a step in a store is held. If the call is done all the same, and its money has not moved, a job has sent the step. Such a
+ * job may be so fast that no balance is ever seen to lag. A commit is the end of the call's own transaction, which the hook has not awaited.
+ */
+async function noticeJob(
+  { driver, jobs, money }: HooksTrial,
+  [hook, order]: Call,
+  { source, point }: PausePlace,
+): Promise<void> {
+  if (jobs.areKnown || !IN_STORES.includes(source.kind) || /^commit\b/i.test(point.label ?? '')) return;
+  const calls = driver.history.calls.filter((called) => called.order === order && called.hook === hook);
+  if (hook === 'lookUp' || !calls.every(({ outcome }) => outcome === 'done')) return;
+  if ((await within(money.awaitsJob(order), LEDGER_READ_MS)) === true) jobs.areKnown = true;
+}
+
 /** The clocks jump while the last call of this order is held. */
 async function delay({ driver }: HooksTrial, order: Order, source: PausePoints, ms: number): Promise<void> {
   const held = driver.history.calls.findLast((called) => called.order === order);
@@ -160,7 +178,9 @@ export async function interrupt(
         if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
         pause.resume();
       };
-      const raced = await race(trial, openCall, { ...pause, resume }, plannedRivals, row, handling);
+      const untilOthersWait = (haveEnded: () => boolean): Promise<void> =>
+        pause.untilOthersWait(haveEnded).then(() => noticeJob(trial, call, { source, point }));
+      const raced = await race(trial, openCall, { ...pause, resume, untilOthersWait }, plannedRivals, row, handling);
       driver.accounts?.suspect(...raced.lastWriter);
       return raced;
     }
@@ -169,7 +189,7 @@ export async function interrupt(
     else pause.resume(row);
     if (!isReportedByProvider) {
       driver.accounts?.suspect(hook, order);
-      Object.assign(await openCall, { storeFault: row.fault });
+      if (source.kind !== 'job') Object.assign(await openCall, { storeFault: row.fault });
     }
     if (row.needsRestart === true) await driver.kill();
     return {};

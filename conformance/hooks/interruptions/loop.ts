@@ -50,6 +50,11 @@ const TIME_IN_SERVICE = { mostMs: 150_000, shareOfTimeout: 0.1 } as const;
 const SLOW_SERVICE =
   'some races and faults inside your service, for which the time of a case was too short: start a faster build of the service, or give a longer `timeout`';
 
+/** A job's points come first in their case, and must leave some time for those of the call. */
+const TIME_IN_JOBS = { mostMs: 110_000, shareOfTimeout: 0.07 } as const;
+const SLOW_JOB =
+  'some faults in a background job, for which the time of a case was too short: let the test start every server, so that time can be skipped, or give a longer `timeout`';
+
 export class Interrupter {
   private readonly trial: HooksTrial;
   private readonly situation: Situation;
@@ -66,8 +71,13 @@ export class Interrupter {
     situation: Situation,
     kinds = POINT_KINDS as readonly PointKind[],
   ): Promise<Interrupter> {
+    return Interrupter.at(trial, situation, await trial.pausePoints.among(kinds));
+  }
+
+  /** Finds the pause points of these sources, and returns the loop over them. */
+  static async at(trial: HooksTrial, situation: Situation, sources: readonly PausePoints[]): Promise<Interrupter> {
     const interrupter = new Interrupter(trial, situation);
-    await interrupter.findPoints(await trial.pausePoints.among(kinds));
+    await interrupter.findPoints(sources);
     return interrupter;
   }
 
@@ -98,12 +108,16 @@ export class Interrupter {
           trial.findings.gaps.add(SLOW_RECOVERY);
           break;
         }
+        if (place.source.kind === 'job' && !trial.time.hasTimeLeft(TIME_IN_JOBS)) {
+          trial.findings.gaps.add(SLOW_JOB);
+          continue;
+        }
         if (place.source.isInService === true && !trial.time.hasTimeLeft(TIME_IN_SERVICE)) {
           trial.findings.gaps.add(SLOW_SERVICE);
           continue;
         }
         const began = preciseTime();
-        const attempt = await interrupt(trial, await this.newCall(), place, row, situation);
+        const attempt = await this.attempt(place, row);
         if (attempt.pause?.wasRetried?.() === true) retried.get(row)?.push(place);
         if (attempt.pause === undefined) trial.findings.gaps.add(notAlwaysReached(place));
         await situation.conclude(attempt);
@@ -114,6 +128,15 @@ export class Interrupter {
       }
     }
     return attempts;
+  }
+
+  /** A job gets a second order if it misses the point, since a client takes other steps on the new connection that follows a fault. */
+  private async attempt(place: PausePlace, row: Interruption): Promise<Attempt> {
+    const { trial, situation } = this;
+    const first = await interrupt(trial, await this.newCall(), place, row, situation);
+    if (first.pause !== undefined || place.source.kind !== 'job') return first;
+    await situation.conclude(first);
+    return interrupt(trial, await this.newCall(), place, row, situation);
   }
 
   private async newCall(): Promise<Call> {
@@ -170,7 +193,7 @@ export class Interrupter {
   ): Promise<readonly PausePlace[]> {
     const { trial, situation } = this;
     const candidates = this.stepsBySource
-      .map(({ source, steps }) => ({ source, steps: steps.filter(({ isWrite }) => isWrite || !row.before) }))
+      .map(({ source, steps }) => ({ source, steps: steps.filter((step) => isTriedBefore(step, row)) }))
       .filter(({ steps }) => steps.length > 0);
     const bestKinds = await trial.pausePoints.bestFor(
       row.kind,
@@ -189,9 +212,16 @@ export class Interrupter {
   }
 }
 
+function isTriedBefore({ isWrite, continuesWrite }: Step, { before }: Interruption): boolean {
+  if (before === 'each lasting write') return isWrite && !continuesWrite;
+  return isWrite || before === undefined;
+}
+
 const tooManySteps = (hook: keyof Hooks): string =>
   `what happens at some of the changes that ${hook.toLowerCase()} makes in its books, since a case interrupts only a sample of so many statements, writes or requests`;
 
 function notAlwaysReached({ source, point: { label } }: PausePlace): string {
+  if (source.kind === 'job')
+    return 'faults at some writes of a job, which the job does not make for every order: check that the job can run twice, and is retried after an error';
   return `some races and faults at ${label === undefined ? `a ${source.kind}` : `"${label}"`}, which not every call reaches. Switch off the caches and the jobs that make calls differ`;
 }

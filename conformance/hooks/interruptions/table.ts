@@ -42,8 +42,8 @@ export interface Interruption extends StepFault {
   readonly hooks: readonly (keyof Hooks)[];
   /** The kinds of pause points at which it can happen. */
   readonly at: readonly PointKind[];
-  /** Limits the row to the steps that write. Without this, the row is tried before every step. */
-  readonly before?: 'each write' | 'the first write';
+  /** Limits the row to the steps that write. A lasting write is a commit, or one outside a transaction. The default is every step. */
+  readonly before?: 'each write' | 'each lasting write' | 'the first write';
   /** The row is tried only at the points where the hooks have retried by themselves after this earlier row. */
   readonly afterRetryOf?: Interruption;
   /** The hooks are started anew after their response, since a program may stop working after this fault. */
@@ -274,6 +274,13 @@ export const STORE_FAULTS: readonly Interruption[] = [
   STORE_REPLY_LOST,
   CONNECTIONS_CUT,
   { ...alsoAtRetries(STORE_REPLY_LOST), name: 'replies-lost', at: ['store write'] },
+];
+
+/** What the writes of a background job meet. Inside a transaction, a lost reply leaves the same books as a cut connection. */
+export const JOB_FAULTS: readonly Interruption[] = [
+  { ...STORE_REPLY_LOST, at: ['job'], before: 'each lasting write' },
+  { ...CONNECTION_CUT, at: ['job'] },
+  { ...STATEMENT_ERROR, at: ['job'] },
 ];
 
 /** No write of the call succeeds, so the call leaves the same files as a kill before its first write. */

@@ -83,6 +83,42 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
   lookUp: { free: 0, held: 0, paid: 0 },
 };
 
+/** Returns the hooks whose money is not known to have moved, for an order that the ledger has last shown in the state `booked`. */
+export function movesSince(
+  booked: Position['state'],
+  { state, isRefund }: Position,
+  wasHeld: boolean,
+): readonly (keyof Hooks)[] {
+  if (state === booked || state === 'none') return [];
+  if (isRefund === true) return state === 'paid' ? ['reverse'] : [];
+  if (!wasHeld) return state === 'paid' ? ['reserve', 'post'] : [];
+  const ofEnd = { held: [], paid: ['post'], released: ['release'] } as const;
+  return [...(booked === 'none' ? (['reserve'] as const) : []), ...ofEnd[state]];
+}
+
+/** Money that a hook has promised to move, and that a background job may still have to move. */
+export interface OpenMove {
+  readonly hook: keyof Hooks;
+  readonly amount: number;
+}
+
+/**
+ * True if jobs that have not yet made these moves, or have made them only in part, can explain the balance. So after a post of 100 whose
+ * hold was booked, `paid` may be 100 too low, but never too high.
+ */
+export function mayBeUnderWay(found: Balance, expected: ExpectedBalance, moves: readonly OpenMove[]): boolean {
+  if (expected.free < 0) return false;
+  return PARTS.every((part) => {
+    const missing = Number(expected[part]) - Number(found[part]);
+    /** A post takes from `free` only through its reservation. */
+    const changes = moves.map(({ hook, amount }) =>
+      hook === 'post' && part === 'free' ? 0 : DIRECTIONS[hook][part] * amount,
+    );
+    const explained = changes.filter((change) => change * missing > 0).reduce((sum, change) => sum + change, 0);
+    return Number.isNaN(missing) || Math.abs(missing) <= Math.abs(explained);
+  });
+}
+
 /** No case repeats a call more often. So a difference of 100 times the amount is an amount in the wrong unit, and not 100 repeats. */
 const MOST_REPEATS = 8;
 

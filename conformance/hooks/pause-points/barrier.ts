@@ -13,7 +13,7 @@ export class Barrier<Passing extends Step = Step> {
   /** A relay calls this before it passes a step on. If the step is held, the result resolves with the step's fate. */
   pass(step: Passing): Promise<StepFault | undefined> | undefined {
     for (const listener of this.listeners) listener(step);
-    return step.isOfJob === true ? undefined : this.hold?.(step);
+    return this.hold?.(step);
   }
 
   /** The steps that pass while the work runs. The work sees that list grow. */
@@ -28,11 +28,15 @@ export class Barrier<Passing extends Step = Step> {
   /** Holds the step at the point, counted from now on. Undefined if the work ends before that step. */
   holdAt({ nth, label }: Point, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
     let count = 0;
+    const isCounted = (step: Passing): boolean =>
+      step.isOfJob !== true && (label === undefined || label === step.label);
+    return this.holdFirst((step) => isCounted(step) && ++count === nth, work);
+  }
+
+  /** Holds the first step that is wanted, which may be that of a job. Undefined if the work ends before such a step. */
+  holdFirst(isWanted: (step: Passing) => boolean, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
     const held = new Promise<HeldStep<Passing>>((announce) => {
-      this.hold = (step) => {
-        const isCounted = label === undefined || label === step.label;
-        return isCounted && ++count === nth ? new Promise((resume) => announce({ step, resume })) : undefined;
-      };
+      this.hold = (step) => (isWanted(step) ? new Promise((resume) => announce({ step, resume })) : undefined);
     });
     return Promise.race([held, work.then(() => undefined)]).finally(() => {
       this.hold = undefined;

@@ -1,14 +1,14 @@
 /**
  * A *pause point* is a place inside a call of a hook at which the harness can hold that call: a request to a service or its reply, an SQL
  * statement, a write to another store or to a file, or, as the last resort, a moment of time. Each source of such points implements
- * `PausePoints`.
+ * `PausePoints`. The points of the kind `job` lie after the call: they are the writes of the background job that does its work.
  *
  * For example, the relay to a database lists the steps of a `post` as `BEGIN`, `UPDATE accounts …` and `COMMIT`. It can then hold the next
  * `post` before `COMMIT`, and let it go on with or without a fault.
  */
 import type { Fault } from '../record/history.ts';
 
-export const POINT_KINDS = ['request', 'reply', 'statement', 'store write', 'file write', 'moment'] as const;
+export const POINT_KINDS = ['request', 'reply', 'statement', 'store write', 'file write', 'moment', 'job'] as const;
 export type PointKind = (typeof POINT_KINDS)[number];
 
 /** A `statement` goes to PostgreSQL or MySQL. A `store write` goes to a store whose protocol the harness does not read. */
@@ -25,6 +25,18 @@ export interface Step {
   readonly continuesWrite: boolean;
   /** A background job has sent the step, so no call is held there. */
   readonly isOfJob?: boolean;
+  /** Absent if the step is of no interest in a job, such as a login. */
+  readonly inJob?: StepInJob | undefined;
+}
+
+/** How a step is found again among the steps of a job, which polls between its pieces of work. */
+export interface StepInJob {
+  /** The same step has the same signature for another order. A signature reaches no output. */
+  readonly signature: string;
+  /** Unlike the `isWrite` of a step, this is false for the commit of a transaction that has only read. */
+  readonly isWrite: boolean;
+  /** Continues "is stopped before". */
+  readonly text: string;
 }
 
 /** The place before the `nth` step of a call, counted from 1. With a `label`, only the steps with that label are counted. */

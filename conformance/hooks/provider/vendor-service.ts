@@ -10,7 +10,7 @@ import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts'
 import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import type { Launch } from '../../io/launch/process.ts';
-import { isBusy } from '../../io/launch/tree.ts';
+import { countProcesses, isBusy } from '../../io/launch/tree.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { Program } from '../../kit/hooks/program.ts';
 import { HostChoice } from './host-choice.ts';
@@ -27,6 +27,8 @@ export interface ServiceProcess {
   restart(launchOf: LaunchOf): Promise<unknown>;
   /** True if the process is computing at this moment. */
   isBusy(): boolean;
+  /** How many processes the service's command has at this moment, such as its workers. */
+  count(): number;
 }
 
 /** The service as one case has it. */
@@ -89,6 +91,9 @@ const urlOnceStarted = (program: Program): Promise<string> =>
 
 const isComputing = (program: Program | undefined): boolean => program?.pid !== undefined && isBusy(program.pid);
 
+const processCountOf = (program: Program | undefined): number =>
+  program?.pid === undefined ? 0 : countProcesses(program.pid);
+
 /** Each case starts the service anew, with the data folder and the stores of that case. */
 export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
   isStarted: true,
@@ -112,7 +117,12 @@ export const serviceForEachCase = (command: string, fixedPort: number | undefine
       isClosed = true;
       return program.kill();
     }
-    const process = { ensureRunning, restart, isBusy: () => isComputing(program) };
+    const process = {
+      ensureRunning,
+      restart,
+      isBusy: () => isComputing(program),
+      count: () => processCountOf(program),
+    };
     return { directUrl: await urlOnceStarted(program), isStarted: true, process, close };
   },
 });
@@ -159,7 +169,12 @@ class SharedService {
       await this.stopping;
     };
     const directUrl = await ensureRunning().catch((error: unknown) => close().then(() => Promise.reject(error)));
-    const process = { ensureRunning, restart, isBusy: () => isComputing(this.running?.program) };
+    const process = {
+      ensureRunning,
+      restart,
+      isBusy: () => isComputing(this.running?.program),
+      count: () => processCountOf(this.running?.program),
+    };
     return { directUrl, isStarted: true, process, close };
   }
 

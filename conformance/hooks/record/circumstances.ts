@@ -32,8 +32,17 @@ function interruptionOf(called: CallRecord): Interruption | undefined {
 }
 
 /** Whether anything but plain calls has happened in the trial, also to earlier orders. */
-export const hasInterruption = ({ calls, kills }: History): boolean =>
-  kills > 0 || calls.some((called) => interruptionOf(called) !== undefined);
+export const hasInterruption = ({ calls, kills, orders }: History): boolean =>
+  kills > 0 ||
+  calls.some((called) => interruptionOf(called) !== undefined) ||
+  orders.some(({ interruptedJob }) => interruptedJob !== undefined);
+
+/** Describes a violation for an order whose job was interrupted. Returns undefined for any other order. */
+export function interruptedJobOf(order: Order | undefined): Circumstances | undefined {
+  if (order?.interruptedJob === undefined) return undefined;
+  const { job, after } = order.interruptedJob;
+  return { after: after === 'concurrent call' ? 'rival of another key' : after, at: 'store', job };
+}
 
 /** Returns the calls of a trace that the kit could have made, which leaves out the suite's probes. */
 const callsIn = (events: readonly HistoryEvent[]): readonly CallRecord[] =>

@@ -31,6 +31,8 @@ export interface Order {
   mayBeRefusedAt?: HookName;
   /** Where a call for this order was held and what happened there, as the first sentence of a report. */
   pauseText?: string;
+  /** Which background job was interrupted while it worked for this order, and by what. */
+  interruptedJob?: { readonly job: 'of the call' | 'timed'; readonly after: InterruptionKind };
   /** What has come between the reserve and the post, and may have ended the hold. */
   outlived?: 'a kill' | 'a wait';
   /** The hooks' own id of the effect, from the first `post` or `lookUp` that was done. */

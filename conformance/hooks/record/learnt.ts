@@ -20,6 +20,10 @@ export interface Learnt {
   readonly sendsRequests: boolean;
   /** The balances of the ledger have no `free`. */
   readonly lacksFree: boolean;
+  /** Balances lag behind the responses, so a background job probably finishes the calls. */
+  readonly hasJobs: boolean;
+  /** The writes of such a job have met faults. */
+  readonly interruptsJobs: boolean;
   /** The vendor's service refuses the relay's address in the HTTP header `Host`, so the relay sends the service's own. */
   readonly needsOwnHost: boolean;
   /** The vendor's service has worked through relays to its stores, so calls can be held at its SQL statements. */
@@ -62,6 +66,8 @@ export const learntSchema: z.ZodType<Learnt> = z
     hasStore: z.boolean().default(false),
     sendsRequests: z.boolean().default(false),
     lacksFree: z.boolean().default(false),
+    hasJobs: z.boolean().default(false),
+    interruptsJobs: z.boolean().default(false),
     holdsService: z.boolean().default(false),
     whyServiceIsDirect: z.string().nullable().default(null),
     gapOfService: z.string().nullable().default(null),

@@ -24,6 +24,8 @@ export interface Violation {
   readonly thrown?: Thrown;
   /** Whether the hook has moved too much money or too little, if the books show that. */
   readonly moved?: Circumstances['moved'] | undefined;
+  /** The balance lags, so a job moves the money. */
+  readonly isLeftToJob?: boolean;
   /** An invariant has found the violation. A broken invariant stays broken, so no control run can tell anything more. */
   readonly isOfInvariant?: true;
 }
@@ -74,10 +76,11 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
 export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved } = violation;
+  const { hook, code, thrown, moved, isLeftToJob } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',
     stack: thrown?.stack.join(', ') ?? '',
   };
-  return { code, facts: { hook, ...exception, ...circumstances, ...(moved && { moved }) }, events };
+  const job = isLeftToJob === true && { job: 'not interrupted' };
+  return { code, facts: { hook, ...exception, ...job, ...circumstances, ...(moved && { moved }) }, events };
 }

@@ -11,10 +11,11 @@ import type { Followers } from '../../harness/clock/followers.ts';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Values } from '../../io/values.ts';
 import type { JobWait, Traffic } from '../pause-points/idle.ts';
+import type { StoreOfJob } from '../pause-points/job-points.ts';
 import type { PausePoints } from '../pause-points/pause-points.ts';
 import type { ServerSite } from './server-site.ts';
 
-export interface Store extends PausePoints, Traffic {
+export interface Store extends PausePoints, Traffic, Pick<StoreOfJob, 'barrier'> {
   /** The URL for the hooks, which leads through the relay. */
   readonly url: string;
   /** The URL for the user's own functions and commands, such as the ledger. Nothing is watched or injected there. */

@@ -71,9 +71,17 @@ export interface ClockSetting {
   readonly dataDir: string;
   readonly provider: Relay;
   readonly stores: readonly Store[];
+  /** The clocks begin at the latest time that the stores have seen in an earlier case. */
+  readonly resumesTime?: boolean;
   /** Absent without a service of the vendor, and if the service is to keep the real time. */
   readonly service: Pick<VendorService, 'isStarted'> | undefined;
 }
+
+/**
+ * How far each server's clock has been ahead. A queue keeps locks and due times in its store. If the next case began at the real time, a
+ * lock that a worker has taken for a minute would last for as long as the earlier case has skipped.
+ */
+const furthestSkips = new WeakMap<Followers, number>();
 
 export class HooksClock {
   skippedMs = 0;
@@ -105,6 +113,8 @@ export class HooksClock {
       this.followersOfStores ?? (this.hasPrograms ? new Followers(new SharedClock(dirname(dataDir))) : undefined);
     const ofStores = new Set(stores.flatMap(({ followers }) => followers ?? []));
     this.furtherFollowers = [...ofStores].filter((each) => each !== this.followers);
+    const furthestMs = Math.max(0, ...[...ofStores].map((each) => furthestSkips.get(each) ?? 0));
+    if (setting.resumesTime === true && furthestMs > 0) this.advance(furthestMs);
   }
 
   /** The time on this clock in ms, which includes what was skipped. */
@@ -235,6 +245,9 @@ export class HooksClock {
   }
 
   close(): void {
+    for (const { followers } of this.setting.stores)
+      if (followers !== undefined)
+        furthestSkips.set(followers, Math.max(this.skippedMs, furthestSkips.get(followers) ?? 0));
     this.inProcess?.close();
     this.socketTimeouts.close();
     for (const { clock } of this.furtherFollowers) clock.reset();

@@ -6,6 +6,10 @@
  * A balance may *lag* behind the responses, so a difference counts only if it lasts. Once a balance was seen to lag, the case compares only
  * at its end, so that it does not wait after every call.
  *
+ * After an interruption, the job behind a lagging balance may retry only minutes later. One rule covers every such interruption. Money that
+ * has moved too far fails at once. For money that has not moved yet, time is skipped for up to a day, and the money is lost if it has not
+ * moved by then. If some clock cannot be moved, `Not tested` says so, and nothing fails.
+ *
  * The ledger also settles what the responses leave open: `showsPayment` and `lacksPayment` tell whether `lookup` must find a payment.
  */
 
@@ -17,20 +21,29 @@ import {
   differenceOf,
   type ExpectedBalance,
   expectedBalance,
+  mayBeUnderWay,
   movedBy,
+  movesSince,
   type Position,
   positionAfter,
 } from '../money/expected-balance.ts';
+import { hasInterruption } from '../record/circumstances.ts';
 import { type CallRecord, type CompletedCall, type HistoryEvent, isProbe, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import type { Violation } from '../record/violation.ts';
 import { callText } from '../record/violation.ts';
 import type { Audit } from '../setup/setup.ts';
+import { type BackgroundJobs, LONGEST_RETRY_MS } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 
 /** The line under `Not tested` if `wasBrokenBefore` is set. */
 export const BROKEN_BEFORE =
   '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';
+
+const RETRY_NOT_SEEN =
+  'whether a job is retried after a fault, since some money had not moved yet and not every clock could be moved to a later retry: let the test start the service and its stores, or let jobs retry within three seconds in the test';
+const REDELIVERY_NOT_SEEN =
+  'a job that is delivered again minutes after a fault, since not every clock could be moved: let the test start the service and its stores';
 
 /** The wait for a lagging balance is so many times the longest lag that was seen. */
 const LAG_MARGIN = 1.5;
@@ -70,10 +83,25 @@ export class MoneyComparison {
   private lastBalance: Balance | undefined;
   /** The longest lag that was seen. It is undefined while every balance has been right at once. */
   private lagMs: number | undefined;
+  private readonly jobs: BackgroundJobs;
+  private readonly gaps: Set<string>;
+  /** The orders that have had a hold. */
+  private readonly reserved = new Set<Order>();
+  /** The state in which the ledger has last shown each order. */
+  private readonly booked = new Map<Order, Position['state']>();
+  /** The accounts whose money has not moved yet, and whose job could not be given all its time so far. */
+  private readonly undecided = new Set<TestAccount>();
 
-  /** `fail` reports a violation, and throws. */
-  constructor(driver: HooksDriver, fail: (violation: Violation, order: Order) => void) {
+  /** `gaps` has the lines under `Not tested`. `fail` reports a violation, and throws. */
+  constructor(
+    driver: HooksDriver,
+    jobs: BackgroundJobs,
+    gaps: Set<string>,
+    fail: (violation: Violation, order: Order) => void,
+  ) {
     this.driver = driver;
+    this.jobs = jobs;
+    this.gaps = gaps;
     this.fail = fail;
     driver.onResponse = (called) => this.noteResponse(called);
   }
@@ -120,6 +148,42 @@ export class MoneyComparison {
     const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore && !this.isInControlRun;
     if (hasSkippedAudits || this.isInvariantUnchecked)
       await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.books.audit : this.invariant);
+  }
+
+  /** Compares every account at the end of a case. If a job may have been interrupted, a day passes first, in which it can run again. */
+  async compareAtEnd(): Promise<void> {
+    const { jobs, driver } = this;
+    if (this.mayJobRetry && jobs.hasClock && !this.isStopped) {
+      await jobs.releaseHolds();
+      await jobs.skip(LONGEST_RETRY_MS);
+    }
+    await this.compareAll();
+    if (this.undecided.size > 0) this.gaps.add(RETRY_NOT_SEEN);
+    else if (
+      !jobs.movesAllClocks &&
+      driver.history.orders.some(({ interruptedJob }) => interruptedJob?.job === 'of the call')
+    )
+      this.gaps.add(REDELIVERY_NOT_SEEN);
+  }
+
+  /** Compares the account of this order now, although balances lag. A later report on that account shows the trace up to here. */
+  async compareAccountOf(order: Order): Promise<void> {
+    const account = this.driver.accounts?.of(order)?.account;
+    const move = account && this.lastMoves.get(account);
+    if (account === undefined || move === undefined) return;
+    this.lastMoves.set(account, { ...move, trace: [...this.driver.history.events] });
+    await this.compare(account);
+  }
+
+  /** From now on, balances are compared only on request, since a job moves the money. */
+  expectLag(): void {
+    this.lagMs ??= 0;
+  }
+
+  /** Returns whether the account of this order differs from the responses only by money that has not moved yet. */
+  async awaitsJob(order: Order): Promise<boolean> {
+    const account = this.driver.accounts?.of(order)?.account;
+    return account !== undefined && (await this.isUnderWay(account));
   }
 
   /**
@@ -172,6 +236,7 @@ export class MoneyComparison {
     const account = this.driver.accounts?.of(order)?.account;
     if (account === undefined) return;
     this.lastMoves.delete(account);
+    this.undecided.delete(account);
     this.uncompared.delete(account);
   }
 
@@ -212,6 +277,8 @@ export class MoneyComparison {
     const { account, amount = 0 } = this.driver.accounts?.of(order) ?? {};
     const before = this.positions.get(order) ?? { amount, state: 'none', isRefund: order.parent !== undefined };
     this.positions.set(order, positionAfter(before, called));
+    if (hook === 'reserve' && called.outcome !== 'refused' && before.state === 'none') this.reserved.add(order);
+    this.jobs.noteResponse(called);
     if (hook === 'lookUp' || isProbe(called)) return;
     this.lastMove = { called, trace: [...this.driver.history.events] };
     this.isInvariantUnchecked = true;
@@ -233,7 +300,68 @@ export class MoneyComparison {
     if (accounts === undefined || accounts.hasForeignAct) return undefined;
     const expected = this.expectedBalanceOf(account);
     this.lastBalance = await accounts.balanceOf(account);
-    return differenceOf(this.lastBalance, expected);
+    const difference = differenceOf(this.lastBalance, expected);
+    if (difference === undefined) this.noteBooked(account);
+    return difference;
+  }
+
+  /** A released order looks the same as one whose reserve and release are both still to be booked, so its state is not noted. */
+  private noteBooked(account: TestAccount): void {
+    this.undecided.delete(account);
+    for (const order of account.orders.keys()) {
+      const state = this.positions.get(order)?.state;
+      if (state === 'held' || state === 'paid') this.booked.set(order, state);
+    }
+  }
+
+  /** Reads the balance, and returns whether it is wrong only by money that has not moved yet. */
+  private async isUnderWay(account: TestAccount): Promise<boolean> {
+    if ((await this.differenceIn(account)) === undefined) return false;
+    const moves = [...account.orders].flatMap(([order, amount]) => {
+      const position = this.positions.get(order);
+      const hooks = position && movesSince(this.booked.get(order) ?? 'none', position, this.reserved.has(order));
+      return (hooks ?? []).map((hook) => ({ hook, amount }));
+    });
+    return mayBeUnderWay(this.lastBalance ?? {}, this.expectedBalanceOf(account), moves);
+  }
+
+  /**
+   * True if a job moves the money, and may be waiting for a retry. Concurrent calls and faults of requests do not hit a job itself, so they
+   * count only if the retry can be seen.
+   */
+  private get mayJobRetry(): boolean {
+    const { history } = this.driver;
+    const hasJobs = this.jobs.areKnown || history.orders.some(({ interruptedJob }) => interruptedJob !== undefined);
+    if (this.isInControlRun || !hasJobs) return false;
+    const mayHaveHitJob = history.kills > 0 || history.connectionLostAt !== undefined;
+    return mayHaveHitJob || (this.jobs.movesAllClocks && hasInterruption(history));
+  }
+
+  /**
+   * Hooks may move the money themselves, and leave it to a job only after an error. No balance lags then until a fault in a store. So money
+   * that is missing after such a fault gets its day too, if all clocks can move. Otherwise nothing speaks for a job, and the case fails.
+   */
+  private async lookForUnknownJob(account: TestAccount): Promise<void> {
+    const { jobs, driver } = this;
+    const hasMetFault = driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
+    if (jobs.areKnown || this.isInControlRun || !hasMetFault || !jobs.couldMoveAllClocks) return;
+    if (!(await this.isUnderWay(account))) return;
+    jobs.demandClock();
+    const hasMoved = async (): Promise<boolean> => !(await this.isUnderWay(account));
+    if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
+  }
+
+  /** Returns what is wrong with the account once its job has had its time. It returns undefined if nothing is, or if that is still open. */
+  private async differenceAfterRetries(account: TestAccount): Promise<string | undefined> {
+    const { jobs } = this;
+    const hasHadItsTime = await jobs.awaitRetry(async () => !(await this.isUnderWay(account)));
+    if (!(await this.isUnderWay(account))) return this.differenceIn(account);
+    const difference = await this.differenceIn(account);
+    if (hasHadItsTime) return difference && `${difference}. A day has passed, in which no job has moved the rest`;
+    jobs.demandClock();
+    this.expectLag();
+    this.undecided.add(account);
+    return undefined;
   }
 
   private expectedBalanceOf({ funds, orders }: TestAccount): ExpectedBalance {
@@ -247,6 +375,7 @@ export class MoneyComparison {
     if ((await check()) === undefined) return undefined;
     const wrong = await ifItLasts(check);
     if (wrong === undefined) this.lagMs = Math.max(this.lagMs ?? 0, preciseTime() - began);
+    this.jobs.areKnown ||= wrong === undefined && !hasInterruption(this.driver.history);
     return move === this.lastMove && this.driver.openCalls === 0 ? wrong : undefined;
   }
 
@@ -255,31 +384,46 @@ export class MoneyComparison {
     const move = this.lastMoves.get(account);
     if (this.isStopped || move === undefined || !this.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
-    const difference = await this.confirmedFinding(() => this.differenceIn(account));
+    const check: Audit = () => this.differenceIn(account);
+    const found = await (this.undecided.has(account) ? check() : this.confirmedFinding(check));
+    if (found !== undefined && blame === undefined) await this.lookForUnknownJob(account);
+    const isLeftToJob = found !== undefined && blame === undefined && this.mayJobRetry;
+    const difference = isLeftToJob ? await this.differenceAfterRetries(account) : found;
+    /** An interrupted job stays the suspect, since its queue may deliver it again much later. */
     const { suspect } = account;
-    account.suspect = undefined;
+    if (!this.undecided.has(account) && suspect?.order.interruptedJob === undefined) account.suspect = undefined;
     if (difference === undefined) return;
     /** An interrupted call is more likely to be wrong than the plain call that has finished its order. */
-    const { hook, order } = suspect ?? move.called;
+    const { hook: suspectedHook, order } = suspect ?? move.called;
+    /** A job that ends an expired hold does the work of `release`. */
+    const hook = order.interruptedJob?.job === 'timed' ? 'release' : suspectedHook;
     const usualBlame: Omit<Violation, 'saw'> = this.isOvertaken(order)
       ? { hook: 'release', code: 'hooks/overtaken' }
       : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
-    const moved = this.howMuchMoved(account, order, usualBlame.hook, wasRightAfterMove);
+    const moved = this.howMuchMoved(
+      account,
+      order,
+      usualBlame.hook,
+      isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined),
+    );
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
-    this.report({ ...(blame ?? usualBlame), moved, saw: `${moment}, the account ${difference}.` }, move, order);
+    this.report(
+      { ...(blame ?? usualBlame), moved, isLeftToJob, saw: `${moment}, the account ${difference}.` },
+      move,
+      order,
+    );
   }
 
-  /** Says whether the hook has moved too much or too little. A balance that lags, or that has changed by itself, does not tell. */
+  /** Says whether the hook has moved too much or too little. A balance that may still lag, or that has changed by itself, does not tell. */
   private howMuchMoved(
     account: TestAccount,
     order: Order,
     hook: Violation['hook'],
-    wasRightAfterMove: boolean,
+    isDoingOfCalls: boolean,
   ): Violation['moved'] {
     const expected = this.expectedBalanceOf(account);
     const isOverdrawn = expected.free < 0;
-    const isDoingOfLastCalls = isOverdrawn || (!wasRightAfterMove && this.lagMs === undefined);
-    if (!isDoingOfLastCalls) return undefined;
+    if (!isOverdrawn && !isDoingOfCalls) return undefined;
     const wasRefused = this.positions.get(order)?.state === 'none';
     const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
     return movedBy(hook, amount, this.lastBalance ?? expected, expected);
@@ -302,7 +446,10 @@ export class MoneyComparison {
     if (this.isStopped || audit === undefined || move === undefined || !this.isCertain(this.positions.keys())) return;
     this.isInvariantUnchecked = false;
     const wrong = await this.confirmedFinding(audit);
-    if (wrong === undefined) return;
+    /** An invariant may rightly wait for the same job as a balance does. */
+    if (wrong === undefined || this.undecided.size > 0) return;
+    const holds = async (): Promise<boolean> => (await audit()) === undefined;
+    if (this.mayJobRetry && (await this.jobs.awaitRetry(holds)) && (await holds())) return;
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;
     this.report(

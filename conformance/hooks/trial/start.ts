@@ -5,6 +5,7 @@ import type { FixtureNeeds } from '../fixture/fixture.ts';
 import type { Order } from '../record/history.ts';
 import type { Learnt } from '../record/learnt.ts';
 import type { HooksTarget } from '../setup/setup.ts';
+import { clockForJobsIn, noteUnusableClock } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 import { startWithEitherHost } from './either-host.ts';
 import { findRecords } from './find-records.ts';
@@ -19,7 +20,24 @@ export interface StartDemands {
   readonly skipsSilences?: boolean;
   /** The case also holds calls at the SQL statements of the vendor's service. */
   readonly holdsService?: boolean;
+  /** If the hooks have jobs, the case gets a clock for their retries: from its start, or only when it is played again for that. */
+  readonly clockForJobs?: 'from the start' | 'on demand';
 }
+
+/** True if this play of the case could have a clock for the retries of jobs. */
+const mayHaveClockForJobs = (options: TrialOptions<HooksTarget>, { clockForJobs }: StartDemands): boolean =>
+  clockForJobs !== undefined &&
+  whyNoClockIn(options) === undefined &&
+  clockForJobsIn(options.target.setup) !== 'unusable';
+
+const isFirstPlay = ({ slower = 1 }: TrialOptions<HooksTarget>): boolean => slower === 1;
+
+/** True if the case has no clock, and would get one for its jobs if it were played again. */
+export const mayPlayAgainOnClock = (
+  options: TrialOptions<HooksTarget>,
+  demands: StartDemands,
+  needs: FixtureNeeds,
+): boolean => needs.skipsTime !== true && isFirstPlay(options) && mayHaveClockForJobs(options, demands);
 
 /** Decides which costly parts the fixture of a case gets. `learnt` is what the earlier cases of the run have found out. */
 export function fixtureNeedsOf(
@@ -32,10 +50,17 @@ export function fixtureNeedsOf(
   const hasFirstCaseEndedEarly = options.target.setup.backends.vendorService?.host.needsOwnHost === true;
   const worksThroughRelays = learnt.holdsService && learnt.whyServiceIsDirect === null;
   const mayHaveClock = whyNoClockIn(options) === undefined;
-  const isFirstPlay = (options.slower ?? 1) === 1;
+  const demanded = clockForJobsIn(options.target.setup);
+  const hasJobs = learnt.hasJobs || demanded === 'needed';
+  const isPlayedAgainForClock = demanded !== undefined && !isFirstPlay(options);
+  const wantsClockForJobs = isPlayedAgainForClock || (demands.clockForJobs === 'from the start' && hasJobs);
+  const isClockForJobs = demands.skipsTime !== true && wantsClockForJobs && mayHaveClockForJobs(options, demands);
+  const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
   return {
-    skipsTime: demands.skipsTime === true && mayHaveClock,
-    skipsSilences: demands.skipsSilences === true && mayHaveClock && isFirstPlay,
+    skipsTime,
+    isClockForJobs,
+    resumesTime: skipsTime && hasJobs,
+    skipsSilences: demands.skipsSilences === true && mayHaveClock && isFirstPlay(options),
     watchesSockets: isFirstCase || hasFirstCaseEndedEarly,
     relaysService: demands.holdsService === true && worksThroughRelays,
   };
@@ -49,7 +74,9 @@ export async function startHooks(driver: HooksDriver, money: MoneyComparison): P
     if (!(error instanceof CannotStart) || driver.fixture.clock?.variables.LD_PRELOAD === undefined) throw error;
     const why = `the hooks do not start on the harness's clock: ${error.message}`;
     /** The runner plays the case again, which then needs no clock. */
-    if (driver.fixture.needs.skipsSilences) throw new NotReached(why);
+    const { skipsSilences, isClockForJobs } = driver.fixture.needs;
+    if (isClockForJobs) noteUnusableClock(driver.setup);
+    if (skipsSilences || isClockForJobs) throw new NotReached(why);
     throw hasStartedBefore ? new NotApplicable(why) : error;
   });
   await money.begin();

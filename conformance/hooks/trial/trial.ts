@@ -19,12 +19,13 @@ import type { Learnt } from '../record/learnt.ts';
 import { scheduleOf, timelineOf } from '../record/narration.ts';
 import type { Violation } from '../record/violation.ts';
 import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
+import { BackgroundJobs, clockForJobsIn } from './background-jobs.ts';
 import { CheckedCalls } from './checked-calls.ts';
 import { HooksDriver } from './driver.ts';
 import { Findings } from './findings.ts';
 import { BROKEN_BEFORE, MoneyComparison } from './money-comparison.ts';
 import { PausePointChoice } from './pause-point-choice.ts';
-import { fixtureNeedsOf, type StartDemands, startHooks, whyFatal } from './start.ts';
+import { fixtureNeedsOf, mayPlayAgainOnClock, type StartDemands, startHooks, whyFatal } from './start.ts';
 import { TimeBudget } from './time-budget.ts';
 import { Verdict } from './verdict.ts';
 
@@ -54,6 +55,8 @@ export class HooksTrial extends Trial<HooksTarget> {
   readonly calls: CheckedCalls;
   /** Compares balances, and checks invariants. */
   readonly money: MoneyComparison;
+  /** Gives background jobs time for their work and their retries. */
+  readonly jobs: BackgroundJobs;
   /** Turns the first violation into the failed check of the report. */
   readonly verdict: Verdict;
   /** Knows where a call of these hooks can be held. */
@@ -78,7 +81,11 @@ export class HooksTrial extends Trial<HooksTarget> {
     this.demands = demands;
     this.findings = new Findings(learnt, driver);
     this.verdict = new Verdict(driver, this);
-    this.money = new MoneyComparison(driver, (violation, order) => this.verdict.reportBalance(violation, order));
+    const hasJobs = learnt.hasJobs || clockForJobsIn(this.setup) === 'needed';
+    this.jobs = new BackgroundJobs(driver, hasJobs, mayPlayAgainOnClock(options, demands, needs));
+    this.money = new MoneyComparison(driver, this.jobs, this.findings.gaps, (violation, order) =>
+      this.verdict.reportBalance(violation, order),
+    );
     this.calls = new CheckedCalls(driver, this.money, this.verdict);
     this.pausePoints = new PausePointChoice(driver, this.canKill, this.findings.gaps);
     this.stopWebhooks = driver.receiveWebhooks((text) => this.remark('webhook-refused', text));
@@ -93,7 +100,8 @@ export class HooksTrial extends Trial<HooksTarget> {
     const hasStartedBefore = this.driver.records !== null;
     const whyNot = hasStartedBefore ? this.demands.whyNotStarted?.(this) : null;
     if (whyNot) throw new NotApplicable(whyNot);
-    const movesClock = this.demands.skipsTime === true || this.driver.fixture.needs.skipsSilences === true;
+    const { skipsTime, skipsSilences } = this.driver.fixture.needs;
+    const movesClock = skipsTime === true || skipsSilences === true;
     await this.locks.acquire(this.setup.backends, movesClock);
     await startHooks(this.driver, this.money);
     if (this.money.wasBrokenBefore) this.findings.gaps.add(BROKEN_BEFORE);

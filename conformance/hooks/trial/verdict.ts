@@ -17,7 +17,13 @@
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Check, Trial } from '../../harness/trial.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
-import { hasInterruption, hasWaited, interruptedBy, withoutInterruption } from '../record/circumstances.ts';
+import {
+  hasInterruption,
+  hasWaited,
+  interruptedBy,
+  interruptedJobOf,
+  withoutInterruption,
+} from '../record/circumstances.ts';
 import { type Counterexample, checkOf, type FailedCall, snapshotOf, withPauseText } from '../record/counterexample.ts';
 import type { CallRecord, History, Order } from '../record/history.ts';
 import { eventsShowing } from '../record/narration.ts';
@@ -168,6 +174,9 @@ export class Verdict {
     const { violation, history, order } = counterexample;
     /** The books were found right just before the case has placed its many orders, or has let time pass, which serves as the control. */
     if (history.hasManyOrders) return { after: 'many orders' };
+    /** Before its first fault, the same job has run three times without one. */
+    const ofJob = interruptedJobOf(order);
+    if (ofJob !== undefined) return ofJob;
     if (hasWaited(history)) return { after: 'wait' };
     if (!hasInterruption(history)) {
       this.noteIfCallHasFailed(counterexample);

@@ -24,8 +24,13 @@ export const tagging = (tag: Tag): string =>
 /** The running processes from `firstPid` on that have a wanted tag, and their children, whose limits `su` may have reset. */
 export function findTree(isWanted: (tag: Tag) => boolean, firstPid = 1): readonly number[] {
   const tagged = pidsFrom(firstPid).filter((pid) => isWanted(tagOf(pid)));
-  return [...new Set(tagged.flatMap(withDescendants))].filter((pid) => !/\) Z /.test(procFile(`${pid}/stat`)));
+  return [...new Set(tagged.flatMap(withDescendants))].filter(isNoZombie);
 }
+
+const isNoZombie = (pid: number): boolean => !/\) Z /.test(procFile(`${pid}/stat`));
+
+/** Counts the process and its running descendants. */
+export const countProcesses = (pid: number): number => withDescendants(pid).filter(isNoZombie).length;
 
 /** Sends SIGKILL to `foundFirst`, and then to what `find` returns, until it returns nothing new. */
 export function killFound(find: () => readonly number[], foundFirst = find()): void {

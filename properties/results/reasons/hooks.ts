@@ -35,6 +35,11 @@ export type Circumstances = {
     | 'unknown';
   /** Where the call has met its fault or its kill. */
   readonly at?: 'provider' | 'store';
+  /**
+   * A background job moves the money. The fault has hit the job that finishes a call, or a `timed` job, such as a sweep of expired holds.
+   * With `not interrupted`, the fault has hit the call that hands its work to the job.
+   */
+  readonly job?: 'of the call' | 'timed' | 'not interrupted';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
   /** The response of the interrupted call, or else of the blamed hook's last call. */

@@ -22,6 +22,7 @@ interface CauseRow {
    *
    * - `after`: what the failure needs, such as a fault, a repeat or a concurrent call. The README has the values.
    * - `at`: whether the fault hit a request to the payment `provider`, or to the vendor's own `store`.
+   * - `job`: which background job the fault hit, if a job moves the money.
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
    * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
@@ -326,7 +327,60 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
   },
 ];
 
+const IN_JOBS: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call'], moved: ['too much'] },
+    cause:
+      'the job of {hook} is not idempotent: it moves the money, is interrupted before it has recorded or acknowledged that, and moves the money again when it is retried or delivered again',
+    fix: `let the job move the money and mark \`key\` as booked in ${ONE_STEP}, and move nothing if that mark exists. An acknowledgement to a queue cannot serve as the mark`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call'], moved: ['too little'] },
+    cause:
+      'the job of {hook} is lost after an error: it is taken from its queue or marked as done before the money has moved, or nothing retries it',
+    fix: `let the job move the money and mark \`key\` as booked in ${ONE_STEP}, and acknowledge the job only afterwards. Retry after an error, keep the worker alive, and let the claim of a job expire`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call'] },
+    cause:
+      'the job of {hook} is interrupted between two of its writes, the first one stays, and the retry skips the second or makes the first again',
+    fix: `let the job make all its changes of the balance, and mark \`key\` as booked, in ${ONE_STEP}`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['timed'], moved: ['too much'] },
+    cause:
+      'the job for expired holds gives the money back and ends the hold in two steps. It is interrupted between the two, or repeats a write whose reply was lost, so the money is given back again',
+    fix: `let the job end the hold and give its money back in ${ONE_STEP}, and only if the hold is still open`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['timed'], moved: ['too little'] },
+    cause:
+      'the job for expired holds ends the hold before it gives the money back. It is interrupted between the two, and neither its next round nor release gives the money back',
+    fix: `let the job end the hold and give its money back in ${ONE_STEP}`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['timed'] },
+    cause:
+      'a job that runs as time passes is interrupted between two of its writes, the first one stays, and its next round skips the second or makes the first again',
+    fix: `let the job change the record of a key and its money in ${ONE_STEP}`,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['not interrupted'], after: FAULTS_AND_KILLS, at: ['store'], moved: ['too little'] },
+    cause:
+      '{interrupted} records its key and enqueues the job that moves the money in two steps. It is interrupted between the two, and neither a repeat nor a sweep enqueues the job',
+    fix: 'let {interrupted} write the job in the same transaction as the record of `key` (a transactional outbox), or let a sweep enqueue each key that is recorded and not booked',
+  },
+];
+
 const ROWS = [
+  ...IN_JOBS,
   ...AFTER_MANY_ORDERS,
   ...AFTER_SLOW_CALL,
   ...WITHOUT_INTERRUPTION,

@@ -7,6 +7,7 @@ import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
+import type { Fault } from '../../record/history.ts';
 import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
@@ -75,6 +76,10 @@ export class OpaqueStore implements Store {
     return isDown ? unreachable(this.directUrl, this.noun) : undefined;
   }
 
+  get barrier(): Store['barrier'] {
+    return this.relay.barrier;
+  }
+
   get traffic(): number {
     return this.relay.traffic;
   }
@@ -88,8 +93,14 @@ export class OpaqueStore implements Store {
     return new OpaqueStore({ relay: relayOfService, directUrl, followers }, user);
   }
 
-  stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
-    return this.relay.barrier.stepsDuring(() => this.withLaterWrites(call));
+  /** The relay cannot reply with an error in the store's protocol. */
+  canHave({ reply }: Fault): boolean {
+    return reply === 'none';
+  }
+
+  async stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
+    const steps = await this.relay.barrier.stepsDuring(() => this.withLaterWrites(call));
+    return steps.filter(({ isOfJob }) => isOfJob !== true);
   }
 
   async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {

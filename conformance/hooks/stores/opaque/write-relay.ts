@@ -3,7 +3,7 @@
  * which can be held, or meet one of two faults: the connection is cut before the store gets the write, or after it has replied.
  *
  * A client also sends logins and heartbeats. To tell those from the work of a call, the relay looks for the key or the account of a recent
- * order in the bytes, as in `HSET account-7 …`. A connection that has never carried one has no steps.
+ * order in the bytes, as in `HSET account-7 …`. The writes of a connection that has never carried one can only be a job's.
  *
  * The bytes may hold passwords and the vendor's data, so they reach no output. The relay does not keep the process alive.
  */
@@ -16,6 +16,7 @@ import { Barrier } from '../../pause-points/barrier.ts';
 import type { Traffic } from '../../pause-points/idle.ts';
 import type { Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
+import { asStepInJob, waitsForWork } from './write-signature.ts';
 
 export interface Write extends Step {
   readonly length: number;
@@ -148,10 +149,17 @@ export class WriteRelay implements Traffic {
   private async forward(bytes: Buffer, port: number, connection: Connection, sockets: Relay): Promise<void> {
     this.traffic++;
     const names = this.namesOfOrders().filter((name) => bytes.includes(name));
-    const write = { isWrite: true, continuesWrite: false, length: bytes.length, port, names };
-    const fault = this.isStepOfCall(write, connection) ? await this.faultOf(write) : undefined;
+    const fault = await this.faultOf({
+      isWrite: true,
+      continuesWrite: false,
+      length: bytes.length,
+      port,
+      names,
+      isOfJob: !this.isStepOfCall(names, connection),
+      inJob: asStepInJob(bytes, names),
+    });
     if (fault === undefined) {
-      connection.sentAt = preciseTime();
+      connection.sentAt = waitsForWork(bytes) ? undefined : preciseTime();
       return sockets.toServer(bytes);
     }
     if (fault.effect === 'now') {
@@ -166,11 +174,12 @@ export class WriteRelay implements Traffic {
 
   private async faultOf(write: Write): Promise<Fault | undefined> {
     const held = this.barrier.pass(write);
-    return held === undefined ? this.faultFor?.(write) : (await held)?.fault;
+    if (held !== undefined) return (await held)?.fault;
+    return write.isOfJob === true ? undefined : this.faultFor?.(write);
   }
 
   /** Logins and heartbeats would take the place of real writes, so a connection counts only once it has carried an order. */
-  private isStepOfCall({ names }: Write, connection: Connection): boolean {
+  private isStepOfCall(names: readonly string[], connection: Connection): boolean {
     connection.carriesOrders ||= names.length > 0;
     this.canReadNames ||= connection.carriesOrders;
     return connection.carriesOrders || !this.canReadNames;

@@ -67,6 +67,10 @@ export class SqlStore implements Store {
     this.followers = relayed.followers;
   }
 
+  get barrier(): Store['barrier'] {
+    return this.relayed.statements.barrier;
+  }
+
   get traffic(): number {
     return this.relayed.statements.traffic;
   }

@@ -11,10 +11,10 @@ import type { Socket } from 'node:net';
 import type { WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
 import { NO_FAULT } from '../../../harness/search/faults.ts';
 import type { Passage, Statement } from '../../../harness/stores/engine.ts';
-import { kindOf, nameOf, shapeOf, tablesOf } from '../../../harness/stores/statements.ts';
+import { type Kind, kindOf, nameOf, shapeOf, tablesOf } from '../../../harness/stores/statements.ts';
 import { preciseTime } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
-import type { Step } from '../../pause-points/pause-points.ts';
+import type { Step, StepInJob } from '../../pause-points/pause-points.ts';
 
 interface Connection {
   /** The server's id of the connection, once it has logged in. */
@@ -24,6 +24,8 @@ interface Connection {
   isInTransaction: boolean;
   /** The latest statement came from a background job, and so does a commit that follows. */
   isInJob?: boolean;
+  /** The label of the latest write of the open transaction. */
+  lastWrite?: string | undefined;
   /** When the hooks last sent something to which nothing has come back yet, such as a statement to prepare. */
   sentAt?: number | undefined;
   hangUp(): void;
@@ -141,8 +143,24 @@ export class StatementWatch {
       isWrite,
       continuesWrite: isInTransaction && kind === 'write',
       isOfJob: connection.isInJob === true,
+      inJob: asStepInJob(kind, label, isInTransaction, connection),
     };
   }
+}
+
+/** All commits have one label, so a job's commit is known by the write before it. This notes that write in the connection. */
+function asStepInJob(
+  kind: Kind,
+  label: string,
+  isInTransaction: boolean,
+  connection: Connection,
+): StepInJob | undefined {
+  const lastWrite = isInTransaction ? connection.lastWrite : undefined;
+  connection.lastWrite = kind === 'write' ? label : lastWrite;
+  if (kind === 'upkeep') return undefined;
+  const text = kind === 'commit' && lastWrite !== undefined ? `the "${label}" of "${lastWrite}"` : `"${label}"`;
+  const isEmptyCommit = kind === 'commit' && lastWrite === undefined && !label.includes(';');
+  return { signature: text, isWrite: kind !== 'read' && !isEmptyCommit, text };
 }
 
 /**

@@ -1,0 +1,221 @@
+/**
+ * Lets background jobs meet faults, as a part of the cases `hooks-…-statements` and `hooks-time`. There are two kinds of job:
+ *
+ * - A job finishes a call after its response, while the balance lags. For example, `post` only enqueues, and a worker books the payment.
+ * - A job runs once time has passed, such as a sweep that gives expired holds back. Each attempt abandons a hold of its own for it.
+ *
+ * Each write of the job meets each row of `JOB_FAULTS` once. Minutes then pass, in which a queue delivers the job again, and the balance
+ * must be right. `MoneyComparison` decides about money that has not moved by then, and lets a whole day pass at the end of the case.
+ */
+import { preciseTime } from '../../io/clock.ts';
+import type { Hooks } from '../../kit/sink/hooks.ts';
+import type { Attempt } from '../interruptions/interrupt.ts';
+import { Interrupter, type Situation } from '../interruptions/loop.ts';
+import { JOB_FAULTS } from '../interruptions/table.ts';
+import { JobPoints, type JobRun } from '../pause-points/job-points.ts';
+import type { Step } from '../pause-points/pause-points.ts';
+import { applyResponse, kitHookOf, type Order } from '../record/history.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
+import type { Store } from '../stores/store.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
+import { LONGEST_RETRY_MS } from '../trial/background-jobs.ts';
+import { callUnchecked, endOrder } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** At how many writes of one job each row is tried. */
+const MOST_POINTS = 16;
+/** So much time passes after each fault. Most queues deliver a job again by then, so that it does not run in the middle of a later attempt. */
+const USUAL_RETRY_MS = 6 * 60_000;
+/** After the money has moved, a job has so long for its last writes, such as its acknowledgement. */
+const LAST_WRITES_MS = MAX_LAG_MS + 2_000;
+/** The first look for a sweep comes so long after the end of the hold. */
+const AFTER_EXPIRY_MS = 60_000;
+
+/** A service that the hooks reach by gRPC counts as a store too, but what passes there between calls is the upkeep of the connection. */
+const storesOfJobs = ({ driver: { fixture } }: HooksTrial): readonly Store[] =>
+  fixture.stores.filter((store) => store !== fixture.relay?.asStore);
+
+/** Waits until no store gets anything any more. */
+async function untilStoresRest({ driver }: HooksTrial, isOver = (): boolean => false): Promise<void> {
+  for (const store of driver.fixture.stores) await store.untilJobEnds({ deadline: preciseTime(), isOver });
+}
+
+/** Returns the writes that pass any relay to a store while the work runs. */
+export async function writesDuring(trial: HooksTrial, work: Promise<unknown>): Promise<readonly Step[]> {
+  const watches = storesOfJobs(trial).map(({ barrier }) => barrier.stepsDuring(() => work));
+  const [, ...steps] = await Promise.all([work, ...watches]);
+  return steps.flat().filter(({ inJob }) => inJob?.isWrite === true);
+}
+
+/** Returns a function that says whether the balance of the order's account has changed since now. */
+export async function watchBalance(
+  { driver: { accounts } }: HooksTrial,
+  order: Order,
+): Promise<() => Promise<boolean>> {
+  const account = accounts?.of(order)?.account;
+  const read = async (): Promise<string> => JSON.stringify(account && (await accounts?.balanceOf(account)));
+  const before = await read();
+  return async () => (await read()) !== before;
+}
+
+/** Waits until the jobs have done what the responses for the order's account imply, or have done something wrong. */
+export const untilBooked = ({ jobs, money }: HooksTrial, order: Order): Promise<void> =>
+  jobs.wait(LONGEST_RETRY_MS, async () => !(await money.awaitsJob(order)));
+
+/** Returns a condition for the end of a wait. `isOver` may become true while `hasEnded` reads a balance, and no step may follow then. */
+const either = (isOver: () => boolean, hasEnded: () => Promise<boolean>) => async (): Promise<boolean> =>
+  isOver() || (await hasEnded()) || isOver();
+
+/** Takes the order to an end by this call, lets the time of a usual retry pass after a fault, and compares the balance. */
+async function endAndCompare(trial: HooksTrial, order: Order, end: () => Promise<unknown>): Promise<void> {
+  await end();
+  if (trial.jobs.movesAllClocks && order.interruptedJob !== undefined) await trial.jobs.skip(USUAL_RETRY_MS);
+  await untilBooked(trial, order);
+  await trial.money.compareAccountOf(order);
+}
+
+/** Finds the writes of the job, and tries each row at each of them. */
+async function tryAtEachWrite(trial: HooksTrial, situation: Situation, run: JobRun): Promise<void> {
+  const hook = kitHookOf(situation.hook);
+  const sources = await JobPoints.at(storesOfJobs(trial), run, async (watch) => {
+    const order = await situation.ready();
+    await trial.driver.prepare();
+    const openCall = trial.driver.call(hook, order);
+    const [called] = await Promise.all([openCall, watch(openCall)]);
+    applyResponse(called);
+    await situation.conclude({ called, plannedRivals: [], rivals: [], lastWriter: [hook, order] });
+  });
+  await (await Interrupter.at(trial, situation, sources)).tryEach(JOB_FAULTS, MOST_POINTS);
+}
+
+/** Interrupts the job that finishes a call of this hook, if there is one. `ready` makes an order for such a call. */
+export async function tryFaultsInJobOf(
+  trial: HooksTrial,
+  hook: keyof Hooks,
+  ready: () => Promise<Order>,
+): Promise<void> {
+  const { driver, jobs, money } = trial;
+  if (hook === 'lookUp' || driver.accounts === undefined || !jobs.areKnown) return;
+  let order: Order;
+  jobs.demandClock();
+  jobs.countWorkers();
+  money.expectLag();
+  const situation: Situation = {
+    hook,
+    async ready() {
+      order = await ready();
+      await driver.prepare();
+      await untilBooked(trial, order);
+      /** The last writes of earlier jobs must not be taken for those of this call's job. */
+      await untilStoresRest(trial);
+      return order;
+    },
+    async conclude({ row }: Attempt) {
+      if (row !== undefined) order.interruptedJob = { job: 'of the call', after: row.kind };
+      jobs.wereInterrupted ||= row !== undefined;
+      /** The next hook may rightly wait for the job of the reserve. */
+      if (order.phase === 'held') await untilBooked(trial, order);
+      await endAndCompare(trial, order, async () => {
+        if (hook === 'reserve' && order.phase === 'new') await trial.calls.untilDefinite('reserve', order);
+        await endOrder(trial, order, hook === 'release' ? 'release' : 'post');
+      });
+    },
+  };
+  await tryAtEachWrite(trial, situation, {
+    text: 'leaves work to a job. That job',
+    mayBeginEarly: true,
+    untilDue: (call) => call,
+    async untilDone(isOver) {
+      const hasLagged = await money.awaitsJob(order);
+      await untilStoresRest(trial, isOver);
+      await jobs.wait(
+        USUAL_RETRY_MS,
+        either(isOver, async () => !(await money.awaitsJob(order))),
+      );
+      await (jobs.movesAllClocks ? jobs.skip(LAST_WRITES_MS, isOver) : untilStoresRest(trial, isOver));
+      return hasLagged;
+    },
+    idle: () => jobs.wait(USUAL_RETRY_MS),
+    readBalance: () => money.awaitsJob(order),
+    beforeFault: () => driver.fixture.beforeFault(),
+  });
+}
+
+/** Ends the attempts without blame. With clocks that disagree, right hooks may stop working after some days. */
+class HooksHaveStopped extends Error {}
+
+const STOPPED_EARLY =
+  'some faults in the jobs that run as time passes, since the hooks stopped working after some days on the moved clock: let the test start each server, so that its clock moves too';
+
+/**
+ * Interrupts the jobs that run once a hold has expired. The account of each attempt also has a payment, for a job that settles or archives
+ * payments. `givesHoldsBack` says that such a job was seen to change a balance, so that an attempt can wait for that change.
+ */
+export async function tryFaultsInTimedJobs(
+  trial: HooksTrial,
+  clock: HooksClock,
+  givesHoldsBack: boolean,
+): Promise<void> {
+  const { driver, jobs, money } = trial;
+  let order: Order;
+  /** The clocks jump so far at once, so that the first round of the job after the jump finds its work. */
+  let jumpMs = givesHoldsBack ? 0 : LONGEST_RETRY_MS;
+  const expectDone = async (hook: 'reserve' | 'post' | 'release', each: Order): Promise<void> => {
+    if ((await callUnchecked(trial, hook, each)) !== 'done' && each.phase !== 'released') throw new HooksHaveStopped();
+  };
+  const situation: Situation = {
+    hook: 'reserve',
+    /** The hold has expired by the time at which the response could be checked. */
+    checks: 'no call',
+    async ready() {
+      const paid = driver.newOrder();
+      for (const hook of ['reserve', 'post'] as const) await expectDone(hook, paid);
+      await untilBooked(trial, paid);
+      order = driver.furtherOrder({ act: paid.call.act });
+      return order;
+    },
+    async conclude({ called, row }: Attempt) {
+      applyResponse(called);
+      if (row !== undefined) order.interruptedJob = { job: 'timed', after: row.kind };
+      /** The job's next round comes before the release, which could otherwise cover up a hold that is given back twice. */
+      if (row !== undefined) await jobs.skip(USUAL_RETRY_MS).then(() => passJump(() => false));
+      await endAndCompare(trial, order, () => expectDone('release', order));
+    },
+  };
+  async function passJump(isOver: () => boolean): Promise<void> {
+    await clock.jump(jumpMs);
+    await jobs.skip(LAST_WRITES_MS, isOver);
+  }
+  const run: JobRun = {
+    text: 'is abandoned. A job that runs after its hold has expired',
+    mayBeginEarly: false,
+    async untilDue(call) {
+      await call;
+      await untilBooked(trial, order);
+      jobs.abandon(order);
+      jumpMs ||= order.call.holdMs + AFTER_EXPIRY_MS;
+    },
+    async untilDone(isOver) {
+      const [began, hasChanged] = [clock.now, await watchBalance(trial, order)];
+      driver.note('fault', 'the hold expires');
+      if (!isOver()) await clock.jump(jumpMs);
+      const isLate = givesHoldsBack && !(await either(isOver, hasChanged)());
+      if (isLate) await jobs.skip(LONGEST_RETRY_MS, either(isOver, hasChanged));
+      if (isLate && !isOver()) jumpMs = Math.min(LONGEST_RETRY_MS, clock.now - began);
+      await jobs.skip(LAST_WRITES_MS, isOver);
+      return !isOver() && hasChanged();
+    },
+    idle: () => passJump(() => false),
+    readBalance: () => money.awaitsJob(order),
+    beforeFault: () => driver.fixture.beforeFault(),
+  };
+  jobs.countWorkers();
+  money.expectLag();
+  try {
+    await tryAtEachWrite(trial, situation, run);
+  } catch (error) {
+    if (!(error instanceof HooksHaveStopped)) throw error;
+    for (const each of driver.history.orders.slice(-2)) money.forget(each);
+    trial.findings.gaps.add(STOPPED_EARLY);
+  }
+}

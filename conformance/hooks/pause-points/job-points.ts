@@ -1,0 +1,248 @@
+/**
+ * The writes of a background job as pause points. A job shares its relay with the calls, with its own idle polls and with the reads of the
+ * ledger, so this file finds the writes that do the work for one order. For example, a worker's connection shows:
+ *
+ *     UPDATE jobs SET locked_until …     a poll, which is also sent while there is no work
+ *     UPDATE jobs SET locked_until …     the same poll, which claims the job
+ *     UPDATE accounts …                  work
+ *     DELETE FROM jobs …                 work
+ *
+ * All work is a pause point. Of the polls, only the first after the job is due and the last before some work are points, since one of
+ * those claims the job. A job that updates all due rows by the same statements in each round consists of polls alone.
+ *
+ * A queue may start a job so fast that it ends before the response. A write before the response is the job's if the call does not wait for it.
+ */
+import { preciseTime, within } from '../../io/clock.ts';
+import type { Barrier } from './barrier.ts';
+import type { Pause, PausePoints, Point, Step } from './pause-points.ts';
+
+/** What `JobPoints` needs of a store. */
+export interface StoreOfJob extends Pick<PausePoints, 'canHave'> {
+  readonly barrier: Pick<Barrier, 'stepsDuring' | 'holdFirst'>;
+}
+
+/** How a case brings a job to do its work for the order of a call. */
+export interface JobRun {
+  /** Continues the name of the call in a report, and is continued by "is stopped before". */
+  readonly text: string;
+  /** The job may begin as soon as the call has written something, and so before the response. */
+  readonly mayBeginEarly: boolean;
+  /** Resolves once the job of this call is due at the latest. */
+  untilDue(call: Promise<unknown>): Promise<unknown>;
+  /** Lets time pass until the job has ended, or until `isOver` returns true. Returns whether the balance has changed meanwhile. */
+  untilDone(isOver: () => boolean): Promise<boolean>;
+  /** Lets as much time pass while no job has any work. */
+  idle(): Promise<unknown>;
+  readBalance(): Promise<unknown>;
+  /** Is called before a step gets a fault. */
+  beforeFault(): void;
+}
+
+/** Makes a call for a new order, lets `watch` follow that call, and takes the order to an end. */
+export type CallMaker = (watch: (call: Promise<unknown>) => Promise<unknown>) => Promise<void>;
+
+/** So many writes before the response are held, to see whether the call waits for them. A job's writes are among the last. */
+const MOST_EARLY_WRITES = 12;
+/** A call waits for a held write if its response has not come after this time, and three times its usual time. */
+const RESPONSE_MS = 100;
+/** A step counts as the ledger's if so many reads of a balance have all shown it. */
+const READS_OF_LEDGER = 3;
+/** Once a job is held, the step of the clocks that is under way has so long to end. A read of the ledger may be blocked by that job. */
+const END_OF_STEP_MS = 300;
+
+/** The steps of one store that are no work for an order, by their signatures. */
+interface Background {
+  readonly polls: ReadonlySet<string>;
+  readonly ofLedger: ReadonlySet<string>;
+}
+
+/** A step with a label that the same step has again for the next order, such as `UPDATE accounts … #1`. */
+interface NumberedStep extends Step {
+  readonly label: string;
+  readonly isPoll: boolean;
+  readonly isAfterDue: boolean;
+  /** Counts the steps with this signature, from 1. */
+  readonly number: number;
+}
+
+/** Numbers the steps of one call and its job. Work is counted from the start of the call, since a job may begin before the response. */
+class StepNumbering {
+  isDue = false;
+  private mayJobHaveWork = false;
+  private readonly mayBeginEarly: boolean;
+  private readonly background: Background;
+  private readonly counts = new Map<string, number>();
+
+  constructor(background: Background, mayBeginEarly: boolean) {
+    this.mayBeginEarly = mayBeginEarly;
+    this.background = background;
+  }
+
+  /** Returns undefined for a step that cannot be the job's. */
+  next(step: Step): NumberedStep | undefined {
+    const signature = step.inJob?.signature;
+    if (signature === undefined || this.background.ofLedger.has(signature)) return undefined;
+    const isPoll = this.background.polls.has(signature);
+    this.mayJobHaveWork ||= this.isDue || (this.mayBeginEarly && !isPoll && step.inJob?.isWrite === true);
+    if (isPoll && !this.mayJobHaveWork) return undefined;
+    const number = (this.counts.get(signature) ?? 0) + 1;
+    this.counts.set(signature, number);
+    return { ...step, label: `${signature} #${number}`, isPoll, isAfterDue: this.isDue, number };
+  }
+}
+
+/** Returns the writes among the steps of a job that are worth a fault. */
+function writesWorthFault(steps: readonly NumberedStep[]): readonly NumberedStep[] {
+  const mayClaimJob = (step: NumberedStep, index: number): boolean =>
+    step.number === 1 || steps[index + 1]?.isPoll === false;
+  return steps.filter((step, index) => step.inJob?.isWrite === true && (!step.isPoll || mayClaimJob(step, index)));
+}
+
+/** Returns, for each store, the signatures of the steps that pass while the work runs. */
+async function signaturesDuring(stores: readonly StoreOfJob[], work: () => Promise<unknown>) {
+  const running = Promise.resolve().then(work);
+  const steps = await Promise.all(stores.map(({ barrier }) => barrier.stepsDuring(() => running)));
+  return steps.map((ofStore) => new Set(ofStore.flatMap(({ inJob }) => inJob?.signature ?? [])));
+}
+
+async function backgroundsOf(stores: readonly StoreOfJob[], run: JobRun): Promise<readonly Background[]> {
+  const reads: (readonly ReadonlySet<string>[])[] = [];
+  while (reads.length < READS_OF_LEDGER) reads.push(await signaturesDuring(stores, () => run.readBalance()));
+  const polls = await signaturesDuring(stores, () => run.idle());
+  return polls.map((ofStore, index) => {
+    const [first = [], ...later] = reads.map((read) => read[index] ?? new Set<string>());
+    const inEachRead = [...first].filter((signature) => later.every((read) => read.has(signature)));
+    return { polls: ofStore, ofLedger: new Set(inEachRead) };
+  });
+}
+
+/** What the stores have seen of one call and its job. */
+interface Observation {
+  readonly stepsByStore: readonly (readonly NumberedStep[])[];
+  readonly hasBalanceChanged: boolean;
+}
+
+export class JobPoints {
+  private readonly stores: readonly StoreOfJob[];
+  private readonly backgrounds: readonly Background[];
+  private readonly run: JobRun;
+  /** The job of a call runs once, although the source of each store asks for its steps. */
+  private readonly observations = new WeakMap<Promise<unknown>, Promise<Observation>>();
+  /** The labels of the steps that were seen after a response, or for which a call has not waited. */
+  private readonly labelsOfJob = new Set<string>();
+
+  private constructor(stores: readonly StoreOfJob[], backgrounds: readonly Background[], run: JobRun) {
+    this.stores = stores;
+    this.backgrounds = backgrounds;
+    this.run = run;
+  }
+
+  /** Watches the stores while there is no work, and returns one source of pause points for each. */
+  static async at(stores: readonly StoreOfJob[], run: JobRun, makeCall: CallMaker): Promise<readonly PausePoints[]> {
+    /** The job runs once beforehand, since its first run may take further steps, such as loading a script. */
+    await makeCall((call) => run.untilDue(call).then(() => run.untilDone(() => false)));
+    const points = new JobPoints(stores, await backgroundsOf(stores, run), run);
+    if (run.mayBeginEarly) await points.findEarlyWrites(makeCall);
+    return stores.map((store, index) => ({
+      kind: 'job',
+      canHave: (fault) => store.canHave?.(fault) !== false,
+      stepsOf: (call) => points.stepsAt(index, call),
+      pause: (point, call) => points.pauseAt(store, points.numberingAt(index), point, call),
+    }));
+  }
+
+  private numberingAt(index: number): StepNumbering {
+    return new StepNumbering(
+      this.backgrounds[index] ?? { polls: new Set(), ofLedger: new Set() },
+      this.run.mayBeginEarly,
+    );
+  }
+
+  /** Lists the steps that pass one store until the work ends. It holds none. */
+  private async watch({ barrier }: StoreOfJob, numbering: StepNumbering, work: Promise<unknown>) {
+    const steps: NumberedStep[] = [];
+    await barrier.holdFirst((step) => {
+      const numbered = numbering.next(step);
+      if (numbered !== undefined) steps.push(numbered);
+      return false;
+    }, work);
+    return steps;
+  }
+
+  /** Holds each write that comes before the response, in a call of its own. If the response comes all the same, the write is the job's. */
+  private async findEarlyWrites(makeCall: CallMaker): Promise<void> {
+    let stepsByStore: readonly (readonly NumberedStep[])[] = [];
+    let usualMs = 0;
+    await makeCall(async (call) => {
+      const began = preciseTime();
+      stepsByStore = await Promise.all(
+        this.stores.map((store, index) => this.watch(store, this.numberingAt(index), call)),
+      );
+      usualMs = preciseTime() - began;
+    });
+    for (const [index, { barrier }] of this.stores.entries()) {
+      const writes = (stepsByStore[index] ?? []).filter(({ inJob }) => inJob?.isWrite === true);
+      for (const { label } of writes.slice(-MOST_EARLY_WRITES))
+        await makeCall(async (call) => {
+          const numbering = this.numberingAt(index);
+          const held = await barrier.holdFirst((step) => numbering.next(step)?.label === label, call);
+          const hasResponse = await within(
+            call.then(() => true),
+            RESPONSE_MS + 3 * usualMs,
+          ).finally(() => held?.resume());
+          if (held !== undefined && hasResponse === true) this.labelsOfJob.add(label);
+        });
+    }
+  }
+
+  private async stepsAt(index: number, call: Promise<unknown>): Promise<readonly Step[]> {
+    const observation = this.observations.get(call) ?? this.observe(call);
+    this.observations.set(call, observation);
+    const { stepsByStore, hasBalanceChanged } = await observation;
+    const hasWorked = hasBalanceChanged || stepsByStore.flat().some(({ isPoll }) => !isPoll);
+    return hasWorked ? writesWorthFault(stepsByStore[index] ?? []) : [];
+  }
+
+  private async observe(call: Promise<unknown>): Promise<Observation> {
+    const watches = this.stores.map((store, index) => ({ store, numbering: this.numberingAt(index) }));
+    const running = this.run.untilDue(call).then(() => {
+      for (const { numbering } of watches) numbering.isDue = true;
+      return this.run.untilDone(() => false);
+    });
+    const seen = await Promise.all(watches.map(({ store, numbering }) => this.watch(store, numbering, running)));
+    for (const { label, isAfterDue } of seen.flat()) if (isAfterDue) this.labelsOfJob.add(label);
+    const stepsByStore = seen.map((steps) => steps.filter(({ label }) => this.labelsOfJob.has(label)));
+    return { stepsByStore, hasBalanceChanged: await running };
+  }
+
+  private async pauseAt(
+    { barrier }: StoreOfJob,
+    numbering: StepNumbering,
+    { label }: Point,
+    call: Promise<unknown>,
+  ): Promise<Pause | undefined> {
+    const { run } = this;
+    let isHeld = false;
+    let hasBegun = false;
+    const running = run.untilDue(call).then(() => {
+      numbering.isDue = true;
+      hasBegun = !isHeld;
+      return hasBegun && run.untilDone(() => isHeld);
+    });
+    const held = await barrier.holdFirst((step) => {
+      if (isHeld) return false;
+      isHeld = numbering.next(step)?.label === label;
+      return isHeld;
+    }, running);
+    if (held === undefined) return undefined;
+    if (hasBegun) await within(running, END_OF_STEP_MS);
+    return {
+      text: `${run.text} is stopped before ${held.step.inJob?.text}`,
+      untilOthersWait: async () => {},
+      resume(stepFault) {
+        if (stepFault?.fault !== undefined) run.beforeFault();
+        held.resume(stepFault);
+      },
+    };
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * Gives the background jobs of the hooks and their service time to work. For example, a worker has lost its connection, and its job has a
+ * lease of five minutes. `skip` then moves the clocks in growing steps until the balance is right, and restarts the worker if it has died.
+ *
+ * No skip lets a hold of the case expire. A case has a clock for its jobs only if balances lag, since a clock costs a start of the service.
+ */
+
+import { waitUntil, wallTime } from '../../io/clock.ts';
+import { NotReached } from '../../io/could-not-run.ts';
+import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
+import type { HooksSetup } from '../setup/setup.ts';
+import { growingSteps } from '../time/growing-steps.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
+import type { HooksDriver } from './driver.ts';
+
+/** A job has so long for its retry. That is more than a day, so that a nightly job runs too. */
+export const LONGEST_RETRY_MS: number = 25 * 3_600_000;
+/** A skip leaves so much of each hold, for the rest of the case. */
+const LEFT_OF_HOLD_MS = 10 * 60_000;
+const LAST_MINUTES_MS = 5 * 60_000;
+
+/** A clock is `needed` if the hooks have jobs, and `worth a try` if money is missing that an unknown job might still move. */
+type ClockForJobs = 'needed' | 'worth a try' | 'unusable';
+
+/** What the cases of a run have found out about the clock for jobs. A case that is played again needs that before `Learnt` has it. */
+const clocksOfRuns = new WeakMap<HooksSetup, ClockForJobs>();
+
+export const clockForJobsIn = (setup: HooksSetup): ClockForJobs | undefined => clocksOfRuns.get(setup);
+export const noteUnusableClock = (setup: HooksSetup): void => void clocksOfRuns.set(setup, 'unusable');
+
+type Condition = () => boolean | Promise<boolean>;
+
+export class BackgroundJobs {
+  /** The balances of these hooks lag although nothing has interrupted a call, or a call was done while the write of its money was held. */
+  areKnown: boolean;
+  /** A write of a job that follows a response has met a fault. */
+  wereInterrupted = false;
+  /** It is undefined until `allowSkips` is called. */
+  private clock: HooksClock | undefined;
+  private readonly driver: HooksDriver;
+  private readonly mayPlayAgainOnClock: boolean;
+  /** For each order that may have a hold, the time on the clock at which that hold may expire. */
+  private readonly expiries = new Map<Order, number>();
+  /** How many processes the hooks and their service have while all workers are alive. */
+  private usualProcesses = { ofHooks: 0, ofService: 0 };
+
+  constructor(driver: HooksDriver, areKnown: boolean, mayPlayAgainOnClock: boolean) {
+    this.driver = driver;
+    this.areKnown = areKnown;
+    this.mayPlayAgainOnClock = mayPlayAgainOnClock;
+  }
+
+  get hasClock(): boolean {
+    return this.clock !== undefined;
+  }
+
+  /** True if every clock moves, so that calls still work after a skip, and a retry that has not come is not merely due later. */
+  get movesAllClocks(): boolean {
+    return this.clock?.isSkewed === false && !this.driver.hasProviderRecords;
+  }
+
+  /** False if a store or the service is known to keep the real time, also in a case with a clock. */
+  get couldMoveAllClocks(): boolean {
+    const { fixture, hasProviderRecords } = this.driver;
+    const areStoresStarted = !fixture.sharesStore || fixture.stores.every(({ followers }) => followers !== undefined);
+    return areStoresStarted && fixture.service?.isStarted !== false && !hasProviderRecords;
+  }
+
+  /** Call this once it is known that jobs may run early, and while all workers are alive. */
+  allowSkips(clock: HooksClock): void {
+    this.clock = clock;
+    this.countWorkers();
+  }
+
+  countWorkers(): void {
+    this.usualProcesses = this.driver.fixture.processCounts;
+  }
+
+  /** Ends the case if it has no clock and can get one. The runner then plays it again. */
+  demandClock(): void {
+    if (!this.mayPlayAgainOnClock) return;
+    const { setup } = this.driver;
+    if (clockForJobsIn(setup) !== 'needed') clocksOfRuns.set(setup, this.areKnown ? 'needed' : 'worth a try');
+    throw new NotReached('a job may finish the work of the calls, so the case needs a clock that it can move');
+  }
+
+  noteResponse({ hook, order, outcome }: CompletedCall): void {
+    const { clock } = this.driver.fixture;
+    if (hook !== 'reserve' || clock === undefined || order.phase !== 'new') return;
+    if (outcome === 'refused') this.expiries.delete(order);
+    else if (!this.expiries.has(order)) this.expiries.set(order, clock.now + order.call.holdMs);
+  }
+
+  /** Lets skips pass the end of this order's hold. */
+  abandon(order: Order): void {
+    this.expiries.delete(order);
+  }
+
+  /** Releases the holds that a case has left at its end, so that a skip of any length can follow. */
+  async releaseHolds(): Promise<void> {
+    const held = [...this.expiries.keys()].filter(({ phase }) => phase === 'held');
+    for (const order of held) applyResponse(await this.driver.call('release', order));
+    this.expiries.clear();
+  }
+
+  /** Moves the clocks until `isDone` returns true, and by no more than `mostMs`. Returns false if a hold or the lack of a clock has cut that short. */
+  async skip(mostMs: number, isDone: Condition = () => false): Promise<boolean> {
+    const { clock } = this;
+    if (clock === undefined) return false;
+    const allowedMs = Math.min(mostMs, this.msUntilHoldEnds(clock.now) - LEFT_OF_HOLD_MS);
+    this.driver.fixture.beforeFault();
+    for (const ms of growingSteps(allowedMs, () => wallTime() + clock.skippedMs)) {
+      if (await isDone()) return true;
+      await this.restartDeadWorkers();
+      await clock.jump(ms);
+    }
+    return allowedMs === mostMs;
+  }
+
+  /**
+   * Gives a job all its time, until `isDone` returns true. Returns false if that was impossible. The last minutes pass from timer to timer,
+   * since a worker may look for lost jobs only in every tenth round of its loop.
+   */
+  async awaitRetry(isDone: Condition): Promise<boolean> {
+    if (!this.movesAllClocks || !(await this.skip(LONGEST_RETRY_MS, isDone))) return false;
+    if (!(await isDone())) await this.clock?.skipTo(this.clock.now + LAST_MINUTES_MS);
+    return true;
+  }
+
+  /** Like `skip`, for the middle of a case. Unless all clocks move, it waits in real time, for as long as a balance may lag. */
+  async wait(mostMs: number, isDone: Condition = () => false): Promise<void> {
+    if (this.movesAllClocks) await this.skip(mostMs, isDone);
+    else await waitUntil(() => this.restartDeadWorkers().then(isDone), Math.min(mostMs, MAX_LAG_MS));
+  }
+
+  private msUntilHoldEnds(now: number): number {
+    const open = [...this.expiries].filter(([{ phase }]) => phase !== 'posted' && phase !== 'released');
+    return Math.min(...open.map(([, expiry]) => expiry - now).filter((ms) => ms > 0));
+  }
+
+  /** A worker may exit after an error, and rely on its supervisor. The suite has only the whole command, so it restarts that. */
+  private async restartDeadWorkers(): Promise<void> {
+    const { driver, usualProcesses } = this;
+    await driver.prepare();
+    const { ofHooks, ofService } = driver.fixture.processCounts;
+    const [lacksOfHooks, lacksOfService] = [ofHooks < usualProcesses.ofHooks, ofService < usualProcesses.ofService];
+    if (!lacksOfHooks && !lacksOfService) return;
+    driver.note('fault', 'a worker has ended, and its command is started again');
+    if (lacksOfService) await driver.fixture.restartWorkersOfService();
+    if (lacksOfHooks) await driver.fixture.connection.kill();
+    await driver.prepare();
+    await this.clock?.untilIdle();
+    /** The process that has ended may have been no worker, and then does not come back. */
+    this.countWorkers();
+  }
+}

@@ -1,0 +1,106 @@
+/** Background jobs meet faults: the job that books a capture, with its queue in a table or in Redis, and a sweep of expired holds. */
+import { exec } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
+import { flat } from '../provider/adapter.ts';
+import { blamedIn, PROGRAMS } from '../run.ts';
+
+const SERVICE = `node '${PROGRAMS}/queued-wallet.mjs'`;
+
+async function send(url: string | undefined, route: string, body: object) {
+  const response = await fetch(`${url}/${route}`, { method: 'POST', body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`the service has answered ${response.status}`);
+  return (await response.json()) as { state?: string; free: number };
+}
+
+const createHooks: CreateHooks = ({ providerUrl }) => ({
+  reserve: async ({ key, act, seconds }) =>
+    (await send(providerUrl, 'hold', { key, ...act, seconds })).state === 'void' ? 'refused' : 'done',
+  post: async ({ key }) => ((await send(providerUrl, 'capture', { key })).state === 'paid' ? 'done' : 'refused'),
+  release: ({ key }) => send(providerUrl, 'cancel', { key }).then(() => 'done'),
+  lookup: async ({ key }) => ((await send(providerUrl, 'state', { key })).state === 'paid' ? 'done' : 'absent'),
+});
+
+const ledger: Ledger = {
+  open: ({ providerUrl, account, funds }) => send(providerUrl, 'open', { account, funds }),
+  balance: ({ providerUrl, account }) => send(providerUrl, 'balance', { account }),
+};
+
+/** Each list of traits has its own `setup`, and so its own stores, in which no job of another test is left. */
+function tested(traits: string, ids: string[], options: ConformanceOptions = {}) {
+  const books = { kind: 'postgres', setup: `TRAITS='${traits}' ${SERVICE} setup` } as const;
+  const queue = { kind: 'redis', setup: `true '${traits}'` } as const;
+  return runConformance('hooks', createHooks, {
+    ledger,
+    database: traits.includes('redis') ? { books, queue } : books,
+    provider: { run: `TRAITS='${traits}' ${SERVICE}` },
+    cases: ids.map((id) => `hooks-${id}`),
+    failOnWarnings: true,
+    ...options,
+  });
+}
+
+const POST = ['plain', 'post-statements'];
+
+test.for([
+  ['not idempotent', /That job is stopped before (the "COMMIT"|"DELETE FROM jobs).*the job of post is not idempotent/],
+  ['not idempotent,at once', /That job is stopped before .*the job of post is not idempotent/],
+  ['not idempotent,slow retry', /That job is stopped before .*the job of post is not idempotent/],
+  ['acknowledges first', /the job of post is lost after an error.*That job is stopped before .*A day has passed/],
+  ['redis,not idempotent', /That job is stopped before (the "COMMIT"|"ZREM").*the job of post is not idempotent/],
+  ['redis,no sweep of the queue', /post records its key and enqueues the job .* in two steps/],
+] as const)('a service with the traits "%s" fails, and the report has the cause', KNOWN, async ([traits, report]) => {
+  const run = await tested(traits, POST);
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+  expect(flat(run)).toMatch(report);
+});
+
+test.for(['', 'slow retry', 'worker exits', 'at once', 'redis'])(
+  'a right job that retries after minutes passes, with the traits "%s"',
+  KNOWN,
+  async (traits) => {
+    const run = await tested(traits, POST);
+    expect(run.exitCode, run.text).toBe(0);
+    expect(run.result.unseen?.filter((line) => /\bjob\b/.test(line))).toEqual([]);
+  },
+);
+
+test('a case that finds the job by itself is played again on a clock', async () => {
+  const run = await tested('not idempotent,alone', ['post-statements']);
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+});
+
+test('on a server whose clock stands still, money that has not moved yet is not tested, and is no failure', async () => {
+  let url = '';
+  async function setup({ databaseUrl }: { databaseUrl: string }): Promise<void> {
+    url = databaseUrl;
+    await promisify(exec)(`${SERVICE} setup`, { env: { ...process.env, DATABASE_URL: url } });
+  }
+  await tested('', ['plain'], { database: { kind: 'postgres', setup } });
+  const run = await tested('acknowledges first', POST, { database: url });
+  expect(run.exitCode, run.text).toBe(0);
+  expect(run.result.unseen?.join()).toContain('whether a job is retried after a fault');
+});
+
+test('a run without the statement cases names the job as not tested', async () => {
+  const run = await tested('', ['plain']);
+  expect(run.result.unseen?.join(), run.text).toContain('faults in the job');
+});
+
+test.for([
+  ['sweep pays first', 'so the money is given back again'],
+  ['sweep marks first', 'ends the hold before it gives the money back'],
+] as const)('a %s, and fails', KNOWN, async ([traits, cause]) => {
+  const run = await tested(traits, ['plain', 'time']);
+  expect(blamedIn(run.result), run.text).toEqual(['release hooks/wrong-balance']);
+  expect(flat(run)).toContain('A job that runs after its hold has expired is stopped before "UPDATE');
+  expect(flat(run)).toContain(cause);
+});
+
+test('a sweep in one transaction passes', KNOWN, async () => {
+  const run = await tested('', ['plain', 'time']);
+  expect(run.exitCode, run.text).toBe(0);
+  expect(run.result.unseen?.filter((line) => /writes of a job|background job|as time passes/.test(line))).toEqual([]);
+});
