@@ -69,7 +69,10 @@ export const skippingSilences = (hooksCase: HooksCase): HooksCase => ({
   ...hooksCase,
   skipsSilences: true,
   run(trial) {
-    const { clock } = trial.driver.fixture;
-    return clock === undefined ? runInRealTime(hooksCase, trial) : runOnMovedClock(hooksCase, trial, clock);
+    /** A case that is played again may have a clock for the retries of jobs, which is not for its silences. */
+    const { clock, needs } = trial.driver.fixture;
+    return clock === undefined || needs.skipsSilences !== true
+      ? runInRealTime(hooksCase, trial)
+      : runOnMovedClock(hooksCase, trial, clock);
   },
 });

@@ -238,5 +238,6 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
     await expectKnown(trial, each, 'hooks/forgets-key');
   }
   if (hasWrites && reservesInLedger) await tryFaultsInTimedJobs(trial, clock, givesHoldsBack);
-  else if (hasWrites || givesHoldsBack) trial.findings.gaps.add(WITHOUT_TIMED_JOBS);
+  else if (hasWrites || (givesHoldsBack && trial.driver.fixture.stores.length === 0))
+    trial.findings.gaps.add(WITHOUT_TIMED_JOBS);
 }

@@ -4,7 +4,9 @@ import {
   balanceIn,
   differenceOf,
   expectedBalance,
+  mayBeUnderWay,
   movedBy,
+  movesSince,
   type Position,
   positionAfter,
 } from '../../../../conformance/hooks/money/expected-balance.ts';
@@ -71,4 +73,19 @@ test('a part of an order is another amount, unless nothing was to be moved', () 
   const due = { free: 16, held: 34, paid: 0 };
   expect(movedBy('reserve', 17, found, due)).toBe('another amount');
   expect(movedBy('reserve', 0, found, due)).toBe('too much');
+});
+
+test('money is under way only if the open moves can explain the balance', () => {
+  const expected = { free: 900, held: 0, paid: 100 };
+  const isUnderWay = (free: number, held: number, paid: number) =>
+    mayBeUnderWay({ free, held, paid }, expected, [{ hook: 'post', amount: 100 }]);
+  expect([isUnderWay(900, 100, 0), isUnderWay(900, 0, 0)]).toEqual([true, true]);
+  expect([isUnderWay(900, -100, 200), isUnderWay(1000, 0, 0), isUnderWay(900, 200, 0)]).toEqual([false, false, false]);
+});
+
+test('a reserve that the ledger has shown is no open move any more', () => {
+  const released = { amount: 100, state: 'released' } as const;
+  expect(movesSince('none', released, true)).toEqual(['reserve', 'release']);
+  expect(movesSince('held', released, true)).toEqual(['release']);
+  expect(movesSince('none', released, false)).toEqual([]);
 });
