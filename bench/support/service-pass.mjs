@@ -2,10 +2,12 @@
  * `node service-pass.mjs ROOT OPTIONS FILE`: one pass of the build in ROOT on the wallet that is a service with a PostgreSQL database. The
  * suite starts both. The hooks and the ledger call the service by `fetch`, with a timeout of 5 s.
  *
- * OPTIONS are further options of the suite, as JSON. FILE gets the verdicts, the pause points that were reached, and the requests.
+ * OPTIONS are further options of the suite and of its `provider`, as JSON. With `hasDeposit`, the ledger has `deposit`.
+ * FILE gets the verdicts, the pause points that were reached, and the requests.
  */
 import { writeFileSync } from 'node:fs';
 import { register } from 'node:module';
+import { connect } from '../../test/conformance/hooks/one-verdict/wallet/books/inside.mjs';
 import { setup } from '../../test/conformance/hooks/one-verdict/wallet/books/postgres.mjs';
 import { hooksOf, ledgerOf } from '../../test/conformance/hooks/one-verdict/wallet/hooks.mjs';
 
@@ -25,12 +27,15 @@ globalThis.fetch = (url, request) => {
   return unrecordedFetch(url, request);
 };
 
+const { hasDeposit, provider, ...options } = JSON.parse(optionsAsJson);
+const deposit = (setting) => connect(setting).deposit(setting.account, setting.amount);
+
 const { ok, text, result } = await runConformance('hooks', hooksOf('inside', 'atomic'), {
   jobs: 1,
-  ledger: ledgerOf('inside', 'atomic').ledger,
-  provider: { run: SERVICE },
+  ledger: { ...ledgerOf('inside', 'atomic').ledger, ...(hasDeposit && { deposit }) },
+  provider: { run: SERVICE, ...provider },
   database: { kind: 'postgres', setup },
-  ...JSON.parse(optionsAsJson),
+  ...options,
 });
 if (!ok) throw new Error(text);
 if (pausePoints.length === 0) throw new Error(`pause-point-probe.mjs has seen no attempt of the build in ${root}`);

@@ -1,6 +1,7 @@
 /**
  * The part `service` of `npm run bench -- ledger`: the suite on a right service that the suite starts, with its database. Each round runs
- * the whole pass of the release and of the working tree, which take turns to go first, then each of `OTHER_PASSES`, and then the floor.
+ * the whole pass of the release and of the working tree, which take turns to go first, then the pass with `ALL_OPTIONS`, each of
+ * `OTHER_PASSES`, and the floor.
  */
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
@@ -8,8 +9,17 @@ import { join, resolve } from 'node:path';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import { medianOf, ratioOf, ratioText, type Seconds, secondsOfNode, secondsText } from './seconds.ts';
 
+/** The options as `service-pass.mjs` takes them. */
+interface PassOptions extends Pick<ConformanceOptions, 'cases'> {
+  readonly provider?: { readonly kills: boolean; readonly replicas: number };
+  readonly hasDeposit?: boolean;
+}
+
+/** The time of this pass is compared with that of the release, which has none of these options. */
+const ALL_OPTIONS: PassOptions = { provider: { kills: true, replicas: 2 }, hasDeposit: true };
+
 /** Further passes of the working tree, each with its options. Their times are compared with those of its whole pass. */
-const OTHER_PASSES: Readonly<Record<string, ConformanceOptions>> = {
+const OTHER_PASSES: Readonly<Record<string, PassOptions>> = {
   'the short run': { cases: ['short'] },
 };
 
@@ -40,7 +50,7 @@ function printRow({ name, seconds, beside }: Row): void {
   print(`  ${name}: ${secondsText(seconds)}${ratio}`);
 }
 
-function runPass(root: string, options: ConformanceOptions, file: string): Pass {
+function runPass(root: string, options: PassOptions, file: string): Pass {
   const seconds = secondsOfNode(['bench/support/service-pass.mjs', root, JSON.stringify(options), file]);
   const recorded: Recorded = JSON.parse(readFileSync(file, 'utf8'));
   return { ...recorded, seconds };
@@ -77,13 +87,16 @@ function runRound(round: number, release: string, work: string): readonly Row[] 
     seconds,
     beside: { base: WHOLE_PASS, ratio: ratioOf(seconds, whole.seconds) },
   });
+  const besideRelease = (name: string, seconds: Seconds): Row => ({
+    name,
+    seconds,
+    beside: { base: RELEASE, ratio: ratioOf(seconds, released.seconds) },
+  });
+  const withOptions = runPass(resolve(), ALL_OPTIONS, join(work, 'other-pass.json'));
   const rows: readonly Row[] = [
     { name: RELEASE, seconds: released.seconds },
-    {
-      name: WHOLE_PASS,
-      seconds: whole.seconds,
-      beside: { base: RELEASE, ratio: ratioOf(whole.seconds, released.seconds) },
-    },
+    besideRelease(WHOLE_PASS, whole.seconds),
+    besideRelease('the whole pass with kills, two replicas and top-ups', withOptions.seconds),
     ...Object.entries(OTHER_PASSES).map(([name, options]) =>
       besideWhole(name, runPass(resolve(), options, join(work, 'other-pass.json')).seconds),
     ),

@@ -41,6 +41,11 @@ export interface Ledger {
   /** Makes an unused account with these funds. If it returns a string, a number or a bigint, that is the account's id from then on. */
   open(account: LedgerAccount & { readonly funds: number }): unknown;
   balance(account: LedgerAccount): LedgerBalance | LedgerTotals | PromiseLike<LedgerBalance | LedgerTotals>;
+  /**
+   * Adds `amount` to the free funds of the account, by the code with which your application does that. Such a top-up then runs while each
+   * hook is held. It may throw after a conflict.
+   */
+  deposit?(topUp: LedgerAccount & { readonly amount: number }): unknown;
   /** The act that takes this amount from the account. The default is `{ amount, currency, account }`. */
   act?(order: { readonly account: string; readonly amount: number; readonly currency: string }): object;
   /** The most that an account can have, such as the seats of a hall. It must be 20 or more, and the default is 1,000,000. */
@@ -62,10 +67,20 @@ export interface StartedDatabase {
 /** Several stores by their names, such as `{ books: { kind: 'postgres', setup }, cache: { kind: 'redis' } }`. */
 export type NamedStores = Readonly<Record<string, string | StartedDatabase>>;
 
-/** An HTTP service that the harness starts, so that it can move the service's clock. No kill hits the service. */
+/** An HTTP service that the harness starts, so that it can move the service's clock. */
 export interface StartedProvider {
   /** The command. It must listen on 127.0.0.1, at the port in the variable `PORT`. */
   readonly run: string;
+  /**
+   * With `true`, all processes of the service are killed and started again: at its writes, and between two calls. That needs a `database`
+   * and a `ledger`.
+   */
+  readonly kills?: boolean | undefined;
+  /**
+   * How often the command runs at once, each time with its own `PORT`. Concurrent calls go to different replicas, and the calls of one order
+   * alternate. The default is 1, and more need a `database` and a `ledger`.
+   */
+  readonly replicas?: number | undefined;
 }
 
 export interface HooksOptions {

@@ -11,7 +11,7 @@ import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
 import type { Omissions } from '../harness/role.ts';
 import { addressText, remoteHostOf } from '../io/address.ts';
 import type { Contact } from '../io/socket-watch.ts';
-import { gapOfService, insideGap, mayEnterService, ONE_PROCESS_OF_SERVICE } from './cases/inside-service.ts';
+import { gapOfService, insideGap, mayEnterService } from './cases/inside-service.ts';
 import { gapOfShortRun } from './cases/short-run.ts';
 import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
@@ -23,10 +23,24 @@ import type { HooksTrial } from './trial/trial.ts';
 
 const ERRORS_OF_FILES = 'an error when the hooks read from the data folder: check that lookup throws then';
 
-const ONE_INSTANCE = 'several replicas, so a lock within one process passes: give a module or a command `replicas: 2`';
+const ONE_INSTANCE =
+  'replicas of the hooks, so a lock in their memory passes: give a module or a command `replicas: 2`';
 
 const ONE_CONNECTION =
   'a concurrent call that overtakes the held call on a shared connection, as in gRPC: give a module or a command `replicas: 2`';
+
+const NO_KILLS = 'a crash of your service, so a mark in its memory passes: give it `kills: true`';
+
+const ONE_REPLICA =
+  'a second process of your service, so a lock or a cache in its memory passes: give it `replicas: 2`';
+
+const ONE_REPLICA_WITH_WORKERS =
+  'calls that are sure to meet different processes of your service: give it `replicas: 2`';
+
+const ONE_CONNECTION_TO_REPLICAS =
+  'calls that alternate between the replicas of your service, since a connection that is not HTTP/1.1 stays at one: give a module or a command `replicas: 2` too';
+
+const NO_DEPOSIT = 'a top-up during a call, so a lock that only the hooks take passes: give `ledger.deposit`';
 
 /** What stays untested with each way of seeing the holds and effects. */
 const GAPS_BY_RECORDS: Readonly<Record<Records, readonly string[]>> = {
@@ -92,6 +106,8 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
   /** Hooks whose books are on a server may run as several processes in production, and this run has had only one. */
   const isOneOfPossiblyMany = !isReplicated && hasServer;
   const mayShareConnection = !isReplicated && fixture.relay?.asStore !== undefined;
+  const { kills, replicas } = (mayEnterService(setup) && setup.backends.vendorService) || {};
+  const lacksDeposit = accounts?.hasFree === true && trial.driver.topUps === undefined;
   return {
     records,
     canReserve: trial.canReserve,
@@ -106,6 +122,8 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     holdsService: fixture.storesOfService.length > 0,
     whyServiceIsDirect: trial.findings.whyServiceIsDirect,
     gapOfService: gapOfService(setup),
+    hasOneReplica: replicas === 1,
+    serviceHasWorkers: replicas === 1 && fixture.service?.process?.hasWorkers() === true,
     callsOtherMachine: fixture.hasRemoteBypass,
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
@@ -117,8 +135,10 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     unseen: [
       ...trial.findings.gaps,
       ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : []),
-      ...(mayEnterService(setup) ? [ONE_PROCESS_OF_SERVICE] : []),
+      ...(kills === false ? [NO_KILLS] : []),
+      ...(lacksDeposit ? [NO_DEPOSIT] : []),
       ...(mayShareConnection ? [ONE_CONNECTION] : []),
+      ...(mayShareConnection && (replicas ?? 1) > 1 ? [ONE_CONNECTION_TO_REPLICAS] : []),
     ],
   };
 }
@@ -186,6 +206,7 @@ function gapsOfCases(learnt: Learnt, judged: readonly string[]): readonly string
     ...largest.toSpliced(1, 0, ...learnt.ofFile),
     ...insideLeftOut(learnt, judged),
     ...(learnt.hasJobs && !learnt.interruptsJobs ? [WITHOUT_JOBS] : []),
+    ...(learnt.hasOneReplica ? [learnt.serviceHasWorkers ? ONE_REPLICA_WITH_WORKERS : ONE_REPLICA] : []),
     ...(learnt.lacksFree ? [withoutFree(canReverse)] : []),
     ...(hasFiles ? [ERRORS_OF_FILES] : []),
     ...[...unseen, ...slowCallLeftOut(learnt, judged)].toSorted(),

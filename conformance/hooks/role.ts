@@ -19,6 +19,7 @@ import { prepareClockForJobs } from './cases/time.ts';
 import { explainViolation } from './causes/control-run.ts';
 import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
+import { explainByReplicas } from './causes/replica-control.ts';
 import { learntIn, notTested } from './not-tested.ts';
 import type { Records } from './record/history.ts';
 import { learntSchema } from './record/learnt.ts';
@@ -85,6 +86,7 @@ export const HOOKS = defineRole({
     const running = prepareClockForJobs(trial).then(() => hooksCase.run(trial));
     await trial.watchForFatalError(running.then(() => trial.money.compareAtEnd())).finally(async () => {
       await explainViolation(trial);
+      await explainByReplicas(trial);
       await ruleOutRelay(trial);
       /**
        * Hooks that fail the plain case would fail all others, which `hopeless` tells the runner to skip. But a baseline of known failures

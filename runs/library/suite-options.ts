@@ -83,6 +83,13 @@ const effortOfFunds: EffortOf = ({ ledger }) =>
 const effortOfReplicas: EffortOf = ({ replicas = 1 }) =>
   replicas === 1 ? {} : { with: ['replicas'], atLeast: { 'processes (see replicas)': Number(replicas) } };
 
+function effortOfServiceReplicas({ provider }: HooksOptions): Effort {
+  const { replicas = 1 } = typeof provider === 'object' ? provider : {};
+  return replicas === 1
+    ? {}
+    : { with: ['provider.replicas'], atLeast: { 'processes (see provider.replicas)': replicas } };
+}
+
 /** The harness can move the clock of a service only if the test starts the service. */
 function effortOfProvider({ provider }: HooksOptions): Effort {
   if (provider === undefined) return {};
@@ -128,13 +135,21 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
     members: {
       open: ACCESS,
       act: ACCESS,
+      deposit: feature('ledger.deposit', ({ ledger }) => ledger?.deposit !== undefined),
       /** Only the run shows whether a balance has `free`. The gate then corrects the effort. */
       balance: { comparedThrough: 'effort' },
       maxFunds: adds(effortOfFunds),
       pastOrders: adds(effortOfPastOrders),
     },
   },
-  provider: { ...adds(effortOfProvider), members: { run: UNDER_TEST } },
+  provider: {
+    ...adds(effortOfProvider),
+    members: {
+      run: UNDER_TEST,
+      kills: feature('provider.kills', ({ provider }) => typeof provider === 'object' && provider.kills === true),
+      replicas: adds(effortOfServiceReplicas),
+    },
+  },
   database: { ...adds(effortOfStores), members: { kind: UNDER_TEST, setup: UNDER_TEST } },
   replicas: adds(effortOfReplicas),
   always: ifGiven('always'),

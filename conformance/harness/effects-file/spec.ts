@@ -108,6 +108,8 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   readonly expires?: WrittenOwnService['expires'];
   /** Otherwise it stands for another machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;
+  /** The suite for hooks may kill this service, which the hooks call. */
+  readonly kills?: true;
 }
 
 /** A store or a broker, which the harness starts. */

@@ -52,6 +52,10 @@ const ownService = z.strictObject({
   cwd: text.optional().describe("The folder in which it runs. The default is the file's `cwd`."),
   env: server.env.describe('Its environment variables, beside those of the whole file.'),
   replicas: z.int().min(1).max(MAX_REPLICAS).optional().describe('How many instances of it run. Two are enough.'),
+  kills: z
+    .boolean()
+    .optional()
+    .describe('Only for the service that hooks call: with `true`, it is killed at its writes and between two calls.'),
   faults: z
     .boolean()
     .optional()
@@ -132,6 +136,11 @@ const ledger = z.strictObject({
   balance: ledgerQuery.describe(
     'Reads `free`, `held` and `paid` of `{account}`: at least `free`, or both of the others. A command prints them as JSON.',
   ),
+  deposit: ledgerQuery
+    .optional()
+    .describe(
+      'Adds `{amount}` to the free funds of `{account}`, as your application does. It runs while each hook is held.',
+    ),
   act: z
     .record(z.string(), z.unknown())
     .optional()

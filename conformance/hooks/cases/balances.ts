@@ -11,7 +11,7 @@ import { NotReached } from '../../io/could-not-run.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
-import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE } from '../interruptions/table.ts';
+import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE, TOP_UP } from '../interruptions/table.ts';
 import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
 import { applyResponse, kitHookOf, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
@@ -107,7 +107,7 @@ class BalanceCase {
     const otherOrders = OTHER_ORDERS.filter(({ name }) => hasLedger || pays || name !== 'rival-post');
     const most = pays && !hasLedger ? MOST_POINTS.racesThatPay : MOST_POINTS.races;
     this.account.nextAmount();
-    await interrupter.tryEach([COPY, ...otherOrders, OVERTAKING_RELEASE], most, OUTSIDE_STORES);
+    await interrupter.tryEach([COPY, ...otherOrders, OVERTAKING_RELEASE, TOP_UP], most, OUTSIDE_STORES);
   }
 
   /** Finds the pause points of this hook. */

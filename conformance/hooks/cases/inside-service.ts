@@ -29,10 +29,6 @@ const WHY_DIRECT = {
   isSlow: `a call takes more than ${SLOWEST_CALL_MS / 1000} s through the relay: start a faster build of the service`,
 } as const;
 
-/** A line under `Not tested` for every service that the suite can hold calls in. */
-export const ONE_PROCESS_OF_SERVICE =
-  "a crash or a second replica of your service, so a mark or a lock in its memory passes: test the service's own code as the hooks of a second suite";
-
 export const insideGap = (whyDirect: string): string => `${INSIDE}, since ${whyDirect}`;
 
 /**

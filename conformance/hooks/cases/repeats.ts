@@ -7,6 +7,7 @@ import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Order } from '../record/history.ts';
 import { endOrder, expectReleased, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { restartServiceBetweenCalls } from './service-restart.ts';
 
 /** How long `hooks-hold-lasts` waits, in real time. */
 const WAIT_MS = 4_000;
@@ -68,6 +69,8 @@ export async function repeatEveryCall(trial: HooksTrial, between?: () => unknown
   await expectReleased(trial, toRelease, 'hooks/hold-left');
 }
 
-/** `hooks-restarts`: the calls of `hooks-repeats`, with a kill and a new start between them. */
-export const repeatAfterRestarts = (trial: HooksTrial): Promise<void> =>
-  repeatEveryCall(trial, () => trial.driver.kill());
+/** `hooks-restarts`: the calls of `hooks-repeats`, with a kill and a new start between them. The service is killed afterwards, if it may be. */
+export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
+  await repeatEveryCall(trial, () => trial.driver.kill());
+  await restartServiceBetweenCalls(trial);
+}

@@ -15,8 +15,10 @@ import {
   LATE_RESERVE,
   OTHER_ORDERS,
   OVERTAKING_RELEASE,
+  SERVICE_KILLS,
   STORE_ERRORS,
   STORE_FAULTS,
+  TOP_UP,
 } from '../interruptions/table.ts';
 import { IN_STORES } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/history.ts';
@@ -32,8 +34,8 @@ export const NO_STORE = 'only for hooks with a `database`, or with a `provider` 
  */
 const MOST_POINTS = { withLedger: 40, without: 8 } as const;
 
-/** The rows of the table of interruptions that these cases try. Kills and the race for the last funds have cases of their own. */
-const ALL_ROWS = [COPY, ...OTHER_ORDERS, OVERTAKING_RELEASE, LATE_RESERVE, ...STORE_FAULTS];
+/** The rows of the table of interruptions that these cases try. Kills of the hooks and the race for the last funds have cases of their own. */
+const ALL_ROWS = [COPY, ...OTHER_ORDERS, OVERTAKING_RELEASE, LATE_RESERVE, TOP_UP, ...STORE_FAULTS, ...SERVICE_KILLS];
 
 /** The state in which a call finds its order, and the rows that are tried in that state. */
 type Scenario = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readonly Interruption[]];

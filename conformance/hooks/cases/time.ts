@@ -119,12 +119,13 @@ async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: num
 }
 
 /**
- * Restarts the hooks, since many services clean up when they start. It does so only with a ledger, whose balances show what the start has
- * done. Returns whether it has restarted them.
+ * Restarts the hooks, and their service if it may be killed, since many clean up when they start. It does so only with a ledger, whose
+ * balances show what the start has done. Returns whether it has restarted them.
  */
 async function restartIfBalancesShow({ driver, canKill }: HooksTrial): Promise<boolean> {
   if (driver.accounts === undefined || !canKill) return false;
   await driver.kill();
+  if (driver.mayKillService) await driver.killService();
   await driver.prepare();
   await driver.fixture.clock?.untilJobsEnd();
   return true;

@@ -145,10 +145,10 @@ function refusalOfStore(store: InstalledService, spec: Spec, hasNoProgram: boole
 /** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call, and a third is refused. */
 function refusalOfOwnService(spec: Spec): Parsed<never> | undefined {
   if (spec.written.version !== 3) return undefined;
-  const [program, service, further] = spec.ownServices;
+  const [, service, further] = spec.ownServices;
   for (const { name } of spec.ownServices) {
     const written = spec.written.services[name] ?? {};
-    const unused = ['faults', 'mcp', ...(name === program.name ? [] : ['replicas'])].find((field) => field in written);
+    const unused = ['faults', 'mcp'].find((field) => field in written);
     if (unused !== undefined)
       return refused(`/services/${name}/${unused}`, `Hooks have no use for "${unused}".`, 'Remove it.');
   }
@@ -201,8 +201,9 @@ function vendorsServiceIn({ services, ownServices, env, cwd }: Spec): Pick<Hooks
 const hasExactlyOne = (run: string | undefined, sql: string | undefined): boolean => Boolean(run) !== Boolean(sql);
 
 function refusalOfLedger({ ledger, installed }: Spec): Parsed<never> | undefined {
-  for (const name of ledger === undefined ? [] : (['open', 'balance'] as const)) {
-    const { run, sql } = ledger?.[name] ?? {};
+  for (const name of ['open', 'balance', 'deposit'] as const) {
+    if (ledger?.[name] === undefined) continue;
+    const { run, sql } = ledger[name];
     if (!hasExactlyOne(run, sql))
       return refused(`/ledger/${name}`, 'It needs either "run" or "sql".', 'Give one of them.');
     if (sql !== undefined && !installed.some(isDatabase))

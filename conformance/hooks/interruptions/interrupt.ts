@@ -9,7 +9,7 @@
 import { catchUp, within } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { IN_STORES, type Pause, type PausePoints, type Point } from '../pause-points/pause-points.ts';
-import type { Call, CompletedCall, Order } from '../record/history.ts';
+import type { Call, CompletedCall, Fault, Order } from '../record/history.ts';
 import { withNames } from '../record/narration.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -147,6 +147,49 @@ async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
     .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
 }
 
+/** The held step gets to its store within so long, and a rival shows within so long whether it is blocked. */
+const LONGEST_WAIT_MS = 2_000;
+
+/** Kills the service while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
+async function killService({ driver }: HooksTrial, pause: Pause, fault: Fault): Promise<void> {
+  let noteDeath = (): void => {};
+  const death = new Promise<void>((resolve) => {
+    noteDeath = resolve;
+  });
+  const readyForKill = new Promise<void>((noteReady) => {
+    const beforeCut = (): Promise<void> => {
+      noteReady();
+      return death;
+    };
+    pause.resume({ fault: { ...fault, beforeCut } });
+  });
+  await within(readyForKill, LONGEST_WAIT_MS);
+  /** The cut frees the locks of the dead service, which its next start may need. */
+  await driver.killService(async () => noteDeath());
+}
+
+const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was held';
+
+/** Adds funds to the account of the held call. The call goes on once the top-up has ended, or is blocked by it. */
+async function topUp({ driver, findings }: HooksTrial, order: Order, pause: Pause): Promise<void> {
+  const { topUps } = driver;
+  const account = driver.accounts?.of(order)?.account;
+  if (topUps === undefined || account === undefined) return pause.resume();
+  let hasEnded = false;
+  const adding = topUps.add(account).then((isDone) => {
+    hasEnded = true;
+    driver.note('fault', isDone ? `ledger.deposit adds ${topUps.amount} to the account` : 'ledger.deposit fails');
+    if (!isDone) findings.gaps.add(UNCLEAR_TOP_UPS);
+  });
+  /** No relay sees a deposit at a direct URL, so only its time shows that it is blocked. The relays do see one through the service. */
+  const othersWait = within(
+    pause.untilOthersWait(() => hasEnded),
+    LONGEST_WAIT_MS,
+  );
+  await Promise.all([within(adding, topUps.blockedAfterMs), othersWait]).finally(() => pause.resume());
+  await adding;
+}
+
 /** Makes the call, and lets it meet the row at this place. If the call ends before it gets there, the attempt has no `row`. */
 export async function interrupt(
   trial: HooksTrial,
@@ -173,11 +216,20 @@ export async function interrupt(
     if (isReportedByProvider) driver.fixture.beforeFault();
     else announce(pause);
     if (row.delayMs !== undefined) await delay(trial, order, source, row.delayMs);
-    if (plannedRivals.length > 0) {
-      const resume = (): void => {
-        if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
-        pause.resume();
-      };
+    const resume = (): void => {
+      if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
+      pause.resume();
+    };
+    if (row.topsUp === true || row.killsService === true) {
+      const held = driver.history.calls.findLast((called) => called.order === order);
+      if (held !== undefined) held.met = row.topsUp === true ? 'top-up' : 'killed service';
+      await (row.fault === undefined
+        ? topUp(trial, order, { ...pause, resume })
+        : killService(trial, pause, row.fault));
+      driver.accounts?.suspect(hook, order);
+      return {};
+    }
+    if (row.kind === 'concurrent call') {
       const untilOthersWait = (haveEnded: () => boolean): Promise<void> =>
         pause.untilOthersWait(haveEnded).then(() => noticeJob(trial, call, { source, point }));
       const raced = await race(trial, openCall, { ...pause, resume, untilOthersWait }, plannedRivals, row, handling);

@@ -104,7 +104,7 @@ export class Interrupter {
         : await this.placesFor(row, mostPoints, kinds);
       retried.set(row, []);
       for (const place of places) {
-        if (row.rivals === undefined && trial.time.lockedOutMs > MOST_RECOVERY_MS) {
+        if (row.kind !== 'concurrent call' && trial.time.lockedOutMs > MOST_RECOVERY_MS) {
           trial.findings.gaps.add(SLOW_RECOVERY);
           break;
         }
@@ -132,11 +132,22 @@ export class Interrupter {
 
   /** A job gets a second order if it misses the point, since a client takes other steps on the new connection that follows a fault. */
   private async attempt(place: PausePlace, row: Interruption): Promise<Attempt> {
-    const { trial, situation } = this;
-    const first = await interrupt(trial, await this.newCall(), place, row, situation);
+    const first = await this.interruptNewCall(place, row);
     if (first.pause !== undefined || place.source.kind !== 'job') return first;
-    await situation.conclude(first);
-    return interrupt(trial, await this.newCall(), place, row, situation);
+    await this.situation.conclude(first);
+    return this.interruptNewCall(place, row);
+  }
+
+  private async interruptNewCall(place: PausePlace, row: Interruption): Promise<Attempt> {
+    const { trial, situation } = this;
+    const topUps = row.topsUp === true ? trial.driver.topUps : undefined;
+    const call = await (topUps?.leavingRoom(() => this.newCall()) ?? this.newCall());
+    const repeatAttempt = async (): Promise<unknown> => situation.conclude(await this.attempt(place, row));
+    const ordersBefore = trial.driver.history.orders.length;
+    return interrupt(trial, call, place, row, situation).finally(() => {
+      for (const order of [call[1], ...trial.driver.history.orders.slice(ordersBefore)])
+        order.repeatAttempt = repeatAttempt;
+    });
   }
 
   private async newCall(): Promise<Call> {

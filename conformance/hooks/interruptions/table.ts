@@ -30,8 +30,8 @@ export interface PausedCall {
 }
 
 /**
- * One row of the table. A row with `rivals` makes concurrent calls, one with `fault` injects that fault, and one with neither kills the
- * hooks.
+ * One row of the table. A row with `rivals` makes concurrent calls, one with `fault` injects that fault, and a kill without a fault kills
+ * the hooks.
  */
 export interface Interruption extends StepFault {
   readonly name: string;
@@ -52,6 +52,10 @@ export interface Interruption extends StepFault {
   readonly delayMs?: number;
   /** Prepares the concurrent calls, which are the *rivals* of the paused call. */
   rivals?(paused: PausedCall): Promise<readonly Call[]>;
+  /** In place of a call of a hook, the rival is a top-up of the account by `ledger.deposit`. */
+  readonly topsUp?: boolean;
+  /** The vendor's service is killed, before it can notice the row's `fault`. Such a row is tried only inside the service. */
+  readonly killsService?: boolean;
   /** Each concurrent call begins once the one before it has ended. Otherwise all begin at once. */
   readonly areRivalsSequential?: boolean;
   /** Returns false if the row makes no sense for these hooks. `paused` is the hook whose call is held. */
@@ -112,6 +116,14 @@ export const LAST_FUNDS = rival({
   hooks: ['reserve', 'post'],
   applies: ({ driver }, paused) => driver.accounts?.hasFree === true && paused === fundsTakingHook(driver),
   rivals: async ({ trial, hook, order }) => [[hook, competitorOf(trial.driver, order)]],
+});
+
+/** Finds a lock that all hooks take, and the rest of the vendor's application does not. */
+export const TOP_UP = rival({
+  name: 'rival-top-up',
+  text: 'a top-up of its account runs meanwhile',
+  topsUp: true,
+  applies: ({ driver }) => driver.topUps !== undefined && driver.accounts?.hasFree === true,
 });
 
 /**
@@ -276,11 +288,51 @@ export const STORE_FAULTS: readonly Interruption[] = [
   { ...alsoAtRetries(STORE_REPLY_LOST), name: 'replies-lost', at: ['store write'] },
 ];
 
-/** What the writes of a background job meet. Inside a transaction, a lost reply leaves the same books as a cut connection. */
+/** A start is costly. A kill inside a transaction leaves the same books as one before its commit, so only lasting writes get a kill. */
+const killOfService = (name: string, { fault }: FaultRow, text: string): Interruption => ({
+  name,
+  kind: 'kill',
+  text,
+  hooks: WRITES,
+  at: IN_STORES,
+  before: 'each lasting write',
+  fault,
+  killsService: true,
+  applies: ({ driver }) => driver.mayKillService,
+});
+
+const SERVICE_KILLED_BEFORE = killOfService('service-killed-before', CONNECTION_CUT, 'the service is killed');
+
+/** These find work that only the memory of the service would finish or undo, such as that of an error handler or of a retry. */
+export const SERVICE_KILLS: readonly Interruption[] = [
+  SERVICE_KILLED_BEFORE,
+  killOfService(
+    'service-killed-after',
+    STORE_REPLY_LOST,
+    'the store carries that out, but the service is killed before it gets the reply',
+  ),
+];
+
+/** Finds a job that two replicas of the service can run at once. The other replica's next poll comes within the delay. */
+const OTHER_WORKER = rival({
+  name: 'rival-worker',
+  text: 'the jobs of another replica of the service run meanwhile',
+  at: ['job'],
+  delayMs: 5_000,
+  applies: ({ driver, jobs }) => jobs.movesAllClocks && (driver.setup.backends.vendorService?.replicas ?? 1) > 1,
+});
+
+/**
+ * What the writes of a background job meet. Inside a transaction, a lost reply leaves the same books as a cut connection. A
+ * job ends with a write that acknowledges it, so a kill after one write is a kill before the next.
+ */
 export const JOB_FAULTS: readonly Interruption[] = [
   { ...STORE_REPLY_LOST, at: ['job'], before: 'each lasting write' },
   { ...CONNECTION_CUT, at: ['job'] },
   { ...STATEMENT_ERROR, at: ['job'] },
+  OTHER_WORKER,
+  { ...TOP_UP, at: ['job'] },
+  { ...SERVICE_KILLED_BEFORE, at: ['job'] },
 ];
 
 /** No write of the call succeeds, so the call leaves the same files as a kill before its first write. */
@@ -387,5 +439,7 @@ export function applicable<Row extends Interruption>(
 }
 
 /** True if the row can happen at the pause points of this source. */
-export const canHappenAt = ({ at, fault }: Interruption, source: PausePoints): boolean =>
-  at.includes(source.kind) && (fault === undefined || source.canHave?.(fault) !== false);
+export function canHappenAt({ at, fault, killsService }: Interruption, source: PausePoints): boolean {
+  if (killsService === true && source.isInService !== true) return false;
+  return at.includes(source.kind) && (fault === undefined || source.canHave?.(fault) !== false);
+}

@@ -27,12 +27,15 @@ export interface BoundLedger {
   readonly pastOrders?: number | undefined;
   open(account: string, funds: number): Promise<unknown>;
   balance(account: AccountId): Promise<unknown>;
+  readonly deposit?: ((account: AccountId, amount: number) => Promise<unknown>) | undefined;
   act(account: AccountId, amount: number): unknown;
 }
 
 export interface TestAccount {
-  /** What the account has when it is opened. */
-  readonly funds: number;
+  /** What the account was opened with, and its top-ups since. */
+  funds: number;
+  /** A top-up may or may not have taken effect, so the free funds cannot be predicted. */
+  hasUnclearTopUp?: true;
   /** The orders of the account, each with its amount. */
   readonly orders: Map<Order, number>;
   /** Absent until the account is first needed, and opened. */
@@ -81,6 +84,8 @@ export class Accounts {
   readonly scale: Scale;
   /** Whether the balances have `free`. The first balance decides that. */
   hasFree: boolean | undefined;
+  /** So much less than the usual funds is given to a new account, as room for a top-up. */
+  room = 0;
   private readonly ledger: BoundLedger;
   private readonly charges = new Map<Order, Charge>();
   /** For each new order, the work that opens its account and gives it its act. */
@@ -98,7 +103,7 @@ export class Accounts {
    * Returns what an order takes from the account: the usual amount, or less if accounts are small. The account is a new one unless it is
    * given.
    */
-  chargeOf(usualAmount: number, account = newAccount(this.scale.funds)): Charge {
+  chargeOf(usualAmount: number, account = newAccount(this.scale.funds - this.room)): Charge {
     return { account, amount: this.scale.amountFor(usualAmount) };
   }
 
@@ -143,7 +148,8 @@ export class Accounts {
   }
 
   async balanceOf(account: TestAccount): Promise<Balance> {
-    return this.read(await this.idOf(account));
+    const { free, ...totals } = await this.read(await this.idOf(account));
+    return free === undefined || account.hasUnclearTopUp ? totals : { free, ...totals };
   }
 
   /** Opens the account of this order in the ledger of another fixture too, and returns the act that the order has there. */
@@ -170,7 +176,8 @@ export class Accounts {
     return withRetries('balance', readOnce, isIdInDoubt ? hint : '');
   }
 
-  private idOf(account: TestAccount): Promise<AccountId> {
+  /** Opens the account at the first use. */
+  idOf(account: TestAccount): Promise<AccountId> {
     account.id ??= this.open(account.funds);
     return account.id;
   }

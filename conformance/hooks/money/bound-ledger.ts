@@ -16,6 +16,9 @@ export function boundLedger(
     pastOrders: ledger.pastOrders,
     open: (account, funds) => run(() => ledger.open({ ...setting, ...fieldsOf(account), funds })),
     balance: (account) => run(() => ledger.balance({ ...setting, ...fieldsOf(account) })),
+    deposit:
+      ledger.deposit &&
+      ((account, amount) => run(() => ledger.deposit?.({ ...setting, ...fieldsOf(account), amount }))),
     act(account, amount) {
       const fields = { amount, ...fieldsOf(account) };
       return ledger.act === undefined ? { ...sample, ...fields } : ledger.act(fields);

@@ -17,7 +17,7 @@ import type { Barrier } from './barrier.ts';
 import type { Pause, PausePoints, Point, Step } from './pause-points.ts';
 
 /** What `JobPoints` needs of a store. */
-export interface StoreOfJob extends Pick<PausePoints, 'canHave'> {
+export interface StoreOfJob extends Pick<PausePoints, 'isInService' | 'canHave'> {
   readonly barrier: Pick<Barrier, 'stepsDuring' | 'holdFirst'>;
 }
 
@@ -145,6 +145,7 @@ export class JobPoints {
     if (run.mayBeginEarly) await points.findEarlyWrites(makeCall);
     return stores.map((store, index) => ({
       kind: 'job',
+      isInService: store.isInService === true,
       canHave: (fault) => store.canHave?.(fault) !== false,
       stepsOf: (call) => points.stepsAt(index, call),
       pause: (point, call) => points.pauseAt(store, points.numberingAt(index), point, call),

@@ -9,6 +9,7 @@ import { request as secure } from 'node:https';
 import { noAnswerFrom, refuseIfLive } from '../../harness/mocks/forwarding.ts';
 import type { RawReply } from '../../harness/mocks/request.ts';
 import { MAX_HEADER_BYTES } from '../../harness/process/wire/outliving-server.ts';
+import { Balancer, type Sender } from './balancer.ts';
 import { beginningOf } from './bodies.ts';
 import { KeptConnections } from './kept-connections.ts';
 import { OwnLinks } from './own-links.ts';
@@ -68,6 +69,8 @@ export class HttpRelay {
   openStreams = 0;
   /** The connections to the service that serve more than one request. */
   readonly keptConnections: KeptConnections;
+  /** Chooses the replica of the service for each request. */
+  balancer: Balancer;
   private readonly service: URL;
   private readonly relay: URL;
   private readonly signal: AbortSignal;
@@ -76,6 +79,7 @@ export class HttpRelay {
   /** `signal` ends all requests. */
   constructor(directUrl: string, relayUrl: string, signal: AbortSignal) {
     this.service = new URL(directUrl);
+    this.balancer = new Balancer(() => [directUrl]);
     this.relay = new URL(relayUrl);
     this.signal = signal;
     this.keepsHost = this.service.protocol === 'http:' && isLoopback(this.service.hostname);
@@ -97,17 +101,29 @@ export class HttpRelay {
    * Sends the request to the service, and returns its reply, or undefined if the connection ends first. `beginning` is the part of the
    * request's body that was read already.
    */
-  async forward(
+  forward(
+    request: IncomingMessage,
+    beginning: Buffer,
+    delivery: Delivery,
+    sender?: Sender,
+  ): Promise<RawReply | StreamedReply | undefined> {
+    return this.balancer.route(sender, (replica) => this.forwardTo(replica, request, beginning, delivery));
+  }
+
+  private async forwardTo(
+    service: URL,
     request: IncomingMessage,
     beginning: Buffer,
     delivery: Delivery,
   ): Promise<RawReply | StreamedReply | undefined> {
     const hasLeft = request.socket.destroyed;
     const isHalfRequest = hasLeft && !request.readableEnded;
-    const reply = isHalfRequest ? undefined : await this.send(request, beginning, delivery !== 'late' && !hasLeft);
+    const reply = isHalfRequest
+      ? undefined
+      : await this.send(service, request, beginning, delivery !== 'late' && !hasLeft);
     if (reply === undefined) return undefined;
     const status = reply.statusCode ?? 0;
-    const fields = fieldsOfResponse(reply, this.service, this.relay);
+    const fields = fieldsOfResponse(reply, service, this.relay);
     if (delivery === 'streamed' && !hasLeft)
       return { status, pipeTo: (response) => this.pipe(reply, fields, response) };
     const body = (await beginningOf(reply, REPLY_MS)) ?? Buffer.alloc(0);
@@ -119,8 +135,8 @@ export class HttpRelay {
    * Resolves once the header of the reply has arrived. With `endsWithCaller`, the request is aborted if the hooks hang up. It throws for
    * the key or the host of a production system.
    */
-  private send(request: IncomingMessage, beginning: Buffer, endsWithCaller: boolean) {
-    const { service, signal, keptConnections } = this;
+  private send(service: URL, request: IncomingMessage, beginning: Buffer, endsWithCaller: boolean) {
+    const { signal, keptConnections } = this;
     const { method, url: path = '', headers: incomingHeaders, socket: caller } = request;
     refuseIfLive(service, { headers: incomingHeaders, url: path });
     const host = this.keepsHost ? (incomingHeaders.host ?? this.relay.host) : service.host;

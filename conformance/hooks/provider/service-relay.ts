@@ -14,6 +14,7 @@ import type { CouldNotRun } from '../../io/could-not-run.ts';
 import { OpaqueStore } from '../stores/opaque/opaque-store.ts';
 import { WriteRelay } from '../stores/opaque/write-relay.ts';
 import type { Store, StoreUser } from '../stores/store.ts';
+import { Balancer } from './balancer.ts';
 import { HttpRelay } from './http-relay.ts';
 import type { ProviderServer } from './provider-server.ts';
 import { addressOf } from './vendor-service.ts';
@@ -58,6 +59,8 @@ export class ServiceRelay {
   private readonly byteStore: Store;
   private readonly provider: ProviderServer;
   private readonly service: URL;
+  /** Chooses a replica for each connection whose bytes pass unread. */
+  private ofConnections = new Balancer(() => [this.service.href]);
   /** The connections that have sent nothing yet. */
   private readonly silent = new Set<Socket>();
 
@@ -100,6 +103,12 @@ export class ServiceRelay {
     this.bytes.mayBeDown = may;
   }
 
+  /** From now on, requests and connections are spread over the replicas whose URLs this function returns. */
+  spreadOver(urls: () => readonly string[]): void {
+    this.http.balancer = new Balancer(urls);
+    this.ofConnections = new Balancer(urls);
+  }
+
   close(): void {
     this.bytes.close();
     for (const socket of this.silent) socket.destroy();
@@ -123,7 +132,13 @@ export class ServiceRelay {
     const [header = ''] = firstBytes.split('\r\n\r\n', 1);
     if (HTTP_1.test(header) && !WEBSOCKET.test(header)) this.provider.take(client);
     else if (this.isRefused(firstBytes)) client.destroy();
-    else this.bytes.pass(client, connectionTo(this.service, firstBytes));
+    else void this.ofConnections.route(undefined, (replica) => this.passBytes(client, replica, firstBytes));
+  }
+
+  /** Resolves when the connection has ended. */
+  private passBytes(client: Socket, replica: URL, firstBytes: string): Promise<unknown> {
+    this.bytes.pass(client, connectionTo(replica, firstBytes));
+    return new Promise((resolve) => client.once('close', resolve));
   }
 
   /**

@@ -3,24 +3,39 @@
  * `ServiceSource` says how each case gets the service, and there are three:
  *
  * - `runningService`, for `provider: 'http://localhost:3000'`: it runs already.
- * - `sharedService`, for `provider: { run: 'node server.js' }`: the harness starts one process, which the cases share.
+ * - `sharedService`, for `provider: { run: 'node server.js' }`: the harness starts the service once, and the cases share it.
  * - `serviceForEachCase`, for a service in an effects file: each case starts its own process.
  */
 import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts';
 import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import type { Launch } from '../../io/launch/process.ts';
-import { countProcesses, isBusy } from '../../io/launch/tree.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
-import { Program } from '../../kit/hooks/program.ts';
 import { HostChoice } from './host-choice.ts';
+import { ServiceReplicas, urlAtPort } from './service-replicas.ts';
 import { secretsHider } from './url-secrets.ts';
 
 /** Returns how the command of the service is started on this port, with the URLs of the stores and the clock of the case. */
 export type LaunchOf = (command: string, port: number) => Launch;
 
-/** The process of a service that the harness has started. Its port stays the same. */
+/** What the user has said about a service that the harness starts. */
+export interface ServiceCommand {
+  readonly run: string;
+  /** The suite may kill the service while a case is under way. */
+  readonly kills: boolean;
+  readonly replicas: number;
+}
+
+/** The processes of a service that the harness has started. Their ports stay the same. */
 export interface ServiceProcess {
+  /** The URL of each replica. */
+  urls(): readonly string[];
+  /** Kills all processes of the service. `ensureRunning` starts them again. */
+  kill(): Promise<void>;
+  /** Starts the service anew with only its first replica, for the rest of the case. */
+  runAlone(): Promise<unknown>;
+  /** True if the command of the service has started several processes that use the network. */
+  hasWorkers(): boolean;
   /** Starts the service again if it has ended. */
   ensureRunning(): Promise<unknown>;
   /** Kills the service, and starts it in another way. Call this only between two calls, while no hold of the case is needed any more. */
@@ -33,7 +48,7 @@ export interface ServiceProcess {
 
 /** The service as one case has it. */
 export interface VendorService {
-  /** The URL that bypasses the relay. The user's `ledger` and `always` get it, so that they meet no fault. */
+  /** The URL of the first replica, which bypasses the relay. The user's `ledger` and `always` get it, so that they meet no fault. */
   readonly directUrl: string;
   /** The harness has started the service, so the service has the clock of the case. */
   readonly isStarted: boolean;
@@ -46,9 +61,11 @@ export interface ServiceRequest {
   readonly skipsTime: boolean;
 }
 
-export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
+export interface ServiceSource extends Pick<VendorService, 'isStarted'>, Partial<Omit<ServiceCommand, 'run'>> {
   /** The name of the lock that keeps a case which skips time apart from all other cases of this service. */
   readonly lockName: string;
+  /** The harness starts the service once for all cases. */
+  readonly isShared?: boolean;
   /** Remembers for the whole run which `Host` header the service accepts. */
   readonly host: HostChoice;
   /** The host of a service that is not on this machine. */
@@ -59,7 +76,6 @@ export interface ServiceSource extends Pick<VendorService, 'isStarted'> {
 }
 
 const CONNECT_MS = 10_000;
-const HOW_TO_LISTEN = 'it must listen on 127.0.0.1, at the port in the variable PORT';
 /** A shared service keeps running for so long after its last case. The next case usually begins by then, and needs no new start. */
 const KEEP_ALIVE_MS = 300;
 
@@ -84,116 +100,119 @@ export function runningService(directUrl: string): ServiceSource {
   };
 }
 
-const urlOnceStarted = (program: Program): Promise<string> =>
-  program.url().catch((error: Error) => {
-    throw new CouldNotRun('adapter', `the service did not start: ${error.message}`);
-  });
+/** Returns a port for each replica. The system may offer a port twice, since nothing listens there yet. */
+async function freePorts(count: number): Promise<readonly number[]> {
+  const ports = new Set<number>();
+  while (ports.size < count) ports.add(await freePort());
+  return [...ports];
+}
 
-const isComputing = (program: Program | undefined): boolean => program?.pid !== undefined && isBusy(program.pid);
-
-const processCountOf = (program: Program | undefined): number =>
-  program?.pid === undefined ? 0 : countProcesses(program.pid);
-
-/** Each case starts the service anew, with the data folder and the stores of that case. */
-export const serviceForEachCase = (command: string, fixedPort: number | undefined): ServiceSource => ({
-  isStarted: true,
-  lockName: command,
-  host: new HostChoice(),
-  async open({ launchOf }) {
-    let presentLaunchOf = launchOf;
-    let isClosed = false;
-    const program = new Program(
-      (port) => presentLaunchOf(command, port),
-      fixedPort ?? (await freePort()),
-      HOW_TO_LISTEN,
-    );
-    const ensureRunning = async (): Promise<unknown> => isClosed || urlOnceStarted(program);
-    async function restart(next: LaunchOf): Promise<unknown> {
-      presentLaunchOf = next;
-      await program.kill();
-      return ensureRunning();
-    }
-    function close(): Promise<void> {
-      isClosed = true;
-      return program.kill();
-    }
-    const process = {
-      ensureRunning,
-      restart,
-      isBusy: () => isComputing(program),
-      count: () => processCountOf(program),
-    };
-    return { directUrl: await urlOnceStarted(program), isStarted: true, process, close };
-  },
-});
-
-/** Two starts with the same description are alike, so a running process can serve for both. */
-const descriptionOf = ({ env }: Launch): string => JSON.stringify([env, process.cwd()]);
+/** Two starts with the same description are alike, so running processes can serve for both. */
+const descriptionOf = (launches: readonly Launch[]): string =>
+  JSON.stringify([launches.map(({ env }) => env), process.cwd()]);
 
 /**
- * One process serves all cases that would start it in the same way. Its port stays the same, so that the user's ledger may keep its client.
+ * The same processes serve all cases that would start them in the same way. Their ports stay the same, so that the user's ledger may keep
+ * its client.
  */
-class SharedService {
-  private readonly port = freePort();
-  private running: { readonly program: Program; readonly launch: string } | undefined;
-  private stopping: Promise<unknown> | undefined;
+class StartedService {
+  private readonly command: string;
+  private readonly ports: Promise<readonly number[]>;
+  private readonly isShared: boolean;
+  private running: { readonly replicas: ServiceReplicas; readonly launch: string } | undefined;
+  private stopping: Promise<void> | undefined;
   /** How many cases have the service open. */
   private users = 0;
   private keepAliveTimer: NodeJS.Timeout | undefined;
 
-  async open(command: string, { launchOf, skipsTime }: ServiceRequest): Promise<VendorService> {
-    const port = await this.port;
-    let launch = launchOf(command, port);
+  constructor(command: string, ports: Promise<readonly number[]>, isShared: boolean) {
+    this.command = command;
+    this.ports = ports;
+    this.isShared = isShared;
+  }
+
+  async open({ launchOf: firstLaunchOf, skipsTime }: ServiceRequest): Promise<VendorService> {
+    let ports = await this.ports;
+    let launchOf = firstLaunchOf;
     let isClosed = false;
+    const launchAt = (port: number): Launch => launchOf(this.command, port);
     clearTimeout(this.keepAliveTimer);
-    /** A process that was kept alive is replaced if this case needs other variables, such as those of a clock. */
-    if (this.users++ === 0 && this.running?.launch !== descriptionOf(launch)) this.stop();
-    const ensureRunning = async (): Promise<string> => {
+    /** Processes that were kept alive are replaced if this case needs other variables, such as those of a clock. */
+    if (this.users++ === 0 && this.running?.launch !== descriptionOf(ports.map(launchAt))) this.stop();
+    const ensureRunning = async (): Promise<void> => {
       await this.stopping;
       if (isClosed) throw new CannotStart('the case is over');
-      const own = launch;
-      this.running ??= { program: new Program(() => own, port, HOW_TO_LISTEN), launch: descriptionOf(own) };
-      return urlOnceStarted(this.running.program);
+      this.running ??= { replicas: new ServiceReplicas(ports, launchAt), launch: descriptionOf(ports.map(launchAt)) };
+      await this.running.replicas.ensureRunning();
     };
-    const restart = (next: LaunchOf): Promise<string> => {
-      launch = next(command, port);
+    const kill = async (): Promise<void> => {
       if (!isClosed) this.stop();
-      return ensureRunning();
+      await this.stopping;
     };
     const close = async (): Promise<void> => {
       isClosed = true;
       if (--this.users > 0) return;
       /** A process whose clock was moved cannot serve another case. */
-      if (skipsTime) this.stop();
+      if (skipsTime || !this.isShared) this.stop();
       else this.keepAliveTimer = setTimeout(() => this.stop(), KEEP_ALIVE_MS);
       await this.stopping;
     };
-    const directUrl = await ensureRunning().catch((error: unknown) => close().then(() => Promise.reject(error)));
-    const process = {
+    await ensureRunning().catch((error: unknown) => close().then(() => Promise.reject(error)));
+    const process: ServiceProcess = {
+      urls: () => ports.map(urlAtPort),
       ensureRunning,
-      restart,
-      isBusy: () => isComputing(this.running?.program),
-      count: () => processCountOf(this.running?.program),
+      kill,
+      restart(next) {
+        launchOf = next;
+        return kill().then(ensureRunning);
+      },
+      runAlone() {
+        ports = ports.slice(0, 1);
+        return kill().then(ensureRunning);
+      },
+      isBusy: () => this.running?.replicas.isBusy() === true,
+      count: () => this.running?.replicas.count() ?? 0,
+      hasWorkers: () => this.running?.replicas.hasWorkers() === true,
     };
-    return { directUrl, isStarted: true, process, close };
+    return { directUrl: urlAtPort(ports[0] ?? 0), isStarted: true, process, close };
   }
 
   private stop(): void {
-    this.stopping = this.running?.program.kill() ?? this.stopping;
+    this.stopping = this.running?.replicas.kill() ?? this.stopping;
     this.running = undefined;
   }
 }
 
-const sharedServices = new Map<string, SharedService>();
-
-/** All suites of this process that have the same command share one `SharedService`. */
-export const sharedService = (command: string): ServiceSource => ({
+/** Each case starts the service anew, with the data folder and the stores of that case. */
+export const serviceForEachCase = (
+  { run, kills, replicas }: ServiceCommand,
+  fixedPort: number | undefined,
+): ServiceSource => ({
   isStarted: true,
-  lockName: `${command} in ${process.cwd()}`,
+  kills,
+  replicas,
+  lockName: run,
   host: new HostChoice(),
   open(request) {
-    const service = sharedServices.get(command) ?? new SharedService();
-    sharedServices.set(command, service);
-    return service.open(command, request);
+    const ports = fixedPort === undefined ? freePorts(replicas) : Promise.resolve([fixedPort]);
+    return new StartedService(run, ports, false).open(request);
+  },
+});
+
+const sharedServices = new Map<string, StartedService>();
+
+/** All suites of this process that have the same command and as many replicas share one `StartedService`. */
+export const sharedService = ({ run, kills, replicas }: ServiceCommand): ServiceSource => ({
+  isStarted: true,
+  kills,
+  replicas,
+  isShared: true,
+  lockName: `${run} in ${process.cwd()}`,
+  host: new HostChoice(),
+  open(request) {
+    const key = `${replicas} of ${run}`;
+    const service = sharedServices.get(key) ?? new StartedService(run, freePorts(replicas), true);
+    sharedServices.set(key, service);
+    return service.open(request);
   },
 });

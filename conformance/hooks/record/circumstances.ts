@@ -9,7 +9,12 @@ import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { type CallRecord, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
 import { PHASE_AFTER } from './judge.ts';
 
-type Interruption = Pick<Circumstances, 'after' | 'at'>;
+type Interruption = Pick<Circumstances, 'after' | 'at' | 'killed'>;
+
+const INTERRUPTIONS_MET: Readonly<Record<NonNullable<CallRecord['met']>, Interruption>> = {
+  'top-up': { after: 'top-up' },
+  'killed service': { after: 'kill', at: 'store', killed: 'service' },
+};
 
 /** Says which calls ran at the same time as this one, if any did. A `rival` is such a concurrent call. */
 function concurrencyOf({ hook, order, overlaps }: CallRecord): Interruption | undefined {
@@ -22,6 +27,7 @@ function concurrencyOf({ hook, order, overlaps }: CallRecord): Interruption | un
 function interruptionOf(called: CallRecord): Interruption | undefined {
   const { storeFault, wasKilled, sent, overlaps } = called;
   if ([called, ...overlaps].some(({ wasDelayed }) => wasDelayed)) return { after: 'slow call' };
+  if (called.met !== undefined) return INTERRUPTIONS_MET[called.met];
   /** A request that is only delayed has met no fault. The delay just makes calls overlap. */
   const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
   if (requestFault?.quirk !== undefined) return { after: 'unusual reply', at: 'provider' };
@@ -38,9 +44,11 @@ export const hasInterruption = ({ calls, kills, orders }: History): boolean =>
   orders.some(({ interruptedJob }) => interruptedJob !== undefined);
 
 /** Describes a violation for an order whose job was interrupted. Returns undefined for any other order. */
-export function interruptedJobOf(order: Order | undefined): Circumstances | undefined {
+export function interruptedJobOf({ calls }: History, order: Order | undefined): Circumstances | undefined {
   if (order?.interruptedJob === undefined) return undefined;
   const { job, after } = order.interruptedJob;
+  const met = calls.find((called) => called.order === order && called.met !== undefined)?.met;
+  if (met !== undefined) return { ...INTERRUPTIONS_MET[met], job };
   return { after: after === 'concurrent call' ? 'rival of another key' : after, at: 'store', job };
 }
 
@@ -68,8 +76,15 @@ export function interruptedBy({ events }: History, blamed: keyof Hooks, order: O
       response: called.outcome ?? 'unknown',
     };
   const hasRestarted = events.some((event) => event.type === 'note' && event.kind === 'crash');
-  return { after: hasRestarted && interrupted.length === 0 ? 'restart' : 'unknown' };
+  if (!hasRestarted || interrupted.length > 0) return { after: 'unknown' };
+  return { after: 'restart', ...(hasKilledService({ events }) && { killed: 'service' }) };
 }
+
+export const isKillOfService = (event: HistoryEvent | undefined): boolean =>
+  event?.type === 'note' && event.isOfService === true;
+
+/** True if the vendor's service was killed in the current trace. */
+export const hasKilledService = ({ events }: Pick<History, 'events'>): boolean => events.some(isKillOfService);
 
 /** Describes a violation that needs no interruption, by the state in which the last call of the blamed hook has found its order. */
 export function withoutInterruption({ calls }: History, blamed: keyof Hooks, order: Order | undefined): Circumstances {

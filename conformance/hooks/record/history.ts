@@ -35,6 +35,8 @@ export interface Order {
   interruptedJob?: { readonly job: 'of the call' | 'timed'; readonly after: InterruptionKind };
   /** What has come between the reserve and the post, and may have ended the hold. */
   outlived?: 'a kill' | 'a wait';
+  /** Lets a new order meet the same interruption at the same pause point as this one has. */
+  repeatAttempt?: () => Promise<unknown>;
   /** The hooks' own id of the effect, from the first `post` or `lookUp` that was done. */
   reference?: string;
   /** Only a reversal, such as a refund, has this: the order whose payment it undoes. */
@@ -57,6 +59,8 @@ export interface Fault extends CallFault<'silence' | 'conflict' | 'lock timeout'
   readonly quirk?: Quirk;
   /** The request fails for good, so a refusal is true. */
   readonly declines?: boolean;
+  /** The relay to a store awaits this before it cuts the connection. The store has had the step by then, if it gets it at all. */
+  readonly beforeCut?: () => Promise<unknown>;
 }
 
 type FaultKind = 'kill' | 'lost request' | 'lost reply' | 'error';
@@ -117,6 +121,8 @@ export interface CallRecord extends Partial<Heard> {
   /** The fault that one of its statements, or one of its writes to a store, has met. */
   storeFault?: Fault | undefined;
   wasKilled?: true;
+  /** What has happened while the call, or its job, was held. */
+  met?: 'top-up' | 'killed service';
   /** Minutes have passed while the call was held. */
   wasDelayed?: true;
 }
@@ -138,6 +144,8 @@ export type HistoryEvent =
   | {
       readonly type: 'note';
       readonly order: Order | undefined;
+      /** The kill has hit the vendor's service, and not the hooks. */
+      readonly isOfService?: true;
       readonly kind: TimelineEvent['kind'];
       readonly text: string;
     };
@@ -154,7 +162,7 @@ export interface History {
   connectionLostAt?: number;
   /** One account has had more orders than a page of a list has. */
   hasManyOrders?: true;
-  /** How often the hooks were killed. */
+  /** How often the hooks or their service were killed. */
   kills: number;
 }
 

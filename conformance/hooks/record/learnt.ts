@@ -32,6 +32,10 @@ export interface Learnt {
   readonly whyServiceIsDirect: string | null;
   /** The line under `Not tested` for a service that was never tried behind relays. */
   readonly gapOfService: string | null;
+  /** The service could have had replicas, and has had only one. */
+  readonly hasOneReplica: boolean;
+  /** That one replica was seen to have several processes of its own. */
+  readonly serviceHasWorkers: boolean;
   /** The hooks were seen to connect to another machine. */
   readonly callsOtherMachine: boolean;
   /** The hooks have written to their data folder. */
@@ -71,6 +75,8 @@ export const learntSchema: z.ZodType<Learnt> = z
     holdsService: z.boolean().default(false),
     whyServiceIsDirect: z.string().nullable().default(null),
     gapOfService: z.string().nullable().default(null),
+    hasOneReplica: z.boolean().default(false),
+    serviceHasWorkers: z.boolean().default(false),
     callsOtherMachine: z.boolean().default(false),
     hasFiles: z.boolean().default(false),
     relayed: lines,

@@ -10,7 +10,13 @@
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
 import { MAX_REPLICAS } from '../../harness/effects-file/system-schema.ts';
-import { type HooksOptions, type Ledger, storesIn, UNNAMED } from '../../harness/hooks-options.ts';
+import {
+  type HooksOptions,
+  type Ledger,
+  type StartedProvider,
+  storesIn,
+  UNNAMED,
+} from '../../harness/hooks-options.ts';
 import { isLiveHost } from '../../harness/mocks/presets/index.ts';
 import type { TargetExtras } from '../../harness/role.ts';
 import { LEAST_FUNDS } from '../money/scale.ts';
@@ -19,7 +25,9 @@ import { sourceOfOption, sourceOfService, variableOfStore } from '../stores/sour
 import type { StoreSource } from '../stores/store.ts';
 import type { NamedHooks } from './target.ts';
 
-const LEDGER_FUNCTIONS = ['open', 'balance', 'act'] as const;
+const LEDGER_FUNCTIONS = ['open', 'balance', 'act', 'deposit'] as const;
+const OPTIONAL_FUNCTIONS: readonly string[] = ['act', 'deposit'];
+const PROVIDER_FIELDS = ['run', 'kills', 'replicas'];
 const PROVIDER_FORMS =
   "give the URL of your service, such as http://localhost:3000 (also for gRPC), or { run: 'COMMAND' } to have it started";
 
@@ -30,13 +38,16 @@ const PROVIDER_FORMS =
 function mistakeInLedger(ledger: Ledger): string | undefined {
   const fields: Readonly<Record<string, unknown>> = Object(ledger);
   const absent = LEDGER_FUNCTIONS.filter((name) => fields[name] === undefined);
-  const misspelt = Object.keys(fields).find((name) => misspeltName(name, absent) !== undefined);
+  /** A ledger may keep its own data under a name such as `deposits`. */
+  const isOwnData = (name: string): boolean =>
+    misspeltName(name, absent) === 'deposit' && typeof fields[name] !== 'function';
+  const misspelt = Object.keys(fields).find((name) => misspeltName(name, absent) !== undefined && !isOwnData(name));
   if (misspelt !== undefined) return `\`ledger\` has no field "${misspelt}": ${nearestText(misspelt, absent)}`;
   const { maxFunds = LEAST_FUNDS, pastOrders = 0 } = ledger ?? {};
   if (!Number.isInteger(maxFunds) || maxFunds < LEAST_FUNDS)
     return `\`ledger.maxFunds\` is no whole number of at least ${LEAST_FUNDS}`;
   if (!Number.isInteger(pastOrders) || pastOrders < 0) return '`ledger.pastOrders` is no whole number of at least 0';
-  const needed = LEDGER_FUNCTIONS.filter((name) => name !== 'act' || !absent.includes(name));
+  const needed = LEDGER_FUNCTIONS.filter((name) => !OPTIONAL_FUNCTIONS.includes(name) || !absent.includes(name));
   const wrong = needed.find((name) => typeof fields[name] !== 'function');
   return wrong && `\`ledger.${wrong}\` is no function`;
 }
@@ -100,18 +111,41 @@ function serviceOf(
   const { provider } = options;
   if (provider === undefined) {
     if (file?.upstream !== undefined) return serviceAt(file.upstream, '"upstream"');
-    return parsed(file?.service && serviceForEachCase(file.service.run, file.service.port));
+    if (file?.service === undefined) return parsed(undefined);
+    const { run, port, replicas, kills = false } = file.service;
+    if (replicas > 1 && port !== undefined) return atOnePort();
+    return parsed(serviceForEachCase({ run, kills, replicas }, port));
   }
   if (isElsewhere === true) return runsAlready('provider');
   if (file !== undefined && (file.spec.services.length > 0 || file.service !== undefined))
     return refused('', 'the file has a provider already', 'leave out the option `provider`');
   if (typeof provider === 'string') return serviceAt(provider, '`provider`');
-  const { run, ...others } = Object(provider);
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined) return refused('', `\`provider\` has no field "${unknown}"`, PROVIDER_FORMS);
-  return typeof run === 'string' && run.trim() !== ''
-    ? parsed(sharedService(run))
-    : refused('', '`provider` is neither a URL nor has a command', PROVIDER_FORMS);
+  return startedServiceOf(provider);
+}
+
+const atOnePort = (): Parsed<never> =>
+  refused('', 'several replicas cannot listen at one port', 'write "port": "env:PORT"');
+
+const isNumberOfReplicas = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_REPLICAS;
+
+/** Checks the option `provider: { run, kills, replicas }`. */
+function startedServiceOf(provider: StartedProvider): Parsed<ServiceSource> {
+  const fields = Object.keys(provider ?? {});
+  const unknown = fields.find((name) => !PROVIDER_FIELDS.includes(name));
+  if (unknown !== undefined) {
+    const meant = misspeltName(unknown, PROVIDER_FIELDS);
+    return refused('', `\`provider\` has no field "${unknown}"`, meant ? `write "${meant}"` : PROVIDER_FORMS);
+  }
+  const { run, kills = false, replicas = 1 } = provider ?? {};
+  const withoutRun = run === undefined ? fields.find((name) => name !== 'run') : undefined;
+  if (withoutRun !== undefined)
+    return refused('', `\`provider.${withoutRun}\` needs a service that the test starts`, "add run: 'COMMAND'");
+  if (typeof run !== 'string' || run.trim() === '')
+    return refused('', '`provider` is neither a URL nor has a command', PROVIDER_FORMS);
+  if (typeof kills !== 'boolean') return refused('', '`provider.kills` is no boolean', 'write kills: true');
+  if (!isNumberOfReplicas(replicas))
+    return refused('', `\`provider.replicas\` is no whole number from 1 to ${MAX_REPLICAS}`, 'two are enough');
+  return parsed(sharedService({ run, kills, replicas }));
 }
 
 /**
@@ -123,7 +157,7 @@ function replicasOf({ source: { file }, create, isElsewhere }: NamedHooks, optio
   const replicas = option ?? ofFile;
   if (option !== undefined && ofFile > 1)
     return refused('', 'the file has "replicas" already', 'leave out the option `replicas`');
-  if (!Number.isInteger(replicas) || replicas < 1 || replicas > MAX_REPLICAS)
+  if (!isNumberOfReplicas(replicas))
     return refused('', `\`replicas\` is no whole number from 1 to ${MAX_REPLICAS}`, 'two are enough');
   if (replicas === 1) return parsed(replicas);
   if (create !== undefined)
@@ -134,9 +168,7 @@ function replicasOf({ source: { file }, create, isElsewhere }: NamedHooks, optio
     );
   if (isElsewhere === true || file?.urlIn !== undefined)
     return refused('', 'the harness does not start these hooks', 'give their command, or leave out `replicas`');
-  return typeof file?.spec.server?.port === 'number'
-    ? refused('', 'several replicas cannot listen at one port', 'write "port": "env:PORT"')
-    : parsed(replicas);
+  return typeof file?.spec.server?.port === 'number' ? atOnePort() : parsed(replicas);
 }
 
 function refusalOfRemote(what: string, host: string): Parsed<never> {
@@ -160,10 +192,31 @@ function refusalOfBooks({ source }: NamedHooks, { ledger, always }: HooksOptions
     return refused('', '`always` is no function', 'give one that throws if the books are wrong');
   if (ledger === undefined) return undefined;
   const mistake = mistakeInLedger(ledger);
-  if (mistake !== undefined) return refused('', mistake, 'give the functions open and balance, and act if you need it');
+  if (mistake !== undefined)
+    return refused('', mistake, 'give the functions open and balance, and act or deposit if you need them');
   if (source.file?.spec.ledger !== undefined)
     return refused('', 'the file has a ledger already', 'leave out the option `ledger`');
   return undefined;
+}
+
+/** A service that is killed or has replicas must keep its books in a store, and only a ledger shows what becomes of them. */
+function refusalOfServiceOptions(
+  { source: { file } }: NamedHooks,
+  { ledger }: HooksOptions,
+  { stores, vendorService }: CheckedOptions,
+): Parsed<never> | undefined {
+  const { kills = false, replicas = 1 } = vendorService ?? {};
+  if (!kills && replicas === 1) return undefined;
+  const field = kills ? 'kills' : 'replicas';
+  const title =
+    file?.service === undefined ? `\`provider.${field}\`` : `"${field}" of the service ${file.service.name}`;
+  if (stores.size === 0) {
+    const remedy =
+      file?.service === undefined ? 'give it as `database`' : 'add it to the file as a service with "kind"';
+    return refused('', `${title} needs the store of the service`, `${remedy}, or leave out \`${field}\``);
+  }
+  if ((ledger ?? file?.spec.ledger) !== undefined) return undefined;
+  return refused('', `${title} needs a ledger`, `give \`ledger\`, or leave out \`${field}\``);
 }
 
 /** A simulated loss of power rolls the data folder back. So it is refused if others than the hooks write to that folder. */
@@ -209,5 +262,5 @@ export function checkOptions(hooks: NamedHooks, options: TargetExtras): Parsed<C
   const checked = { stores: stores.value, vendorService: service.value, replicas: replicas.value };
   const ofPowerLoss = options.powerLoss === true ? refusalOfPowerLoss(hooks, options, checked) : undefined;
   const ofRemote = options.yesSandbox === true ? undefined : refusalOfRemoteBackend(checked);
-  return ofPowerLoss ?? ofRemote ?? parsed(checked);
+  return refusalOfServiceOptions(hooks, options, checked) ?? ofPowerLoss ?? ofRemote ?? parsed(checked);
 }

@@ -8,6 +8,7 @@
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
+import { hasKilledService } from '../record/circumstances.ts';
 import {
   applyResponse,
   type CompletedCall,
@@ -21,6 +22,7 @@ import { judgeBooks, judgeLastTry, judgeReference, judgeResponse } from '../reco
 import { judgeChanges } from '../record/judge-changes.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
 import { RULE_OF } from '../record/violation.ts';
+import type { BackgroundJobs } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
 import type { MoneyComparison } from './money-comparison.ts';
@@ -32,6 +34,9 @@ type PlannedCall = readonly [hook: HookName, order: Order, plan?: FaultPlan | un
 /** The delay between two tries once `RETRY_DELAYS_MS` is used up. */
 const LONG_DELAY_MS = 1_000;
 
+/** How the time is skipped in which the lease of a killed service expires. */
+const LEASE_SKIPS = { count: 3, minutes: 16 } as const;
+
 const SERVICE_MAY_NOT_RECONNECT =
   'Earlier, the test has disturbed a connection of your service to its store. Check that the service connects again, or exits, after such a fault.';
 
@@ -39,8 +44,10 @@ export class CheckedCalls {
   private readonly driver: HooksDriver;
   private readonly money: MoneyComparison;
   private readonly verdict: Verdict;
+  private readonly jobs: BackgroundJobs;
 
-  constructor(driver: HooksDriver, money: MoneyComparison, verdict: Verdict) {
+  constructor(driver: HooksDriver, money: MoneyComparison, verdict: Verdict, jobs: BackgroundJobs) {
+    this.jobs = jobs;
     this.driver = driver;
     this.money = money;
     this.verdict = verdict;
@@ -60,7 +67,7 @@ export class CheckedCalls {
       const called = await this.once(hook, order);
       if (isDefinite(called.outcome)) return called.outcome;
       const isLastTry = tries >= RETRY_DELAYS_MS.length || preciseTime() > deadline;
-      if (isLastTry && !this.deservesMoreTime()) await this.failLastTry(called);
+      if (isLastTry && !(await this.allowsFurtherTry(tries))) await this.failLastTry(called);
       await sleep(RETRY_DELAYS_MS[tries] ?? LONG_DELAY_MS);
     }
   }
@@ -124,6 +131,18 @@ export class CheckedCalls {
     const mayReadElsewhere = service !== undefined || stores.length > 1;
     const isPaid = count.posted === undefined && mayReadElsewhere && (await this.money.showsPayment(order));
     return isPaid ? { ...count, posted: 1 } : count;
+  }
+
+  /** A service that was killed may have left a lease of some minutes in its store. Those minutes are skipped, if all clocks can be moved. */
+  private async allowsFurtherTry(tries: number): Promise<boolean> {
+    const { jobs } = this;
+    if (this.verdict.isInControlRun || !hasKilledService(this.driver.history)) return this.deservesMoreTime();
+    jobs.demandClock();
+    if (!jobs.movesAllClocks) return this.deservesMoreTime();
+    if (tries >= RETRY_DELAYS_MS.length + LEASE_SKIPS.count) return false;
+    this.driver.note('fault', `${LEASE_SKIPS.minutes} minutes pass`);
+    await jobs.skip(LEASE_SKIPS.minutes * 60_000);
+    return true;
   }
 
   /** Right hooks may be unavailable for a minute or more, behind an open circuit breaker or a stale lock. A control run does not wait for that. */

@@ -17,6 +17,7 @@ import { keyOf } from '../../kit/sink/provider-key.ts';
 import { Fixture, type FixtureNeeds } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
 import { Accounts, type Charge, CURRENCY } from '../money/accounts.ts';
+import { TopUps } from '../money/top-ups.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
 import {
   type CallRecord,
@@ -93,6 +94,8 @@ export class HooksDriver {
   canReverse = false;
   /** The accounts in the vendor's ledger. It is set at the start, and only if there is a ledger. */
   accounts: Accounts | undefined;
+  /** Present if that ledger has `deposit`. */
+  topUps: TopUps | undefined;
   /** How many calls have begun and not ended, including those that still wait for the hooks to start. */
   openCalls = 0;
   /** Is told of each response. `MoneyComparison` sets it. */
@@ -131,6 +134,8 @@ export class HooksDriver {
     await this.fixture.start();
     this.canReverse = await this.fixture.connection.canReverse();
     this.accounts ??= this.fixture.books.ledger && new Accounts(this.fixture.books.ledger);
+    const deposit = this.fixture.books.ledger?.deposit;
+    this.topUps ??= this.accounts && deposit && new TopUps(this.accounts, deposit);
   }
 
   /**
@@ -366,6 +371,22 @@ export class HooksDriver {
       this.killing = undefined;
     });
     return this.killing;
+  }
+
+  /** The user has given the vendor's service the option `kills`. */
+  get mayKillService(): boolean {
+    return this.setup.backends.vendorService?.kills === true;
+  }
+
+  /** Kills the vendor's service, as SIGKILL would, and starts it again. `whileDead` runs between the two. The hooks live on. */
+  async killService(whileDead?: () => Promise<unknown>): Promise<void> {
+    const { history } = this;
+    const text = 'the service is killed, and started again';
+    history.events.push({ type: 'note', kind: 'crash', text, order: undefined, isOfService: true });
+    for (const order of history.orders) if (order.phase === 'held') order.outlived = 'a kill';
+    history.kills++;
+    await this.fixture.killService(whileDead);
+    this.noteLostConnection();
   }
 
   private async killAndWait(): Promise<void> {

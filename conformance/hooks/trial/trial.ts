@@ -86,7 +86,7 @@ export class HooksTrial extends Trial<HooksTarget> {
     this.money = new MoneyComparison(driver, this.jobs, this.findings.gaps, (violation, order) =>
       this.verdict.reportBalance(violation, order),
     );
-    this.calls = new CheckedCalls(driver, this.money, this.verdict);
+    this.calls = new CheckedCalls(driver, this.money, this.verdict, this.jobs);
     this.pausePoints = new PausePointChoice(driver, this.canKill, this.findings.gaps);
     this.stopWebhooks = driver.receiveWebhooks((text) => this.remark('webhook-refused', text));
   }

@@ -10,18 +10,20 @@
  *
  * 1. The case runs, and calls `pass`, `report`, `reportBalance`, `blaming` and `noteNotDone` in any order. The first violation ends this stage.
  * 2. If `unexplained` is set, `causes/control-run.ts` calls `runControl`, and then `blameInterruption` or `showSimpler` or neither.
+ *    If the service has replicas, `causes/replica-control.ts` then calls `runControl`, and perhaps `blameReplicas`.
  * 3. If `failedWithoutFault` is set, `causes/relay-control.ts` calls `runControl` with hooks that go past the relay.
  *
  * In stages 2 and 3, the methods of stage 1 still throw, but only fill the result of `runControl`.
  */
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
-import type { Check, Trial } from '../../harness/trial.ts';
+import type { Trial } from '../../harness/trial.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import {
   hasInterruption,
   hasWaited,
   interruptedBy,
   interruptedJobOf,
+  isKillOfService,
   withoutInterruption,
 } from '../record/circumstances.ts';
 import { type Counterexample, checkOf, type FailedCall, snapshotOf, withPauseText } from '../record/counterexample.ts';
@@ -48,6 +50,8 @@ export class Verdict {
   private suspect: Suspect | undefined;
   /** The history up to the violation that the report shows. */
   private failedHistory: History | undefined;
+  /** The violation that the report shows, with its circumstances as far as they are known. */
+  private reported: { readonly counterexample: Counterexample; readonly circumstances: Circumstances } | undefined;
   /** Collects the violations from the start of a control run on. */
   private foundByControl: Counterexample[] | undefined;
 
@@ -64,6 +68,10 @@ export class Verdict {
   /** The first call that has not done its work although nothing interrupted it. A control run must show that the relay is not to blame. */
   get failedWithoutFault(): FailedCall | undefined {
     return this.firstFailedCall;
+  }
+
+  get shown(): Counterexample | undefined {
+    return this.checks.failures.length > 0 ? this.reported?.counterexample : undefined;
   }
 
   get historyToShow(): History {
@@ -134,7 +142,7 @@ export class Verdict {
   /** The control run has passed, so the failed check now names the interruption as the cause. */
   blameInterruption(original: Counterexample): void {
     const { history, violation, order } = original;
-    this.replaceFailedCheck(checkOf(original, interruptedBy(history, violation.hook, order)));
+    this.replaceFailedCheck(original, interruptedBy(history, violation.hook, order));
   }
 
   /** The control run has failed too, so the report shows that simpler run. `foundAs` names the original, which the user may have listed as a known failure. */
@@ -142,14 +150,23 @@ export class Verdict {
     const { hook, code } = original.violation;
     const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
     const circumstances = withoutInterruption(simpler.history, simpler.violation.hook, simpler.order);
-    this.replaceFailedCheck(checkOf(simpler, { ...circumstances, ...(!isSameBug && { foundAs: `${hook} ${code}` }) }));
+    this.replaceFailedCheck(simpler, { ...circumstances, ...(!isSameBug && { foundAs: `${hook} ${code}` }) });
     this.failedHistory = simpler.history;
     this.noteIfCallHasFailed(simpler);
   }
 
-  private replaceFailedCheck(replacement: Check): void {
+  /** The same calls have gone well through the relay at one replica of the service, so the relay is not to blame either. */
+  blameReplicas(): void {
+    if (this.reported === undefined) return;
+    const { counterexample, circumstances } = this.reported;
+    this.replaceFailedCheck(counterexample, { ...circumstances, needs: 'another replica' });
+    this.firstFailedCall = undefined;
+  }
+
+  private replaceFailedCheck(counterexample: Counterexample, circumstances: Circumstances): void {
     const [failed] = this.checks.failures;
-    if (failed !== undefined) Object.assign(failed, replacement);
+    this.reported = { counterexample, circumstances };
+    if (failed !== undefined) Object.assign(failed, checkOf(counterexample, circumstances));
   }
 
   private noteIfCallHasFailed({ violation, order, history }: Counterexample): void {
@@ -164,7 +181,8 @@ export class Verdict {
     const isFirst = this.failedHistory === undefined;
     if (isFirst) {
       this.failedHistory = history;
-      this.checks.check({ ...checkOf(counterexample, this.circumstancesBeforeControl(counterexample)), mayBeLate });
+      this.reported = { counterexample, circumstances: this.circumstancesBeforeControl(counterexample) };
+      this.checks.check({ ...checkOf(counterexample, this.reported.circumstances), mayBeLate });
     }
     throw new Error(violation.saw);
   }
@@ -175,9 +193,10 @@ export class Verdict {
     /** The books were found right just before the case has placed its many orders, or has let time pass, which serves as the control. */
     if (history.hasManyOrders) return { after: 'many orders' };
     /** Before its first fault, the same job has run three times without one. */
-    const ofJob = interruptedJobOf(order);
+    const ofJob = interruptedJobOf(history, order);
     if (ofJob !== undefined) return ofJob;
-    if (hasWaited(history)) return { after: 'wait' };
+    if (hasWaited(history))
+      return { after: 'wait', ...(isKillOfService(history.events.at(-1)) && { killed: 'service' }) };
     if (!hasInterruption(history)) {
       this.noteIfCallHasFailed(counterexample);
       return withoutInterruption(history, violation.hook, order);

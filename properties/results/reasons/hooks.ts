@@ -21,6 +21,8 @@ export type Circumstances = {
     | 'concurrent copy'
     | 'rival of its key'
     | 'rival of another key'
+    /** `ledger.deposit` has added funds to the account while the call was held. */
+    | 'top-up'
     | 'kill'
     | 'restart'
     | 'lost request'
@@ -42,6 +44,10 @@ export type Circumstances = {
   readonly job?: 'of the call' | 'timed' | 'not interrupted';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
+  /** The kill or the restart has hit the vendor's service, and not the hooks. */
+  readonly killed?: 'service';
+  /** The same calls, with the same interruption, go well if the vendor's service runs as one process. */
+  readonly needs?: 'another replica';
   /** The response of the interrupted call, or else of the blamed hook's last call. */
   readonly response?: string;
   /** How much money the blamed hook has moved, if the books show that. */

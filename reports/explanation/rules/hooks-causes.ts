@@ -3,7 +3,7 @@
  * failure. One symptom, such as a wrong balance, has another cause after a race than after a lost reply. The harness
  * names a circumstance only if the same calls go well without it. The first row that fits is taken.
  */
-import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
+import { type Circumstances, HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import type { Advice } from './row.ts';
 
@@ -16,7 +16,7 @@ interface CauseRow {
    * One of these symptoms must have been seen. They are reason codes without their prefix `hooks/`, and the README of
    * this folder says what each means.
    */
-  readonly codes: readonly NameOf<ReasonCode>[];
+  readonly codes: readonly NameOf<ReasonCode>[] | 'any';
   /**
    * Each fact that is named here must have one of the listed values.
    *
@@ -24,6 +24,7 @@ interface CauseRow {
    * - `at`: whether the fault hit a request to the payment `provider`, or to the vendor's own `store`.
    * - `job`: which background job the fault hit, if a job moves the money.
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
+   * - `killed`: the kill hit the vendor's `service`. `needs`: one process of that service does not show the failure.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
    * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
    *   The value `a new reservation` says that the hook has made one more reservation.
@@ -33,6 +34,8 @@ interface CauseRow {
   readonly cause: string;
   readonly fix: string;
 }
+
+const ALL_CODES = Object.keys(HOOKS_REASONS) as readonly (keyof typeof HOOKS_REASONS)[];
 
 const UNINTERRUPTED = ['plain call', 'repeat', 'late reserve', 'release without reservation'] as const;
 /** A concurrent call: the same call again, another hook for the same payment (key), or a call for another payment. */
@@ -330,6 +333,13 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
 const IN_JOBS: readonly CauseRow[] = [
   {
     codes: ['wrong-balance'],
+    when: { job: ['of the call'], killed: ['service'], moved: ['too little'] },
+    cause:
+      'the job of {hook} is lost when the service is killed: the job is only in memory by then, or its claim never expires, so no later start runs it',
+    fix: 'keep the job in the store until the money has moved, and let its claim expire, or let each start run the jobs that are not marked as booked',
+  },
+  {
+    codes: ['wrong-balance'],
     when: { job: ['of the call'], moved: ['too much'] },
     cause:
       'the job of {hook} is not idempotent: it moves the money, is interrupted before it has recorded or acknowledged that, and moves the money again when it is retried or delivered again',
@@ -379,8 +389,85 @@ const IN_JOBS: readonly CauseRow[] = [
   },
 ];
 
+const JOB_RUNS_TWICE = {
+  cause:
+    'another process of the service runs the same job at the same time: both read that the work is open before either has claimed it, and a flag or a lock in memory does not keep them apart',
+  fix: `let the job claim its work by a conditional update or a row lock, and move the money only if that claim has succeeded, in ${ONE_STEP}`,
+};
+
+const AT_REPLICAS: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call', 'timed'], after: ['rival of another key'] },
+    ...JOB_RUNS_TWICE,
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { needs: ['another replica'], after: ['plain call'], moved: ['too much'] },
+    ...JOB_RUNS_TWICE,
+  },
+  {
+    codes: 'any',
+    when: { needs: ['another replica'], after: [...RIVALS, 'top-up', 'slow call'] },
+    cause:
+      'a lock or a mark in the memory of the service does not stop a concurrent call at another process of the service: the same race goes well with one process',
+    fix: 'let the store keep the calls apart, by a row lock, a unique key or a conditional update, in place of a mutex, a queue or a set in memory',
+  },
+  {
+    codes: 'any',
+    when: { needs: ['another replica'] },
+    cause:
+      'the service keeps a key, a hold or a balance in its memory, as in a cache, and another process of the service does not see it or has an old copy, or both processes run the same job: the same calls go well with one process',
+    fix: 'let the service read the state of `key` and the balance from its store in every call, and write each change there before it responds. Let a job claim its work in the store',
+  },
+];
+
+const AFTER_TOP_UP: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['top-up'] },
+    cause:
+      'an update is lost between {hook} and a top-up of the same account: one writes a balance that it has read before the other changed it. A lock or a version that only the hooks use does not stop the top-up',
+    fix: "change the balance by a relative update, or lock the account's own row from the read to the write, in the hooks, in their jobs and in every other writer of the balance",
+  },
+  {
+    codes: ['refused-without-reason'],
+    when: { after: ['top-up'] },
+    cause:
+      'a conflict with a top-up of the same account, such as a changed version or a busy lock, is taken for a refusal',
+    fix: 'let {hook} try again or answer unknown after a conflict, and answer refused only if the act itself is declined',
+  },
+];
+
+const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
+  {
+    codes: ['never-clear', 'throws', 'refused-without-reason'],
+    when: { killed: ['service'], after: ['kill'] },
+    cause:
+      'the service is killed during {interrupted}, and leaves a lock or a mark such as "in progress" in its store, which only the killed process would have removed',
+    fix: 'write the mark and the work in one transaction, or give the mark an expiry after which a repeat finishes the work',
+  },
+  {
+    codes: 'any',
+    when: { killed: ['service'], after: ['kill'] },
+    cause:
+      'the service is killed after one write of {interrupted}, and what would finish or undo that write was only in its memory, such as an error handler, a retry or a queue. The repeat or the next start then skips the rest, or makes the write again',
+    fix: `let the service write the record of \`key\`, the money and any job in ${ONE_STEP}, or let a repeat and the next start finish exactly what is missing`,
+  },
+  {
+    codes: 'any',
+    when: { killed: ['service'] },
+    cause:
+      'the service is killed and started again between two calls. Either a hold, a key or a job was only in its memory, or its start-up routine frees a hold that is still promised or books an order again',
+    fix: 'let the service store each hold, key and job before it responds. At its start, let it end only holds whose time is over, and book only what is not marked as booked',
+  },
+];
+
 const ROWS = [
+  ...AT_REPLICAS,
+  ...AFTER_TOP_UP,
   ...IN_JOBS,
+  ...AFTER_KILLED_SERVICE,
   ...AFTER_MANY_ORDERS,
   ...AFTER_SLOW_CALL,
   ...WITHOUT_INTERRUPTION,
@@ -391,6 +478,12 @@ const ROWS = [
 
 /** `rules` are those of all hooks. The last row gives no cause where the run shows none. */
 export const causesByCircumstances = (rules: readonly string[]): readonly Advice[] => [
-  ...ROWS.map(({ codes, ...row }): Advice => ({ ...row, rules, codes: codes.map((name) => `hooks/${name}` as const) })),
+  ...ROWS.map(
+    ({ codes, ...row }): Advice => ({
+      ...row,
+      rules,
+      codes: codes === 'any' ? ALL_CODES : codes.map((name) => `hooks/${name}` as const),
+    }),
+  ),
   { rules, when: { after: ['unknown', 'unusual reply'] }, cause: null, fix: null },
 ];

@@ -190,6 +190,22 @@ const IN_PLANS: readonly Weakening[] = [
     weak: fc.constantFrom({}, { provider: 'http://127.0.0.1:1' }),
   },
   without('provider', 'hooks', 'http://127.0.0.1:1', 'without provider'),
+  ...Object.entries({ kills: true, replicas: 2 }).map(
+    ([member, value]): Weakening => ({
+      option: `provider.${member}`,
+      role: 'hooks',
+      strong: { provider: { run: 'true', [member]: value } },
+      weak: only({ provider: { run: 'true' } }),
+      reason: `without provider.${member}`,
+    }),
+  ),
+  {
+    option: 'ledger.deposit',
+    role: 'hooks',
+    strong: { ledger: { ...ledger, deposit() {} } },
+    weak: only({ ledger }),
+    reason: 'without ledger.deposit',
+  },
   without('database', 'hooks', URL, 'without database'),
   {
     ...without('database', 'hooks', { books: STARTED, cache: STARTED }, 'cache'),

@@ -62,6 +62,13 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
     'Only hooks have a "ledger".',
     'Run `finality test sink hooks:FILE`, or write a "sum" under "always".',
   );
+  for (const [index, { name, kills }] of spec.ownServices.entries())
+    problem(
+      kills === true && (!isOfHooks || index === 0),
+      ['services', name, 'kills'],
+      'Only the service that hooks call has "kills".',
+      'Remove it: this service is killed without that field.',
+    );
   checkSubject(spec, problem, isOfHooks);
   checkFlows(spec, problem, isOfHooks);
   checkPayloads(spec, problem);

@@ -85,6 +85,7 @@ function translatedSystem(file: SystemFile): Translation {
       headers,
       replicas,
       hasFaults: faults,
+      ...(written.kills === true && { kills: true }),
       ...(written.expires && { expires: written.expires }),
       ...(ports && { ports }),
       ...(aliases && { aliases }),

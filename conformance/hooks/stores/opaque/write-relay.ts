@@ -169,6 +169,7 @@ export class WriteRelay implements Traffic {
       sockets.toServer(bytes);
       await within(replied, 3 * REPLY_MS);
     }
+    if (fault.beforeCut !== undefined) await fault.beforeCut();
     connection.hangUp();
   }
 

@@ -15,6 +15,7 @@ import { type Kind, kindOf, nameOf, shapeOf, tablesOf } from '../../../harness/s
 import { preciseTime } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
 import type { Step, StepInJob } from '../../pause-points/pause-points.ts';
+import type { Fault } from '../../record/history.ts';
 
 interface Connection {
   /** The server's id of the connection, once it has logged in. */
@@ -116,12 +117,13 @@ export class StatementWatch {
     const shape = shapeOf(statement.text, this.database.kind);
     const step = this.stepOf(statement, shape, connection);
     connection.state = 'stopped';
-    const { effect, reply } = (await (step && this.barrier.pass(step)))?.fault ?? NO_FAULT;
+    const { effect, reply, beforeCut }: Fault = (await (step && this.barrier.pass(step)))?.fault ?? NO_FAULT;
     connection.state = 'at the server';
     connection.isInTransaction = BEGINS.test(shape) || statement.isInTransaction;
     if (reply === 'conflict') await failWithError(statement, shape);
     if (reply === 'lock timeout') await failOnlyStatement(statement, shape);
     if (effect === 'now') await statement.send(reply === 'true');
+    if (beforeCut !== undefined) await beforeCut();
     if (reply === 'none') connection.hangUp();
     connection.isInTransaction &&= !ENDS.test(shape);
     connection.state = 'idle';

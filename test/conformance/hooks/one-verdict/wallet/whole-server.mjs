@@ -9,6 +9,7 @@ const books = await openBooks(WALLET_BOOKS, WALLET_DESIGN, setting);
 const routes = {
   ...(await hooksOf(WALLET_BOOKS, WALLET_DESIGN)(setting)),
   open: ({ account, funds }) => books.open(account, funds).then(() => null),
+  deposit: ({ account, amount }) => books.deposit(account, amount).then(() => null),
   balance: ({ account }) => books.balance(account),
 };
 

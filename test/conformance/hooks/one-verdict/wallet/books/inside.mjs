@@ -7,6 +7,7 @@ export function connect({ providerUrl }) {
   return {
     open: (account, funds) => route('open')({ account, funds }),
     balance: (account) => route('balance')({ account }),
+    deposit: (account, amount) => route('deposit')({ account, amount }),
     hooks: Object.fromEntries(['reserve', 'post', 'release', 'lookup'].map((name) => [name, route(name)])),
     close() {},
   };

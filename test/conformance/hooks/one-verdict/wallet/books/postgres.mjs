@@ -51,6 +51,7 @@ export function connect({ databaseUrl }) {
     open: (account, funds) => pool.query('INSERT INTO accounts VALUES ($1, $2, 0, 0)', [account, funds]),
     balance: async (account) =>
       (await pool.query('SELECT free, held, paid FROM accounts WHERE name = $1', [account])).rows[0],
+    deposit: (account, amount) => pool.query('UPDATE accounts SET free = free + $2 WHERE name = $1', [account, amount]),
     stateOf: (key) => stateOf(pool, key),
     change: (fields) => inTransaction((client) => change(client, fields)),
     close: () => pool.end(),

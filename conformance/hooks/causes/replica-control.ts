@@ -1,0 +1,45 @@
+/**
+ * Finds out whether a violation needs a second replica of the vendor's service. If it does, the report blames what each process keeps in
+ * its memory, and not the store.
+ *
+ * For example, two concurrent reserves overdraw an account. If the same race goes well once the service runs as one process, its lock is a
+ * mutex. A violation that plain calls show on two replicas is repeated with those calls, and any other with its attempt.
+ */
+import { hasInterruption, hasWaited } from '../record/circumstances.ts';
+import type { Counterexample } from '../record/counterexample.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
+
+/** Runs the work as a control run, and returns whether it has passed. */
+async function passes(trial: HooksTrial, work: () => Promise<unknown>): Promise<boolean> {
+  const { hasPassed } = await trial.verdict.runControl(async () => {
+    await prepareControl(trial);
+    await work();
+    await trial.money.compareAll();
+  });
+  return hasPassed;
+}
+
+async function repeatCalls(trial: HooksTrial, { history, order }: Counterexample): Promise<void> {
+  const twins = new Twins(trial);
+  for (const called of callsToRepeat(history, order)) await repeat(trial, called, twins.of(called.order));
+}
+
+/** The workers of two replicas may take the same job without any interruption. That is a matter of luck, which a repeat may not have. */
+const mayBeRaceOfJobs = ({ violation, history }: Counterexample): boolean =>
+  violation.moved === 'too much' && !hasInterruption(history) && !hasWaited(history) && !history.hasManyOrders;
+
+/** Call this after `explainViolation`. It changes what a violation advises, and never whether there is one. */
+export async function explainByReplicas(trial: HooksTrial): Promise<void> {
+  const { verdict, driver } = trial;
+  const { shown } = verdict;
+  const process = driver.fixture.service?.process;
+  if (shown === undefined || process === undefined || process.urls().length === 1) return;
+  /** A broken invariant stays broken. */
+  if (shown.violation.isOfInvariant === true || driver.fixture.problem !== undefined) return;
+  const plainCalls = (): Promise<void> => repeatCalls(trial, shown);
+  const showsInPlainCalls = mayBeRaceOfJobs(shown) || !(await passes(trial, plainCalls));
+  const failingWork = showsInPlainCalls ? plainCalls : shown.order?.repeatAttempt;
+  if (failingWork === undefined) return;
+  if (await passes(trial, () => process.runAlone().then(failingWork))) verdict.blameReplicas();
+}

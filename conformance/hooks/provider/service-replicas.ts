@@ -1,0 +1,63 @@
+/**
+ * The *replicas* of a service that the harness starts: the same command, run once for each port. With `provider: { run, replicas: 2 }` there
+ * are two, and otherwise there is one. A replica may have further processes of its own, such as workers.
+ */
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Launch } from '../../io/launch/process.ts';
+import { countWithSockets } from '../../io/launch/sockets.ts';
+import { countProcesses, isBusy } from '../../io/launch/tree.ts';
+import { Program } from '../../kit/hooks/program.ts';
+
+const HOW_TO_LISTEN = 'it must listen on 127.0.0.1, at the port in the variable PORT';
+
+function startError(index: number, { message }: Error): CouldNotRun {
+  if (index === 0) return new CouldNotRun('adapter', `the service did not start: ${message}`);
+  const remedy = 'Let it start on the tables of the first, and take no fixed port or lock, or leave out `replicas`';
+  return new CouldNotRun('adapter', `replica ${index + 1} of the service did not start: ${message}. ${remedy}`);
+}
+
+export const urlAtPort = (port: number): string => `http://127.0.0.1:${port}`;
+
+export class ServiceReplicas {
+  private readonly programs: readonly Program[];
+  /** Counts the kills, so that a start does not go on to the next replica after a kill. */
+  private kills = 0;
+
+  constructor(ports: readonly number[], launchAt: (port: number) => Launch) {
+    this.programs = ports.map((port) => new Program(launchAt, port, HOW_TO_LISTEN));
+  }
+
+  /** Starts each replica that does not run. A replica starts once the one before it listens, since each may migrate the tables. */
+  async ensureRunning(): Promise<void> {
+    const { kills } = this;
+    for (const [index, program] of this.programs.entries()) {
+      if (kills !== this.kills) return;
+      await program.url().catch((error: Error) => Promise.reject(startError(index, error)));
+    }
+  }
+
+  /** Kills every process of every replica, as SIGKILL does. */
+  async kill(): Promise<void> {
+    this.kills++;
+    await Promise.all(this.programs.map((program) => program.kill()));
+  }
+
+  /** True if a process of any replica is computing at this moment. */
+  isBusy(): boolean {
+    return this.pids.some(isBusy);
+  }
+
+  /** Counts the processes of all replicas. */
+  count(): number {
+    return this.pids.reduce((sum, pid) => sum + countProcesses(pid), 0);
+  }
+
+  /** True if several processes of one replica listen, or are connected to a server such as the store. */
+  hasWorkers(): boolean {
+    return this.pids.some((pid) => countWithSockets(pid) > 1);
+  }
+
+  private get pids(): readonly number[] {
+    return this.programs.flatMap(({ pid }) => pid ?? []);
+  }
+}

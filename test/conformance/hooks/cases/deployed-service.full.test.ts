@@ -1,0 +1,122 @@
+/** A service that the suite starts is killed, runs as two replicas, and gets top-ups. Each bug passes without its option. */
+import { expect, test } from 'vitest';
+import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
+import { flat } from '../provider/adapter.ts';
+import { blamedIn, PROGRAMS, testFile } from '../run.ts';
+
+const { connect } = await import(`${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`);
+const createHooks: CreateHooks = (setting) => connect(setting).hooks;
+const withoutDeposit: Ledger = {
+  open: (setting) => connect(setting).open(setting.account, setting.funds),
+  balance: (setting) => connect(setting).balance(setting.account),
+};
+const ledger: Ledger = {
+  ...withoutDeposit,
+  deposit: (setting) => connect(setting).deposit(setting.account, setting.amount),
+};
+
+interface Options {
+  readonly kills?: boolean;
+  readonly replicas?: number;
+  readonly ledger?: Ledger;
+}
+const ALL: Options = { kills: true, replicas: 2, ledger };
+
+function tested(design: string, ids: readonly string[], { ledger = withoutDeposit, ...ofProvider }: Options) {
+  /** Each run has a `setup` of its own, and so a database that no other design has written to. */
+  const database: ConformanceOptions['database'] = { kind: 'postgres', setup: () => {} };
+  const provider = { run: `DESIGN='${design}' node '${PROGRAMS}/deployed-service.mjs'`, ...ofProvider };
+  const cases = ids.map((id) => `hooks-${id}`);
+  return runConformance('hooks', createHooks, { ledger, database, provider, cases, failOnWarnings: true });
+}
+
+test.each<[design: string, id: string, options: Options, blamed: string, cause: string]>([
+  ['retry in memory', 'post-statements', { kills: true }, 'post', 'the service is killed after one write of post'],
+  ['mark for ever', 'post-statements', { kills: true }, 'post', 'only the killed process would have removed'],
+  ['mark in memory', 'restarts', { kills: true }, 'release', 'killed and started again between two calls'],
+  ['frees at start', 'restarts', { kills: true }, 'reserve', 'its start-up routine frees a hold'],
+  ['job in memory', 'post-statements', { kills: true }, 'post', 'is lost when the service is killed'],
+  ['job without claim', 'post-statements', { replicas: 2 }, 'post', 'the same job'],
+  ['mutex', 'last-funds', { replicas: 2 }, 'reserve', 'does not stop a concurrent call at another process'],
+  ['cache', 'plain', { replicas: 2 }, 'lookUp', 'another process of the service does not see it'],
+  ['advisory lock', 'reserve-statements', { ledger }, 'reserve', 'between reserve and a top-up'],
+])('the design "%s" fails hooks-%s, and passes without the option', KNOWN, async (design, id, options, hook, cause) => {
+  const run = await tested(design, [id], options);
+  expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(`^${hook} `)]);
+  expect(flat(run)).toContain(cause);
+  const without = await tested(design, [id], {});
+  expect(without.exitCode, without.text).toBe(0);
+});
+
+test.each<[design: string, ids: string[], options: Options]>([
+  ['', ['plain', 'release-statements', 'restarts', 'last-funds', 'balance'], ALL],
+  ['finishes at start', ['post-statements', 'restarts'], ALL],
+  ['job', ['post-statements', 'restarts'], ALL],
+  ['lease', ['post-statements'], ALL],
+  ['advisory lock of all', ['reserve-statements'], { ledger }],
+  ['impatient top-up', ['reserve-statements'], { ledger }],
+])('the right design "%s" passes', KNOWN, async (design, ids, options) => {
+  const { result, text, exitCode } = await tested(design, ids, options);
+  expect([exitCode, ...result.cases.map(({ verdict }) => verdict.verdict)], text).toEqual([
+    0,
+    ...ids.map(() => 'passed'),
+  ]);
+});
+
+test('a top-up stays within maxFunds', async () => {
+  const fundsAfterTopUps: number[] = [];
+  const deposit: Ledger['deposit'] = async (setting) => {
+    await ledger.deposit?.(setting);
+    const { free, held, paid } = await ledger.balance(setting);
+    fundsAfterTopUps.push(Number(free) + Number(held) + Number(paid));
+  };
+  const run = await tested('', ['post-statements'], { ledger: { ...ledger, deposit, maxFunds: 20 } });
+  expect([run.exitCode, new Set(fundsAfterTopUps)], run.text).toEqual([0, new Set([20])]);
+});
+
+test('a deposit that adds nothing is a mistake of the set-up', async () => {
+  const run = await tested('', ['post-statements'], { ledger: { ...ledger, deposit() {} } });
+  expect([run.exitCode, blamedIn(run.result)], run.text).toEqual([3, []]);
+  expect(flat(run)).toContain('Let `ledger.deposit` add exactly `amount`');
+});
+
+test('a pass names each missing option, and knows a service with workers', async () => {
+  const gapsOf = async (design: string, options: Options): Promise<readonly string[]> =>
+    (await tested(design, ['plain'], options)).result.unseen.filter((line) => /give it `|deposit/.test(line));
+  expect(await gapsOf('', ALL)).toEqual([]);
+  expect(await gapsOf('', {})).toEqual([
+    expect.stringMatching(/^a second process of your service.*`replicas: 2`$/),
+    expect.stringContaining('`kills: true`'),
+    expect.stringContaining('`ledger.deposit`'),
+  ]);
+  expect(await gapsOf('workers', { kills: true, ledger })).toEqual([
+    expect.stringMatching(/^calls that are sure to meet different processes/),
+  ]);
+});
+
+test.each([
+  ['mark in memory', 'restarts', { kills: true }, 'release'],
+  ['mutex', 'last-funds', { replicas: 2 }, 'reserve'],
+  ['advisory lock', 'reserve-statements', {}, 'reserve'],
+  ['', 'post-statements', { kills: true, replicas: 2 }, undefined],
+])('an effects file has the same options: the design "%s"', KNOWN, async (design, id, fields, hook) => {
+  const env = { DATABASE_URL: '{db.url}', DESIGN: design };
+  const file = {
+    version: 3,
+    services: {
+      hooks: { run: 'stdio:node over-stdio.mjs ./wallet-service-hooks.mjs', env: { WALLET_URL: '{wallet.url}' } },
+      wallet: { run: 'node deployed-service.mjs', port: 'env:PORT', env, ...fields },
+      db: { kind: 'postgres' },
+    },
+    ledger: {
+      open: { sql: "INSERT INTO accounts VALUES ('{account}', {funds}, 0, 0)" },
+      balance: { sql: "SELECT free, held, paid FROM accounts WHERE name = '{account}'" },
+      deposit: { sql: "UPDATE accounts SET free = free + {amount} WHERE name = '{account}'" },
+    },
+  };
+  const run = await testFile(file, { cases: [`hooks-${id}`] });
+  expect([run.exitCode, blamedIn(run.result)], run.text).toEqual(
+    hook === undefined ? [0, []] : [1, [expect.stringMatching(`^${hook} `)]],
+  );
+});
