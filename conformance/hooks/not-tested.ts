@@ -37,9 +37,6 @@ const ONE_REPLICA =
 const ONE_REPLICA_WITH_WORKERS =
   'calls that are sure to meet different processes of your service: give it `replicas: 2`';
 
-const ONE_CONNECTION_TO_REPLICAS =
-  'calls that alternate between the replicas of your service, since a connection that is not HTTP/1.1 stays at one: give a module or a command `replicas: 2` too';
-
 const NO_DEPOSIT = 'a top-up during a call, so a lock that only the hooks take passes: give `ledger.deposit`';
 
 /** What stays untested with each way of seeing the holds and effects. */
@@ -138,7 +135,6 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
       ...(kills === false ? [NO_KILLS] : []),
       ...(lacksDeposit ? [NO_DEPOSIT] : []),
       ...(mayShareConnection ? [ONE_CONNECTION] : []),
-      ...(mayShareConnection && (replicas ?? 1) > 1 ? [ONE_CONNECTION_TO_REPLICAS] : []),
     ],
   };
 }

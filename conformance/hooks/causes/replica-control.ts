@@ -5,7 +5,7 @@
  * For example, two concurrent reserves overdraw an account. If the same race goes well once the service runs as one process, its lock is a
  * mutex. A violation that plain calls show on two replicas is repeated with those calls, and any other with its attempt.
  */
-import { hasInterruption, hasWaited } from '../record/circumstances.ts';
+import { isTracePlain } from '../record/circumstances.ts';
 import type { Counterexample } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
@@ -26,8 +26,10 @@ async function repeatCalls(trial: HooksTrial, { history, order }: Counterexample
 }
 
 /** The workers of two replicas may take the same job without any interruption. That is a matter of luck, which a repeat may not have. */
-const mayBeRaceOfJobs = ({ violation, history }: Counterexample): boolean =>
-  violation.moved === 'too much' && !hasInterruption(history) && !hasWaited(history) && !history.hasManyOrders;
+function mayBeRaceOfJobs({ jobs }: HooksTrial, { violation, history }: Counterexample): boolean {
+  const mayBeOfJob = violation.moved === 'too much' || (violation.code === 'hooks/wrong-balance' && jobs.areKnown);
+  return mayBeOfJob && isTracePlain(history) && !history.hasManyOrders;
+}
 
 /** Call this after `explainViolation`. It changes what a violation advises, and never whether there is one. */
 export async function explainByReplicas(trial: HooksTrial): Promise<void> {
@@ -38,7 +40,7 @@ export async function explainByReplicas(trial: HooksTrial): Promise<void> {
   /** A broken invariant stays broken. */
   if (shown.violation.isOfInvariant === true || driver.fixture.problem !== undefined) return;
   const plainCalls = (): Promise<void> => repeatCalls(trial, shown);
-  const showsInPlainCalls = mayBeRaceOfJobs(shown) || !(await passes(trial, plainCalls));
+  const showsInPlainCalls = mayBeRaceOfJobs(trial, shown) || !(await passes(trial, plainCalls));
   const failingWork = showsInPlainCalls ? plainCalls : shown.order?.repeatAttempt;
   if (failingWork === undefined) return;
   if (await passes(trial, () => process.runAlone().then(failingWork))) verdict.blameReplicas();

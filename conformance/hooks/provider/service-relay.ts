@@ -17,6 +17,7 @@ import type { Store, StoreUser } from '../stores/store.ts';
 import { Balancer } from './balancer.ts';
 import { HttpRelay } from './http-relay.ts';
 import type { ProviderServer } from './provider-server.ts';
+import { StreamBalancer } from './stream-balancer.ts';
 import { addressOf } from './vendor-service.ts';
 
 /**
@@ -61,6 +62,8 @@ export class ServiceRelay {
   private readonly service: URL;
   /** Chooses a replica for each connection whose bytes pass unread. */
   private ofConnections = new Balancer(() => [this.service.href]);
+  /** Present if the service has replicas. It takes the connections of HTTP/2. */
+  private streams: StreamBalancer | undefined;
   /** The connections that have sent nothing yet. */
   private readonly silent = new Set<Socket>();
 
@@ -103,14 +106,16 @@ export class ServiceRelay {
     this.bytes.mayBeDown = may;
   }
 
-  /** From now on, requests and connections are spread over the replicas whose URLs this function returns. */
-  spreadOver(urls: () => readonly string[]): void {
+  /** From now on, requests, streams and other connections are spread over the replicas whose URLs this function returns. */
+  async spreadOver(urls: () => readonly string[]): Promise<void> {
+    if (urls().length > 1) this.streams = await StreamBalancer.open(new Balancer(urls));
     this.http.balancer = new Balancer(urls);
     this.ofConnections = new Balancer(urls);
   }
 
   close(): void {
     this.bytes.close();
+    this.streams?.close();
     for (const socket of this.silent) socket.destroy();
   }
 
@@ -132,6 +137,8 @@ export class ServiceRelay {
     const [header = ''] = firstBytes.split('\r\n\r\n', 1);
     if (HTTP_1.test(header) && !WEBSOCKET.test(header)) this.provider.take(client);
     else if (this.isRefused(firstBytes)) client.destroy();
+    else if (this.streams !== undefined && firstBytes.startsWith(HTTP_2))
+      void this.passBytes(client, this.streams.url, firstBytes);
     else void this.ofConnections.route(undefined, (replica) => this.passBytes(client, replica, firstBytes));
   }
 

@@ -56,6 +56,10 @@ export function interruptedJobOf({ calls }: History, order: Order | undefined): 
 const callsIn = (events: readonly HistoryEvent[]): readonly CallRecord[] =>
   events.flatMap((event) => (event.type === 'call' && !isProbe(event.called) ? event.called : []));
 
+/** True if the current trace has only calls that nothing has interrupted, and no kill or wait between them. */
+export const isTracePlain = ({ events }: History): boolean =>
+  events.every((event) => event.type !== 'note' && interruptionOf(event.called) === undefined);
+
 /** True if time has passed in the current trace. */
 export const hasWaited = ({ events }: History): boolean =>
   events.some((event) => event.type === 'note' && event.kind === 'timer');

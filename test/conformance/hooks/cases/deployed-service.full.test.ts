@@ -64,6 +64,37 @@ test.each<[design: string, ids: string[], options: Options]>([
   ]);
 });
 
+test.each([
+  ['mutex', ['last-funds'], ['reserve hooks/wrong-balance']],
+  ['', ['post-statements', 'last-funds', 'restarts'], []],
+])('the calls on one connection of gRPC meet both replicas: the design "%s"', KNOWN, async (design, ids, blamed) => {
+  const grpc = await import(`${PROGRAMS}/../one-verdict/wallet/books/grpc.mjs`);
+  function ask(setting: object, route: string, body: object) {
+    const client = grpc.connect(setting);
+    return client.ask(route, '', body).finally(client.close);
+  }
+  const overGrpc: CreateHooks = (setting) => {
+    const client = grpc.connect(setting);
+    const hook = (name: string) => (order: object) => client.ask(name, '', order);
+    const { close } = client;
+    return { reserve: hook('reserve'), post: hook('post'), release: hook('release'), lookup: hook('lookup'), close };
+  };
+  const run = await runConformance('hooks', overGrpc, {
+    ledger: {
+      open: (setting) => ask(setting, 'open', { account: setting.account, funds: setting.funds }),
+      balance: (setting) => ask(setting, 'balance', { account: setting.account }),
+    },
+    database: { kind: 'postgres', setup: () => {} },
+    provider: {
+      run: `PROTOCOL=grpc DESIGN='${design}' node '${PROGRAMS}/deployed-service.mjs'`,
+      kills: true,
+      replicas: 2,
+    },
+    cases: ids.map((id) => `hooks-${id}`),
+  });
+  expect([run.exitCode, blamedIn(run.result)], run.text).toEqual([blamed.length, blamed]);
+});
+
 test('a top-up stays within maxFunds', async () => {
   const fundsAfterTopUps: number[] = [];
   const deposit: Ledger['deposit'] = async (setting) => {

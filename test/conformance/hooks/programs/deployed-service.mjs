@@ -168,6 +168,16 @@ async function respond(request, response) {
   }
 }
 
+async function serveGrpc() {
+  const { Server, ServerCredentials } = await import('@grpc/grpc-js');
+  const { METHOD } = await import('../one-verdict/wallet/books/grpc.mjs');
+  const server = new Server();
+  const ask = ({ request: { route, body } }, reply) =>
+    ROUTES[route](body).then((result) => reply(null, result ?? ''), reply);
+  server.addService({ ask: METHOD }, { ask });
+  server.bindAsync(`127.0.0.1:${PORT}`, ServerCredentials.createInsecure(), ignore);
+}
+
 if (cluster.isPrimary)
   await pool.query(`
     CREATE TABLE IF NOT EXISTS accounts (name text PRIMARY KEY, free int, held int, paid int);
@@ -181,4 +191,5 @@ if (is('frees at start'))
              UPDATE accounts SET held = held - amount, free = free + amount FROM freed WHERE name = account`);
 if (is('job', 'job without claim', 'job without lock')) pollForJobs();
 if (is('workers') && cluster.isPrimary) for (const _ of [1, 2]) cluster.fork();
+else if (process.env.PROTOCOL === 'grpc') await serveGrpc();
 else createServer(respond).listen(Number(PORT), '127.0.0.1');

@@ -25,6 +25,7 @@ export function connect({ providerUrl }) {
   const call = promisify(client.ask.bind(client));
   const ask = (route, id, body) => call({ route, id, body }, { deadline: Date.now() + 5_000 });
   return {
+    ask,
     open: (account, funds) => ask('PUT accounts', account, { funds }),
     balance: (account) => ask('GET accounts', account),
     stateOf: (key) => ask('GET orders', key),
