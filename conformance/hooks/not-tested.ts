@@ -24,7 +24,7 @@ import type { HooksTrial } from './trial/trial.ts';
 const ERRORS_OF_FILES = 'an error when the hooks read from the data folder: check that lookup throws then';
 
 const ONE_INSTANCE =
-  'replicas of the hooks, so a lock in their memory passes: give a module or a command `replicas: 2`';
+  'replicas of the hooks, so a lock within one process passes: give a module or a command `replicas: 2`';
 
 const ONE_CONNECTION =
   'a concurrent call that overtakes the held call on a shared connection, as in gRPC: give a module or a command `replicas: 2`';
