@@ -88,6 +88,10 @@ async function tryAtEachWrite(trial: HooksTrial, situation: Situation, run: JobR
   await (await Interrupter.at(trial, situation, sources)).tryEach(JOB_FAULTS, MOST_POINTS);
 }
 
+/** A worker that waits at a queue may do its jobs so fast that no balance is ever seen to lag. */
+export const mayHaveJobs = (trial: HooksTrial): boolean =>
+  trial.jobs.areKnown || storesOfJobs(trial).some(({ hasWaitingWorker }) => hasWaitingWorker === true);
+
 /** Interrupts the job that finishes a call of this hook, if there is one. `ready` makes an order for such a call. */
 export async function tryFaultsInJobOf(
   trial: HooksTrial,
@@ -95,13 +99,13 @@ export async function tryFaultsInJobOf(
   ready: () => Promise<Order>,
 ): Promise<void> {
   const { driver, jobs, money } = trial;
-  if (hook === 'lookUp' || driver.accounts === undefined || !jobs.areKnown) return;
+  if (hook === 'lookUp' || driver.accounts === undefined) return;
   let order: Order;
   jobs.demandClock();
   jobs.countWorkers();
-  money.expectLag();
   const situation: Situation = {
     hook,
+    onPause: () => money.expectLag(),
     async ready() {
       order = await ready();
       await driver.prepare();

@@ -24,7 +24,7 @@ import { IN_STORES } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/history.ts';
 import { endOrder, expectReleased, heldOrder, newOrder, postedOrder, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { tryFaultsInJobOf } from './job-faults.ts';
+import { mayHaveJobs, tryFaultsInJobOf } from './job-faults.ts';
 
 export const NO_STORE = 'only for hooks with a `database`, or with a `provider` that they reach without HTTP/1.1';
 
@@ -73,8 +73,6 @@ async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
     await expectReleased(trial, order, wasHeld ? 'hooks/hold-left' : 'hooks/overtaken');
   } else await trial.calls.untilDefinite('lookUp', await endOrder(trial, order, 'post'));
   await trial.money.audit();
-  /** If the attempt has shown a job, the case begins anew, and then interrupts that job first. */
-  if (trial.jobs.areKnown && hook !== 'lookUp') trial.jobs.demandClock();
 }
 
 /** Ends the case without a verdict if the work, which has just begun, bypasses the relay of some store. */
@@ -85,9 +83,13 @@ export async function expectStoresInUse(trial: HooksTrial, work: Promise<unknown
   if (bypassed !== undefined) throw new NotJudged(bypassed.messageIfBypassed);
 }
 
-/** Interrupts the job of a call in its usual state, if the hooks are known to have jobs. */
-async function interruptJob(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
-  for (const [ready] of SCENARIOS[hook].slice(0, 1)) await tryFaultsInJobOf(trial, hook, () => ready(trial));
+/** Returns a function that interrupts the job of a call in its usual state. It does so only once, and only once the hooks may have jobs. */
+function jobInterrupter(trial: HooksTrial, hook: keyof Hooks): () => Promise<void> {
+  const pending = SCENARIOS[hook].slice(0, 1);
+  return async () => {
+    if (!mayHaveJobs(trial)) return;
+    for (const [ready] of pending.splice(0)) await tryFaultsInJobOf(trial, hook, () => ready(trial));
+  };
 }
 
 export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
@@ -97,15 +99,16 @@ export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Prom
   if (trial.driver.fixture.stores.length === 0) throw new NotApplicable(NO_STORE);
   const most = trial.driver.accounts === undefined ? MOST_POINTS.without : MOST_POINTS.withLedger;
   /** The job comes first. A job that begins at once would otherwise meet the faults of the call, and the report would name the call. */
-  const wereJobsKnown = trial.jobs.areKnown;
-  await interruptJob(trial, hook);
+  const interruptJob = jobInterrupter(trial, hook);
+  await interruptJob();
   let attempts = 0;
   for (const [ready, rows] of SCENARIOS[hook]) {
-    const situation = { hook, ready: () => ready(trial), conclude: (attempt: Attempt) => conclude(trial, attempt) };
+    /** An attempt may be the first to show a job. */
+    const concludeAttempt = (attempt: Attempt): Promise<void> => conclude(trial, attempt).then(interruptJob);
+    const situation = { hook, ready: () => ready(trial), conclude: concludeAttempt };
     const interrupter = await Interrupter.of(trial, situation, IN_STORES);
     attempts += await interrupter.tryEach(rows, most);
   }
-  if (!wereJobsKnown) await interruptJob(trial, hook);
   if (attempts > 0 || trial.jobs.wereInterrupted) return;
   if (trial.findings.whyServiceIsDirect !== null) throw new NotApplicable(trial.findings.whyServiceIsDirect);
   const why = `${hook.toLowerCase()} sends no statement through the relay`;

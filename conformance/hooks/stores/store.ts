@@ -30,6 +30,8 @@ export interface Store extends PausePoints, Traffic, Pick<StoreOfJob, 'barrier'>
   readonly messageIfBypassed: string;
   /** The line under `Not tested` if the server's clock cannot be moved. */
   readonly gapIfClockIsReal: string;
+  /** A worker was seen to wait for jobs here, as by BRPOP. */
+  readonly hasWaitingWorker?: boolean;
   /** Waits for the end of a background job that uses the store. Returns whether the job has ended by the deadline. */
   untilJobEnds(wait: JobWait): Promise<boolean>;
   /** Cuts the connections that killed hooks have left open. That is for hooks in this process, whose connections outlive a kill. */

@@ -80,6 +80,10 @@ export class OpaqueStore implements Store {
     return this.relay.barrier;
   }
 
+  get hasWaitingWorker(): boolean {
+    return this.relay.hasWaitingWorker;
+  }
+
   get traffic(): number {
     return this.relay.traffic;
   }

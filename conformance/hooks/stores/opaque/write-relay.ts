@@ -46,6 +46,8 @@ export class WriteRelay implements Traffic {
   readonly barrier = new Barrier<Write>();
   /** Returns the fault for a write that the barrier does not hold. `RetryWatch` sets it, so that the retries of a failed write fail too. */
   faultFor: ((write: Write) => Fault | undefined) | undefined;
+  /** In this case, a client has sent a command that waits for a job. */
+  hasWaitingWorker = false;
   port = 0;
   /** Why the port could not be opened again after an outage. */
   error: Error | undefined;
@@ -96,6 +98,7 @@ export class WriteRelay implements Traffic {
     this.faultFor = undefined;
     this.endOutage();
     this.isDown = false;
+    this.hasWaitingWorker = false;
   }
 
   /** Refuses new connections. To accept and cut them is not enough, since a client then keeps its open commands for the next connection. */
@@ -159,7 +162,9 @@ export class WriteRelay implements Traffic {
       inJob: asStepInJob(bytes, names),
     });
     if (fault === undefined) {
-      connection.sentAt = waitsForWork(bytes) ? undefined : preciseTime();
+      const isWaitOfWorker = waitsForWork(bytes);
+      this.hasWaitingWorker ||= isWaitOfWorker;
+      connection.sentAt = isWaitOfWorker ? undefined : preciseTime();
       return sockets.toServer(bytes);
     }
     if (fault.effect === 'now') {
