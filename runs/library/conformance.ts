@@ -285,7 +285,8 @@ export class ConformanceRun {
       },
       judged: ({ id, verdict }, ms) => {
         record.took(id, ms);
-        progress.judged(verdict.verdict === 'failed');
+        const line = progress.judged(id, verdict.verdict === 'failed');
+        if (line !== undefined) options.onProgress?.(line);
         if (options.failFast === true && verdict.verdict === 'failed') end.abort(`--fail-fast: ${id} had failed`);
       },
       journal: { recalled: (key) => record.recalled(key), keep: (key, value) => record.keep(key, conceal(value)) },

@@ -6,6 +6,10 @@ const MIN_MS = 1_000;
 export class TestProgress {
   private readonly now: () => number;
   private cases = 0;
+  /** It is null until the first case has shown which others apply. */
+  private total: number | null = null;
+  /** The ids of the cases that have begun and not ended, the oldest first. */
+  private readonly running = new Set<string>();
   private done = 0;
   private failed = 0;
   private casesBegan: number | undefined;
@@ -18,15 +22,18 @@ export class TestProgress {
   /** `left`: the cases that have not begun, this one included; null if that is not known yet. */
   started(id: string, left: number | null): string {
     this.casesBegan ??= this.now();
-    const number = ++this.cases;
-    if (left === null) return `case ${number}, ${id}`;
-    const total = number + left - 1;
-    return `case ${number} of ${total}, ${this.failed} failed${this.timeLeft(this.casesBegan, this.done, total - this.done)}: ${id}`;
+    this.cases++;
+    this.total = left === null ? null : this.cases + left - 1;
+    this.running.add(id);
+    return this.lineOfCases();
   }
 
-  judged(hasFailed: boolean): void {
+  /** Returns the new line if other cases are still running. */
+  judged(id: string, hasFailed: boolean): string | undefined {
+    this.running.delete(id);
     this.done++;
     if (hasFailed) this.failed++;
+    return this.running.size === 0 ? undefined : this.lineOfCases();
   }
 
   /** `of`: null if only a time budget limits the search. */
@@ -36,6 +43,15 @@ export class TestProgress {
     const failures = `${kinds} ${kinds === 1 ? 'kind' : 'kinds'} of failure`;
     if (of === null) return `schedule ${played}, ${failures}`;
     return `schedule ${played} of ${of}, ${failures}${this.timeLeft(at, played - before, of - played)}`;
+  }
+
+  /** Names the case that has been running longest, since that is the one which may hang. */
+  private lineOfCases(): string {
+    const { cases, total, done, failed, casesBegan = this.now() } = this;
+    const [oldest] = this.running;
+    const running = this.running.size === 1 ? oldest : `${oldest} and ${this.running.size - 1} more`;
+    if (total === null) return `case ${cases}, ${running}`;
+    return `case ${cases} of ${total}, ${failed} failed${this.timeLeft(casesBegan, done, total - done)}: ${running}`;
   }
 
   private timeLeft(began: number, done: number, left: number): string {

@@ -16,7 +16,7 @@ import { unusualActs } from './other-acts.ts';
 import { copiesAtOnce, ordersSideBySide, overtaking, overtakingWithRestart } from './overlaps.ts';
 import { lookUpMeetsPost, releaseMeetsReserve } from './races.ts';
 import { holdLasts, plainOrders, repeatAfterRestarts, repeatEveryCall } from './repeats.ts';
-import { expectServiceInUse, tryOutage, tryRequestFaults, trySilence } from './request-faults.ts';
+import { expectServiceInUse, tryLateWrites, tryOutage, tryRequestFaults, trySilence } from './request-faults.ts';
 import { reversals } from './reversals.ts';
 import { postSimilarOrders, releaseOneOfTwo, secondAttempt } from './similar-orders.ts';
 import { skippingSilences } from './skipped-silence.ts';
@@ -55,7 +55,7 @@ const STATEMENT_CASES = ([...HOOKS, 'reverse'] as const).map((hook) =>
     `${hook.toLowerCase()}-statements`,
     `${hook} is stopped before each of its statements, and meets a concurrent call or a fault.`,
     [...NEEDS_OF_HOOK[hook], 'database'],
-    (trial) => tryStoreFaults(trial, hook),
+    (trial) => tryStoreFaults(trial, hook).then(() => tryLateWrites(trial, hook)),
   ),
 );
 

@@ -7,7 +7,7 @@
  */
 import { preciseTime } from '../../io/clock.ts';
 import { NotApplicable, NotJudged } from '../../io/could-not-run.ts';
-import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
+import { type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import {
@@ -15,6 +15,7 @@ import {
   type FaultRow,
   type Interruption,
   LATE_REQUEST,
+  LATE_WRITE,
   PROVIDER_QUIRKS,
   REPLY_LOST,
   REQUEST_FAULTS,
@@ -162,6 +163,19 @@ export async function tryRequestFaults(
   const quirks = applicable(PROVIDER_QUIRKS, trial, hook);
   if (quirks.length > 0) attempts += await tryRows(trial, hook, usualStateOf(hook), quirks, concludeAfterQuirk);
   if (attempts === 0) throw noRequestError(trial);
+}
+
+/**
+ * A part of `hooks-…-statements`, for hooks that reach their service by another protocol than HTTP/1.1, such as gRPC. Each write of the call
+ * loses its connection in turn, and arrives only after the order has ended.
+ */
+export async function tryLateWrites(trial: HooksTrial, hook: keyof Hooks): Promise<void> {
+  if (hook === 'reverse' || trial.driver.fixture.relay?.asStore === undefined) return;
+  if (applicable([LATE_WRITE], trial, hook).length === 0) return;
+  const ready = () => usualStateOf(hook)(trial);
+  const situation = { hook, ready, conclude: (attempt: Attempt) => conclude(trial, attempt) };
+  const interrupter = await Interrupter.of(trial, situation, LATE_WRITE.at);
+  await interrupter.tryEach([LATE_WRITE], MOST_REQUESTS);
 }
 
 /**

@@ -2,16 +2,16 @@
  * The case `hooks-slow-call`. Minutes pass while a call is held at a relay, and concurrent calls follow.
  *
  * For example, `post` takes a lock with a lease of 30 seconds, and is held before its write. The clocks jump by six minutes, a copy of the
- * call gets the expired lock, and both calls pay. The case also finds a poll whose timeout is taken for a refusal. Hooks may give up: only
- * a false definite response or a wrong balance fails.
+ * call gets the expired lock, and both calls pay. If a call polls, the relay also keeps its operation pending. That finds a poll
+ * whose timeout or last try is taken for a refusal. Hooks may give up: only a false definite response or a wrong balance fails.
  */
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
-import { RIVALS_OF_SLOW_CALL, SLOW_CALL } from '../interruptions/table.ts';
+import { type Interruption, RIVALS_OF_SLOW_CALL, SLOW_CALL, STAYS_PENDING } from '../interruptions/table.ts';
 import { IN_STORES, type PointKind } from '../pause-points/pause-points.ts';
-import type { Call, CompletedCall, Order } from '../record/history.ts';
+import { type Call, type CallRecord, type CompletedCall, hasMetStaleReply, type Order } from '../record/history.ts';
 import { fundsTakingHook } from '../trial/competitor.ts';
 import { callUnchecked, endOrder, heldOrder, newOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -29,6 +29,13 @@ const STOPPED_EARLY = `some slow calls, since the hooks stop working if their cl
 const AT_RELAYS: readonly PointKind[] = ['request', 'reply', ...IN_STORES];
 /** Each row is tried at no more than so many points of one call. */
 const MOST_POINTS = 6;
+/** An operation may be over before the first poll, so the case makes so many calls to find one that is pending. */
+const TRIES_FOR_PENDING = 4;
+
+const pollWasTooLate = (hook: HookName): string =>
+  `a poll of ${hook} that runs out of tries, since the operation was mostly over at the first poll: let your service take longer for the test`;
+
+const movesClocks = (row: Interruption | undefined): boolean => (row?.delayMs ?? row?.pendingMs) !== undefined;
 
 /**
  * Ends the case without blame. After a jump, right hooks may stop working: a login has expired, a signature looks too old, or a lease is
@@ -93,7 +100,7 @@ async function allowTrueRefusal(
 /** Checks the responses of an attempt, once the canary has shown that the hooks still work. Then it takes each order to an end. */
 async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, canaries: CanaryOrders): Promise<void> {
   const responses = [called, ...rivals];
-  if (row?.delayMs !== undefined) {
+  if (movesClocks(row)) {
     await canaries.postReserved();
     await canaries.reserveNext();
     await allowTrueRefusal(trial, called, responses);
@@ -110,7 +117,23 @@ async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, can
   }
 }
 
-/** Lets the minutes pass at each pause point of this hook. `onJudged` is called for each such call, once its responses are checked. */
+/** Keeps the operation of one call pending, if this hook was seen to poll. */
+async function keepPending(trial: HooksTrial, hook: HookName, interrupter: Interrupter): Promise<void> {
+  const callsOfHook = (): readonly CallRecord[] => trial.driver.history.calls.filter((called) => called.hook === hook);
+  /** A call beside another may repeat a request only because it waits for a lock. */
+  const hasPolled = ({ sent, overlaps }: CallRecord): boolean =>
+    overlaps.length === 0 && sent.some(({ isPoll }) => isPoll);
+  if (!callsOfHook().some(hasPolled)) return;
+  for (let tries = 0; tries < TRIES_FOR_PENDING; tries++) {
+    await interrupter.tryEach([STAYS_PENDING], MOST_POINTS);
+    if (callsOfHook().some(hasMetStaleReply)) return;
+  }
+  trial.findings.gaps.add(pollWasTooLate(hook));
+}
+
+/**
+ * Lets the minutes pass at each pause point of this hook. `onJudged` is called for each such call, once its responses are checked.
+ */
 async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => void): Promise<void> {
   const canaries = new CanaryOrders(trial);
   const interrupter = await Interrupter.of(
@@ -129,6 +152,7 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
   /** The same concurrent calls come first without the minutes, so that a plain race is not blamed on a lease. */
   await interrupter.tryEach(RIVALS_OF_SLOW_CALL, MOST_POINTS);
   await canaries.reserveNext();
+  await keepPending(trial, hook, interrupter);
   await interrupter.tryEach(SLOW_CALL, MOST_POINTS);
   await canaries.postReserved();
 }

@@ -13,6 +13,7 @@ import type { Call, CompletedCall, Fault, Order } from '../record/history.ts';
 import { withNames } from '../record/narration.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { skipPolls } from './skip-polls.ts';
 import { CONNECTION_CUT, type Interruption } from './table.ts';
 
 /** A pause point, with its source: the relay or the watcher of files that can hold a call there. */
@@ -239,6 +240,8 @@ export async function interrupt(
     driver.noteLostConnection();
     if (row.fault === undefined) await kill(trial, pause);
     else pause.resume(row);
+    const held = driver.history.calls.findLast((called) => called.order === order);
+    if (row.pendingMs !== undefined && held !== undefined) await skipPolls(held, driver.fixture.clock, row.pendingMs);
     if (!isReportedByProvider) {
       driver.accounts?.suspect(hook, order);
       if (source.kind !== 'job') Object.assign(await openCall, { storeFault: row.fault });

@@ -50,6 +50,8 @@ export interface Interruption extends StepFault {
   readonly needsRestart?: boolean;
   /** The clocks jump ahead by so much while the call is held, before its concurrent calls begin. */
   readonly delayMs?: number;
+  /** The clocks move from poll to poll after the fault, until the call ends or so much time has passed. */
+  readonly pendingMs?: number;
   /** Prepares the concurrent calls, which are the *rivals* of the paused call. */
   rivals?(paused: PausedCall): Promise<readonly Call[]>;
   /** In place of a call of a hook, the rival is a top-up of the account by `ledger.deposit`. */
@@ -364,6 +366,20 @@ export const UNAVAILABLE = atRequest('error-before');
 export const LATE_REQUEST = atRequest('late');
 const ERROR_AFTER_EFFECT = atRequest('error-after');
 const THROTTLED = atRequest('throttled');
+
+/** The same late request for a service that the hooks reach by another protocol than HTTP/1.1, such as gRPC. */
+export const LATE_WRITE: Interruption = { ...LATE_REQUEST, at: ['store write'], hooks: WRITES };
+
+/** Finds a poll that gives up after some tries or some time, and takes that for a refusal. No schedule draws this row. */
+export const STAYS_PENDING: Interruption = {
+  ...faultRow('stays-pending', ['request'], {
+    effect: 'now',
+    reply: 'stale',
+    text: 'the reply is the same as before, since the operation stays pending',
+  }),
+  before: 'the first write',
+  pendingMs: DELAY_MINUTES * 60_000,
+};
 
 /** The faults that a generated schedule can have at a request. */
 export const SCHEDULED_REQUEST_FAULTS: readonly FaultRow[] = [

@@ -9,17 +9,22 @@ import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { type CallRecord, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
 import { PHASE_AFTER } from './judge.ts';
 
-type Interruption = Pick<Circumstances, 'after' | 'at' | 'killed'>;
+type Interruption = Pick<Circumstances, 'after' | 'at' | 'killed' | 'accounts'>;
 
 const INTERRUPTIONS_MET: Readonly<Record<NonNullable<CallRecord['met']>, Interruption>> = {
   'top-up': { after: 'top-up' },
   'killed service': { after: 'kill', at: 'store', killed: 'service' },
 };
 
+/** Without a ledger, only the act tells the accounts apart. */
+const accountOf = ({ account, call }: Order): unknown => account ?? call.act.account;
+
 /** Says which calls ran at the same time as this one, if any did. A `rival` is such a concurrent call. */
 function concurrencyOf({ hook, order, overlaps }: CallRecord): Interruption | undefined {
   const ofKey = overlaps.filter((other) => other.order === order);
-  if (ofKey.length === 0) return overlaps.length === 0 ? undefined : { after: 'rival of another key' };
+  if (overlaps.length === 0) return undefined;
+  const sharesAccount = overlaps.some((other) => accountOf(other.order) === accountOf(order));
+  if (ofKey.length === 0) return { after: 'rival of another key', ...(!sharesAccount && { accounts: 'different' }) };
   return { after: ofKey.every((other) => other.hook === hook) ? 'concurrent copy' : 'rival of its key' };
 }
 
@@ -30,9 +35,12 @@ function interruptionOf(called: CallRecord): Interruption | undefined {
   if (called.met !== undefined) return INTERRUPTIONS_MET[called.met];
   /** A request that is only delayed has met no fault. The delay just makes calls overlap. */
   const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
+  if (requestFault?.reply === 'stale') return { after: 'pending operation', at: 'provider' };
   if (requestFault?.quirk !== undefined) return { after: 'unusual reply', at: 'provider' };
   if (requestFault !== undefined)
     return { after: requestFault.effect === 'late' ? 'late request' : kindOfFault(requestFault), at: 'provider' };
+  /** A write is late only on its way to the vendor's service. */
+  if (storeFault?.effect === 'late') return { after: 'late request', at: 'provider' };
   if (storeFault !== undefined) return { after: kindOfFault(storeFault), at: 'store' };
   return wasKilled ? { after: 'kill', at: 'store' } : concurrencyOf(called);
 }

@@ -23,6 +23,8 @@ export interface Order {
    * done yet.
    */
   phase: 'new' | 'held' | 'posting' | 'posted' | 'releasing' | 'released';
+  /** The account of the order in the ledger, if there is a ledger. It serves only to tell accounts apart. */
+  account?: object | undefined;
   /** The simulated provider refuses each new hold or payment for this order. */
   isDeclined?: true;
   /** One of the order's requests has failed for good, although a new request might succeed. */
@@ -51,10 +53,10 @@ export const kitHookOf = (hook: keyof Hooks): HookName => (hook === 'reverse' ? 
 
 /**
  * What happens to one request or statement. `effect` says whether the server carries it out: `now`, `late` or `never`. `reply` says what
- * the hooks get: the `true` reply, `none` (a broken connection), a `cut` one, an HTTP status, `silence` for seconds, or one of three errors
- * of a store.
+ * the hooks get: the `true` reply, `none` (a broken connection), a `cut` one, an HTTP status, `silence` for seconds, the `stale` reply
+ * to an earlier poll, or one of three errors of a store.
  */
-export interface Fault extends CallFault<'silence' | 'conflict' | 'lock timeout' | 'I/O error'> {
+export interface Fault extends CallFault<'silence' | 'stale' | 'conflict' | 'lock timeout' | 'I/O error'> {
   /** A fault that only some providers have, such as a capture that stays pending. The mock carries it out. */
   readonly quirk?: Quirk;
   /** The request fails for good, so a refusal is true. */
@@ -92,6 +94,8 @@ export interface RequestRecord {
   status?: number;
   /** The request was late, and has arrived by now. */
   hasArrivedLate?: true;
+  /** The call has sent the same request just before, as it does while it waits for an operation. */
+  isPoll?: true;
   readonly isWrite: boolean;
   readonly changes: Change[];
   /** A call for another order has sent the same path and idempotency key, so the hooks take the two orders for one. */
@@ -114,12 +118,17 @@ export interface CallRecord extends Partial<Heard> {
   readonly sent: RequestRecord[];
   /** Resolves with the response. */
   readonly ended: Promise<unknown>;
-  /** When the response came, in ms of real time. */
+  /** When the call began and when its response came, in ms of real time. */
+  readonly beganAt: number;
   endedAt?: number;
   /** The call has run into its timeout. */
   hasTimedOut?: true;
   /** The fault that one of its statements, or one of its writes to a store, has met. */
   storeFault?: Fault | undefined;
+  /** That write was late, and has arrived by now. */
+  hasWriteArrivedLate?: true;
+  /** While this is set, each poll of the call meets this fault, and gets the reply to the poll before it. */
+  staleFault?: Fault | undefined;
   wasKilled?: true;
   /** What has happened while the call, or its job, was held. */
   met?: 'top-up' | 'killed service';
@@ -139,6 +148,10 @@ export type HistoryEvent =
       readonly called: CallRecord;
       readonly kind: TimelineEvent['kind'];
       readonly text: string;
+      /** The request has met a fault, whatever it has changed. */
+      readonly hasFault: boolean;
+      /** How many equal requests in a row the event stands for. */
+      readonly times: number;
     }
   /** A kill, a wait, or a fault before the hooks. */
   | {
@@ -175,6 +188,24 @@ export type Records = (typeof RECORDS)[number];
 
 /** A *probe* is a post of a released key, by which the suite sees whether a hold is left. The kit never makes that call. */
 export const isProbe = ({ hook, phaseBefore }: CallRecord): boolean => hook === 'post' && phaseBefore === 'released';
+
+/** True if the relay has kept the operation of this call pending. */
+export const hasMetStaleReply = ({ sent }: CallRecord): boolean => sent.some(({ fault }) => fault?.reply === 'stale');
+
+/**
+ * Adds the event of a request. If the last request of its call was equal, one event stands for both, unless they have changed the books.
+ * Events are replaced and never changed, since snapshots share them.
+ */
+export function addRequestEvent(
+  { events }: History,
+  request: Omit<Extract<HistoryEvent, { type: 'request' }>, 'type' | 'times'>,
+): void {
+  const index = events.findLastIndex((event) => event.type !== 'request' || event.called === request.called);
+  const last = events[index];
+  if (last?.type === 'request' && last.text === request.text && request.kind !== 'effect')
+    events[index] = { ...last, times: last.times + 1 };
+  else events.push({ type: 'request', ...request, times: 1 });
+}
 
 export const isDefinite = (outcome: Outcome): boolean => outcome !== 'unknown' && outcome !== 'not now';
 

@@ -12,7 +12,14 @@
 
 import { thrownText } from '../../io/thrown.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
-import type { CallRecord, CompletedCall, Count, History, Order } from './history.ts';
+import {
+  type CallRecord,
+  type CompletedCall,
+  type Count,
+  type History,
+  hasMetStaleReply,
+  type Order,
+} from './history.ts';
 import { type Code, callText, type Violation } from './violation.ts';
 
 /** The phase of an order after this hook has returned "done". */
@@ -62,7 +69,8 @@ export function judgeResponse(
 }
 
 /** Completes "Expected" in the message of a violation with this code. */
-function expectedFor(code: Code, { hook, storeFault }: CallRecord): string {
+function expectedFor(code: Code, called: CallRecord): string {
+  const { hook, storeFault } = called;
   switch (code) {
     case 'hooks/twice':
       return 'at most one hold or one effect';
@@ -79,6 +87,7 @@ function expectedFor(code: Code, { hook, storeFault }: CallRecord): string {
     case 'hooks/unclear-as-not-now':
       return '"unknown" or "done", since "not now" says that no hold was made or can still come';
     default:
+      if (hasMetStaleReply(called)) return '"unknown", since its operation was still pending';
       return `"unknown", since ${storeFault ? 'a statement' : 'a request to the provider'} had failed`;
   }
 }

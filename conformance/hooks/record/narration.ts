@@ -27,6 +27,8 @@ import {
 const PARTIES: readonly string[] = ['kit', 'reserve', 'post', 'release', 'lookup', 'provider', 'reverse'];
 /** A report shows at most so many steps for one violation. */
 const MAX_SHOWN = 12;
+/** Of those steps, so many are kept for the faults that the order has met. */
+const MAX_FAULTS_SHOWN = 4;
 
 /** One step, as an arrow between two parties. A step that concerns all parties, such as a kill, has no `to`. */
 interface Line {
@@ -45,7 +47,10 @@ function responseText({ order, outcome, thrown, response, why = response }: Comp
 function lineOf(event: HistoryEvent): Line {
   if (event.type === 'note') return { from: 'kit', to: null, kind: event.kind, text: event.text };
   const hook = nameOf(event.called);
-  if (event.type === 'request') return { from: hook, to: 'provider', kind: event.kind, text: event.text };
+  if (event.type === 'request') {
+    const text = event.times === 1 ? event.text : `${event.text} (${event.times} times)`;
+    return { from: hook, to: 'provider', kind: event.kind, text };
+  }
   if (event.type === 'response') return { from: hook, to: 'kit', kind: 'message', text: responseText(event.called) };
   const text = `calls ${hook} for ${event.called.order.name}`;
   if (!isProbe(event.called)) return { from: 'kit', to: hook, kind: 'message', text };
@@ -100,7 +105,7 @@ function isRedundantTry(called: CallRecord, { calls }: History): boolean {
  * Chooses the few events that a report shows for a violation, and returns their indexes. The last index completes the violation.
  * `hook` is the hook that is blamed. `seenAt` is the call or the order that has shown the violation; without it, all orders count.
  *
- * The *central* events come first: those of the blamed call and of the call that has shown the violation. Any room that is left goes
+ * The faults that the order has met are always shown. The *central* events come next: those of the blamed call and of the call that has shown the violation. Any room that is left goes
  * to the latest other events that matter for the order, such as a fault, a kill or the response to an earlier call.
  */
 export function eventsShowing(
@@ -127,8 +132,22 @@ export function eventsShowing(
     event.type !== 'note' && [blamedCall, seenInCall].includes(event.called);
   const central = events.filter((event, index) => isCentral(event) || index === lastIndex).slice(-MAX_SHOWN);
   const others = eventsThatMatter(events, order, history).filter((event) => !central.includes(event));
-  const shown = new Set([...others, ...central].slice(-MAX_SHOWN));
+  const faults = faultsMetBy(order, events);
+  const rest = [...others, ...central].filter((event) => !faults.includes(event));
+  const shown = new Set([...faults, ...rest.slice(faults.length - MAX_SHOWN)]);
   return events.flatMap((event, index) => (shown.has(event) ? index : []));
+}
+
+/** Returns the first fault and the latest ones that the order has met. Without an order, all orders count. */
+function faultsMetBy(order: Order | undefined, events: readonly HistoryEvent[]): readonly HistoryEvent[] {
+  const isOfOrder = (event: HistoryEvent): boolean => order === undefined || orderOf(event) === order;
+  const firstOfOrder = events.findIndex(isOfOrder);
+  const faults = events.filter((event, index) => {
+    if (event.type === 'request') return event.hasFault && isOfOrder(event);
+    const concernsOrder = isOfOrder(event) || (orderOf(event) === undefined && index > firstOfOrder);
+    return event.type === 'note' && event.kind === 'fault' && concernsOrder;
+  });
+  return faults.filter((_, index) => index === 0 || index > faults.length - MAX_FAULTS_SHOWN);
 }
 
 /** Returns those events that help to understand what has happened to the order. Without an order, all orders count. */

@@ -13,6 +13,7 @@ import type { Values } from '../../io/values.ts';
 import type { JobWait, Traffic } from '../pause-points/idle.ts';
 import type { StoreOfJob } from '../pause-points/job-points.ts';
 import type { PausePoints } from '../pause-points/pause-points.ts';
+import type { TransactionRecord } from '../record/transactions.ts';
 import type { ServerSite } from './server-site.ts';
 
 export interface Store extends PausePoints, Traffic, Pick<StoreOfJob, 'barrier'> {
@@ -26,6 +27,8 @@ export interface Store extends PausePoints, Traffic, Pick<StoreOfJob, 'barrier'>
   readonly problem: CouldNotRun | undefined;
   /** The server's processes with their shared clock, if the harness can move that clock. */
   readonly followers: Followers | undefined;
+  /** The open and the latest transactions, if the harness reads the protocol. */
+  readonly transactions?: readonly TransactionRecord[];
   /** What the vendor is told if the hooks send nothing through the relay. */
   readonly messageIfBypassed: string;
   /** The line under `Not tested` if the server's clock cannot be moved. */

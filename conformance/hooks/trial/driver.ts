@@ -255,6 +255,7 @@ export class HooksDriver {
     const order: Order = { name: `key-${number}`, call, phase: 'new' };
     this.history.orders.push(order);
     this.accounts?.add(order, charge ?? (fields.act === undefined ? this.accounts.chargeOf(amount) : undefined));
+    order.account = this.accounts?.of(order)?.account;
     return order;
   }
 
@@ -284,6 +285,7 @@ export class HooksDriver {
       return fixture.connection.send(hook, call, timeout);
     };
     if (plan !== undefined) fixture.beforeFault();
+    const beganAt = preciseTime();
     const ended = hear(send, hook, call, TIMEOUT_MS);
     const overlaps = [...this.pending];
     const called: CallRecord = {
@@ -294,6 +296,7 @@ export class HooksDriver {
       plan,
       overlaps,
       sent: [],
+      beganAt,
       ended,
     };
     for (const other of overlaps) other.overlaps.push(called);

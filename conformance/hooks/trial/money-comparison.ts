@@ -436,8 +436,8 @@ export class MoneyComparison {
   private isOvertaken(order: Order): boolean {
     const calls = this.driver.history.calls.filter((each) => each.order === order);
     const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
-    const hasSucceeded = ({ outcome, sent }: CallRecord): boolean =>
-      outcome === 'done' || sent.some(({ hasArrivedLate }) => hasArrivedLate);
+    const hasSucceeded = ({ outcome, sent, hasWriteArrivedLate }: CallRecord): boolean =>
+      outcome === 'done' || hasWriteArrivedLate === true || sent.some(({ hasArrivedLate }) => hasArrivedLate);
     return isReleasedFirst && calls.some((called) => called.hook === 'reserve' && hasSucceeded(called));
   }
 

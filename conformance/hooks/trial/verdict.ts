@@ -17,6 +17,7 @@
  */
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Trial } from '../../harness/trial.ts';
+import { preciseTime } from '../../io/clock.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import {
   hasInterruption,
@@ -29,6 +30,7 @@ import {
 import { type Counterexample, checkOf, type FailedCall, snapshotOf, withPauseText } from '../record/counterexample.ts';
 import type { CallRecord, History, Order } from '../record/history.ts';
 import { eventsShowing } from '../record/narration.ts';
+import { haveRivalsLocked, type TransactionRecord, transactionLeftOpen } from '../record/transactions.ts';
 import { isFailureOfCall, type Suspect, type Violation, withBlame } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
 
@@ -36,6 +38,11 @@ export interface ControlResult {
   /** The control run has ended without a violation or an error. */
   readonly hasPassed: boolean;
   readonly counterexamples: readonly Counterexample[];
+}
+
+interface Explained {
+  readonly counterexample: Counterexample;
+  readonly circumstances: Circumstances;
 }
 
 /** The part of a trial that keeps its checks. */
@@ -51,9 +58,11 @@ export class Verdict {
   /** The history up to the violation that the report shows. */
   private failedHistory: History | undefined;
   /** The violation that the report shows, with its circumstances as far as they are known. */
-  private reported: { readonly counterexample: Counterexample; readonly circumstances: Circumstances } | undefined;
+  private reported: Explained | undefined;
   /** Collects the violations from the start of a control run on. */
   private foundByControl: Counterexample[] | undefined;
+  /** The SQL transactions up to the first violation. */
+  private transactions: readonly TransactionRecord[] = [];
 
   constructor(driver: HooksDriver, checks: Checks) {
     this.driver = driver;
@@ -142,7 +151,8 @@ export class Verdict {
   /** The control run has passed, so the failed check now names the interruption as the cause. */
   blameInterruption(original: Counterexample): void {
     const { history, violation, order } = original;
-    this.replaceFailedCheck(original, interruptedBy(history, violation.hook, order));
+    const locks = haveRivalsLocked(history, order, this.transactions) && ({ locks: 'taken' } as const);
+    this.replaceFailedCheck(original, { ...interruptedBy(history, violation.hook, order), ...locks });
   }
 
   /** The control run has failed too, so the report shows that simpler run. `foundAs` names the original, which the user may have listed as a known failure. */
@@ -181,10 +191,21 @@ export class Verdict {
     const isFirst = this.failedHistory === undefined;
     if (isFirst) {
       this.failedHistory = history;
-      this.reported = { counterexample, circumstances: this.circumstancesBeforeControl(counterexample) };
-      this.checks.check({ ...checkOf(counterexample, this.reported.circumstances), mayBeLate });
+      this.transactions = this.driver.fixture.stores.flatMap(({ transactions = [] }) => transactions);
+      this.reported = this.explainedBeforeControl(counterexample);
+      this.checks.check({ ...checkOf(this.reported.counterexample, this.reported.circumstances), mayBeLate });
     }
     throw new Error(violation.saw);
+  }
+
+  /** A transaction that a call has left open is a cause that the relay has seen, so it needs no control run. */
+  private explainedBeforeControl(counterexample: Counterexample): Explained {
+    const { violation: found, history, order } = counterexample;
+    const violation = transactionLeftOpen(found, order, history, this.transactions, preciseTime());
+    if (violation === undefined)
+      return { counterexample, circumstances: this.circumstancesBeforeControl(counterexample) };
+    const foundAs = `${found.hook} ${found.code}`;
+    return { counterexample: { ...counterexample, violation }, circumstances: { after: 'open transaction', foundAs } };
   }
 
   /** Returns what is known of the cause without a control run, and notes which control run must follow. */

@@ -32,6 +32,10 @@ export type Circumstances = {
     | 'unusual reply'
     | 'wait'
     | 'slow call'
+    /** Each poll of a call has got the reply that its operation is not over. */
+    | 'pending operation'
+    /** An earlier call has responded with its SQL transaction open. */
+    | 'open transaction'
     | 'many orders'
     /** The run shows no cause. */
     | 'unknown';
@@ -42,6 +46,10 @@ export type Circumstances = {
    * With `not interrupted`, the fault has hit the call that hands its work to the job.
    */
   readonly job?: 'of the call' | 'timed' | 'not interrupted';
+  /** No concurrent call was for the account of the failed order. */
+  readonly accounts?: 'different';
+  /** The transactions of the concurrent calls have locked what they update. */
+  readonly locks?: 'taken';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
   /** The kill or the restart has hit the vendor's service, and not the hooks. */
@@ -55,7 +63,8 @@ export type Circumstances = {
   /**
    * After a failure the suite repeats the calls without the interruption. If that control run fails too, but with
    * another hook or code, the report shows the simpler control run. This field then keeps the first ones, such as
-   * "post hooks/twice", because a baseline of known failures identifies the bug by them.
+   * "post hooks/twice", because a baseline of known failures identifies the bug by them. It does so too if the
+   * report blames a transaction that was left open.
    */
   readonly foundAs?: string;
 };
@@ -112,6 +121,8 @@ export const HOOKS_REASONS = {
   'hooks/gives-up': FACTS,
   /** The hook was killed at work, and the calls after that went wrong. */
   'hooks/half-done': FACTS,
+  /** The hook responded without COMMIT or ROLLBACK, and a later check failed. */
+  'hooks/transaction-left-open': FACTS,
   /** The balance of an account does not fit its holds and payments. */
   'hooks/wrong-balance': FACTS,
   /** The provider has declined for good, and the hook still responds "unknown" or "not now". */

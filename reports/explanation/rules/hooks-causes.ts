@@ -23,6 +23,7 @@ interface CauseRow {
    * - `after`: what the failure needs, such as a fault, a repeat or a concurrent call. The README has the values.
    * - `at`: whether the fault hit a request to the payment `provider`, or to the vendor's own `store`.
    * - `job`: which background job the fault hit, if a job moves the money.
+   * - `accounts`, `locks`: the concurrent calls were for `different` accounts, or their transactions have `taken` locks.
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `killed`: the kill hit the vendor's `service`. `needs`: one process of that service does not show the failure.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
@@ -108,6 +109,20 @@ const WITHOUT_INTERRUPTION: readonly CauseRow[] = [
 ];
 
 const AFTER_RIVALS: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { after: ['rival of another key'], accounts: ['different'] },
+    cause:
+      'concurrent calls for different accounts share a variable, such as the current order or the connection, or one record that holds all accounts, and one call overwrites it',
+    fix: 'keep the key, the act and the connection of each call in variables of that call, and let a call write only the records of its own account',
+  },
+  {
+    codes: ['wrong-balance', 'twice'],
+    when: { after: ['rival of another key', 'concurrent copy'], locks: ['taken'] },
+    cause:
+      'the calls take a lock, but use something that it does not protect: a variable that concurrent calls share, a value that was read before the lock, or a row other than the locked one',
+    fix: 'keep the key, the act and the connection of each call in variables of that call. Read each value after the lock is taken, and check that the calls lock the same row',
+  },
   {
     codes: ['wrong-balance'],
     when: { after: ['rival of another key'], moved: ['more than the funds'] },
@@ -315,6 +330,13 @@ const AFTER_MANY_ORDERS: readonly CauseRow[] = [
 ];
 
 const AFTER_SLOW_CALL: readonly CauseRow[] = [
+  {
+    codes: ['unclear-as-refusal', 'unclear-as-not-now', 'refused-without-reason', 'wrong-balance'],
+    when: { after: ['pending operation'], response: ['refused', 'not now'] },
+    cause:
+      '{interrupted} answers {response} once its poll has run out of tries or of time, although the operation may still succeed',
+    fix: 'throw, or answer unknown, after the last poll. Answer refused only if your service has refused the order',
+  },
   {
     codes: ['refused-without-reason', 'wrong-balance'],
     when: { after: ['slow call'], response: ['refused'] },

@@ -49,7 +49,7 @@ export const POSTGRES_BUGS: Readonly<Record<string, Bug>> = {
 /** Of `programs/mysql-wallet.mjs`. */
 export const MYSQL_BUGS: Readonly<Record<string, Bug>> = {
   'lost-update': ['reserve', 'wrong-balance', 'reserve-statements', 'UPDATE accounts'],
-  'no-rollback': ['reserve', 'wrong-balance', 'reserve-statements', 'UPDATE holds'],
+  'no-rollback': ['reserve', 'transaction-left-open', 'reserve-statements', 'UPDATE holds'],
   'long-job': ['post', 'wrong-balance', 'time'],
   'error-as-absent': ['lookUp', 'failure-as-absent', 'lookup-statements', 'SELECT'],
   'refund-in-two-steps': ['reverse', 'wrong-balance', 'reverse-statements', 'UPDATE accounts'],
@@ -58,6 +58,17 @@ export const MYSQL_BUGS: Readonly<Record<string, Bug>> = {
 
 /** Of `programs/leased-wallet.mjs`. */
 export const LEASE_BUGS = { unfenced: ['post', 'wrong-balance', 'slow-call'] } as const satisfies Record<string, Bug>;
+
+/** Of `programs/pooled-wallet.mjs`. */
+export const POOLED_BUGS = {
+  'open-transaction': ['reserve', 'transaction-left-open', 'last-funds'],
+} as const satisfies Record<string, Bug>;
+
+/** Of the hooks in `cases/pending-operation.full.test.ts`. */
+export const PENDING_BUGS = { 'counted-poll': ['post', 'unclear-as-refusal', 'slow-call'] } as const satisfies Record<
+  string,
+  Bug
+>;
 
 export async function expectCaught(
   [hook, code, killedBy, statement]: Bug,

@@ -7,7 +7,7 @@ import { HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
 import { KNOWN } from '../../known.ts';
 import { sample } from '../../level.ts';
 import { OnProvider } from './designs.ts';
-import { LEASE_BUGS, MYSQL_BUGS, POSTGRES_BUGS, WALLET_BUGS } from './ledger-bugs.ts';
+import { LEASE_BUGS, MYSQL_BUGS, POOLED_BUGS, POSTGRES_BUGS, WALLET_BUGS } from './ledger-bugs.ts';
 import { type Design, MUTANTS } from './mutants.ts';
 import { blamedIn, testDesign, testModule } from './run.ts';
 
@@ -98,7 +98,9 @@ test('a slow reserve that holds anew after the release has closed its key is bla
 });
 
 test('every case has a mutant, and so has every reason that needs no list and no real kill', () => {
-  const all = [MUTANTS, WALLET_BUGS, POSTGRES_BUGS, MYSQL_BUGS, LEASE_BUGS].flatMap((table) => Object.values(table));
+  const all = [MUTANTS, WALLET_BUGS, POSTGRES_BUGS, MYSQL_BUGS, LEASE_BUGS, POOLED_BUGS].flatMap((table) =>
+    Object.values(table),
+  );
   const idle = HOOKS_CASES.filter(({ id }) => !all.some(([, , killedBy]) => id === `hooks-${killedBy}`));
   expect(idle.map(({ id }) => id)).toEqual([]);
   const unseen = Object.keys(HOOKS_REASONS).filter((name) => !all.some(([, code]) => name === `hooks/${code}`));

@@ -97,9 +97,9 @@ export class OpaqueStore implements Store {
     return new OpaqueStore({ relay: relayOfService, directUrl, followers }, user);
   }
 
-  /** The relay cannot reply with an error in the store's protocol. */
-  canHave({ reply }: Fault): boolean {
-    return reply === 'none';
+  /** The relay cannot reply with an error in the store's protocol, and only a request to the vendor's service arrives late. */
+  canHave({ effect, reply }: Fault): boolean {
+    return reply === 'none' && (effect !== 'late' || this.noun === 'service');
   }
 
   async stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {

@@ -1,6 +1,7 @@
 /**
  * A loopback port of the harness that passes bytes on to a store whose protocol it does not read. Each write of the client is one step,
- * which can be held, or meet one of two faults: the connection is cut before the store gets the write, or after it has replied.
+ * which can be held, or meet one of three faults: the connection is cut before the store gets the write, or after it has replied, or the
+ * client loses its connection at once, and the write arrives late.
  *
  * A client also sends logins and heartbeats. To tell those from the work of a call, the relay looks for the key or the account of a recent
  * order in the bytes, as in `HSET account-7 …`. The writes of a connection that has never carried one can only be a job's.
@@ -13,7 +14,7 @@ import { Relay } from '../../../harness/stores/relay.ts';
 import type { TcpAddress } from '../../../io/address.ts';
 import { preciseTime, within } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
-import type { Traffic } from '../../pause-points/idle.ts';
+import { type Traffic, untilQuiet } from '../../pause-points/idle.ts';
 import type { Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
 import { asStepInJob, waitsForWork } from './write-signature.ts';
@@ -33,11 +34,21 @@ interface Connection {
   sentAt?: number | undefined;
   /** While this is set, replies go here, and not to the client. */
   swallowReply?: () => void;
+  /** Cuts only the client's side. */
+  cutClient(): void;
   hangUp(): void;
 }
 
 /** A write that has no reply after so long waits for a lock, or gets no reply at all. */
 const REPLY_MS = 300;
+/** After a late write, the server has replied once it is quiet for so long. Its first bytes may only acknowledge the write, as in HTTP/2. */
+const QUIET_AFTER_LATE_MS = 40;
+
+/** A write whose client has lost its connection, while the connection to the server stays open. */
+interface LateWrite {
+  deliver(): Promise<void>;
+  drop(): void;
+}
 
 export class WriteRelay implements Traffic {
   /** A count that rises with whatever passes in either direction. */
@@ -60,6 +71,7 @@ export class WriteRelay implements Traffic {
   mayBeDown = false;
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
   private readonly connections = new Set<Connection>();
+  private readonly late: LateWrite[] = [];
   private isInOutage = false;
   /** True once a key or an account was seen in the bytes. Under TLS that never happens, and all connections count. */
   private canReadNames = false;
@@ -112,6 +124,16 @@ export class WriteRelay implements Traffic {
     this.isInOutage = false;
   }
 
+  async deliverLate(): Promise<boolean> {
+    const late = this.late.splice(0);
+    for (const write of late) await write.deliver();
+    return late.length > 0;
+  }
+
+  dropLate(): void {
+    for (const write of this.late.splice(0)) write.drop();
+  }
+
   close(): void {
     this.isInOutage = false;
     this.listener.close();
@@ -124,7 +146,7 @@ export class WriteRelay implements Traffic {
       client.destroy();
       server.destroy();
     };
-    const connection: Connection = { carriesOrders: false, hangUp };
+    const connection: Connection = { carriesOrders: false, cutClient: () => client.destroy(), hangUp };
     const port = client.remotePort ?? 0;
     this.connections.add(connection);
     this.traffic++;
@@ -167,15 +189,32 @@ export class WriteRelay implements Traffic {
       connection.sentAt = isWaitOfWorker ? undefined : preciseTime();
       return sockets.toServer(bytes);
     }
-    if (fault.effect === 'now') {
-      const replied = new Promise<void>((resolve) => {
-        connection.swallowReply = resolve;
-      });
-      sockets.toServer(bytes);
-      await within(replied, 3 * REPLY_MS);
-    }
+    if (fault.effect === 'now') await this.sendUnheard(bytes, connection, sockets);
+    if (fault.effect === 'late') await this.keepForLater(bytes, connection, sockets);
     if (fault.beforeCut !== undefined) await fault.beforeCut();
     connection.hangUp();
+  }
+
+  /** Sends the write, and waits for the beginning of the reply, which the client does not get. */
+  private async sendUnheard(bytes: Buffer, connection: Connection, sockets: Relay): Promise<void> {
+    const replied = new Promise<void>((resolve) => {
+      connection.swallowReply = resolve;
+    });
+    sockets.toServer(bytes);
+    await within(replied, 3 * REPLY_MS);
+  }
+
+  /** Resolves once the write was delivered or dropped. Until then, the server does not learn that the client has left. */
+  private keepForLater(bytes: Buffer, connection: Connection, sockets: Relay): Promise<void> {
+    connection.cutClient();
+    return new Promise((resolve) => {
+      const deliver = async (): Promise<void> => {
+        await this.sendUnheard(bytes, connection, sockets);
+        await untilQuiet(this, QUIET_AFTER_LATE_MS);
+        resolve();
+      };
+      this.late.push({ deliver, drop: resolve });
+    });
   }
 
   private async faultOf(write: Write): Promise<Fault | undefined> {

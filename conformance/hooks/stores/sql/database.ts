@@ -13,6 +13,7 @@ import { asText, filledText, type Values } from '../../../io/values.ts';
 import { type JobWait, POLL_MS, quietTimeFor } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
+import type { TransactionRecord } from '../../record/transactions.ts';
 import type { Store, StoreUser } from '../store.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
@@ -73,6 +74,10 @@ export class SqlStore implements Store {
 
   get traffic(): number {
     return this.relayed.statements.traffic;
+  }
+
+  get transactions(): readonly TransactionRecord[] {
+    return this.relayed.statements.transactions.all;
   }
 
   get isAwaitingReply(): boolean {

@@ -16,6 +16,8 @@ import { preciseTime } from '../../../io/clock.ts';
 import { Barrier } from '../../pause-points/barrier.ts';
 import type { Step, StepInJob } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
+import type { StatementRecord } from '../../record/transactions.ts';
+import { TransactionLog } from './transaction-log.ts';
 
 interface Connection {
   /** The server's id of the connection, once it has logged in. */
@@ -46,6 +48,7 @@ export class StatementWatch {
   readonly barrier = new Barrier();
   /** The labels of the statements that were seen while no call was open. Those come from background jobs. */
   labelsOfJobs: ReadonlySet<string | undefined> = new Set();
+  readonly transactions = new TransactionLog();
   /** The server has refused the latest connection. */
   isDown = false;
   /** The kind of the server, and the statements that the user wants ignored. */
@@ -82,6 +85,7 @@ export class StatementWatch {
     this.connections.add(connection);
     near.on('data', () => noteTraffic(preciseTime()));
     far.on('data', () => noteTraffic()).on('close', () => this.connections.delete(connection));
+    near.on('close', () => this.transactions.end(connection));
     return {
       loggedInAs: (id) => Object.assign(connection, { id, state: 'idle' }),
       deal: (statement) => this.deal(statement, connection),
@@ -116,17 +120,30 @@ export class StatementWatch {
   private async deal(statement: Statement, connection: Connection): Promise<void> {
     const shape = shapeOf(statement.text, this.database.kind);
     const step = this.stepOf(statement, shape, connection);
+    const logged = this.log(statement, shape, connection);
     connection.state = 'stopped';
     const { effect, reply, beforeCut }: Fault = (await (step && this.barrier.pass(step)))?.fault ?? NO_FAULT;
     connection.state = 'at the server';
     connection.isInTransaction = BEGINS.test(shape) || statement.isInTransaction;
     if (reply === 'conflict') await failWithError(statement, shape);
     if (reply === 'lock timeout') await failOnlyStatement(statement, shape);
-    if (effect === 'now') await statement.send(reply === 'true');
+    const response = effect === 'now' ? await statement.send(reply === 'true') : undefined;
+    const hasFailed = response === undefined || response.kind === 'error';
+    if (logged !== undefined) Object.assign(logged, { endedAt: preciseTime(), hasFailed });
+    /** MySQL rolls a transaction back by itself after a deadlock. */
+    if (hasFailed && statement.hasEndedTransaction?.() === true) this.transactions.end(connection);
     if (beforeCut !== undefined) await beforeCut();
     if (reply === 'none') connection.hangUp();
     connection.isInTransaction &&= !ENDS.test(shape);
     connection.state = 'idle';
+  }
+
+  /** Adds the statement to the log of transactions. Returns its record, unless it is outside a transaction. */
+  private log({ isInTransaction }: Statement, shape: string, connection: Connection): StatementRecord | undefined {
+    if (!isInTransaction) this.transactions.end(connection);
+    const logged = isInTransaction || BEGINS.test(shape) ? this.transactions.add(connection, shape) : undefined;
+    if (ENDS.test(shape)) this.transactions.end(connection);
+    return logged;
   }
 
   /**

@@ -56,6 +56,7 @@ class Replay {
       wasDeclined: order.isDeclined === true,
       plan: undefined,
       overlaps: [],
+      beganAt: 0,
       sent: [{ path: '/', fault, isWrite: hook !== 'lookUp', changes: [], isShared: false, otherSenders: [] }],
       ended: Promise.resolve(),
     };

@@ -1,0 +1,28 @@
+/** Moves the clocks from poll to poll while the relay keeps the operation of a call pending, so that a long poll takes a moment. */
+import { sleep } from '../../io/clock.ts';
+import { POLL_MS } from '../pause-points/idle.ts';
+import { type CallRecord, hasMetStaleReply } from '../record/history.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
+
+/**
+ * Resolves when the call has ended, or once `pendingMs` have been skipped. The next poll then gets the real reply. If the clock of the hooks
+ * cannot be moved, the call polls in real time until its timeout.
+ */
+export async function skipPolls(called: CallRecord, clock: HooksClock | undefined, pendingMs: number): Promise<void> {
+  let hasEnded = false;
+  const isOver = (): boolean => hasEnded;
+  const end = (): void => {
+    hasEnded = true;
+  };
+  called.ended.then(end, end);
+  const lastSkippedMs = (clock?.skippedMs ?? 0) + pendingMs;
+  while (clock !== undefined && !isOver() && clock.skippedMs < lastSkippedMs) {
+    const { skippedMs } = clock;
+    /** A skip before the first repeated reply would let the service finish the operation before any poll has found it pending. */
+    if (hasMetStaleReply(called))
+      await clock.skipSilence({ longestMs: lastSkippedMs - skippedMs, clientPort: undefined, isOver });
+    if (clock.skippedMs === skippedMs) await sleep(POLL_MS);
+  }
+  if (clock === undefined) await called.ended;
+  called.staleFault = undefined;
+}

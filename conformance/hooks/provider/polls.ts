@@ -1,0 +1,60 @@
+/**
+ * Recognises the *polls* of a call, and keeps an operation pending. A poll is a request that a call sends again because the last reply was
+ * not final. So that reply is what the service says of a pending operation, and the relay can repeat it without reading it.
+ *
+ * Of `POST /capture`, `GET /orders/7`, `GET /orders/7`, the third request is a poll. In `GET /orders/7`, `POST /capture`, `GET /orders/7`,
+ * none is, since the call may rely on reading its own write.
+ */
+import { createHash } from 'node:crypto';
+import type { RawReply, Request } from '../../harness/mocks/request.ts';
+import type { CallRecord, Order, RequestRecord } from '../record/history.ts';
+
+interface SeenRequest {
+  /** Requests with the same method, URL and body have the same digest. */
+  readonly digest: string;
+  /** The reply that the hooks got. It is stored only for a call whose operation is kept pending. */
+  reply?: RawReply;
+}
+
+/** Returns the index of the request that the last one repeats in a loop, as in `A A` or `A B A B`, or else undefined. */
+export function indexOfLastPoll(digests: readonly string[]): number | undefined {
+  const last = digests.length - 1;
+  const earlier = digests.slice(0, last).lastIndexOf(digests[last] ?? '');
+  if (earlier < 0) return undefined;
+  const isLoop = earlier === last - 1 || digests[earlier - 1] === digests[last - 1];
+  return isLoop ? earlier : undefined;
+}
+
+export class Polls {
+  private readonly ofCalls = new WeakMap<CallRecord, SeenRequest[]>();
+  private readonly seen = new WeakMap<RequestRecord, { request: SeenRequest; repeats: SeenRequest | undefined }>();
+  /** The order for which each request was sent first. */
+  private readonly owners = new Map<string, Order>();
+
+  /** Forgets the requests of earlier trials. */
+  clear(): void {
+    this.owners.clear();
+  }
+
+  /** Call this for each request of a call. It sets `isPoll` of the record. */
+  note(called: CallRecord, sent: RequestRecord, { raw: { method, url, body } }: Request): void {
+    const request = { digest: createHash('sha256').update(`${method} ${url} `).update(body).digest('hex') };
+    const requests = this.ofCalls.get(called) ?? [];
+    this.ofCalls.set(called, requests);
+    requests.push(request);
+    const owner = this.owners.get(request.digest) ?? called.order;
+    this.owners.set(request.digest, owner);
+    /** A request that is the same for all orders, such as one for a new id, does not ask about the operation of this call. */
+    const index = owner === called.order ? indexOfLastPoll(requests.map(({ digest }) => digest)) : undefined;
+    if (index !== undefined) sent.isPoll = true;
+    this.seen.set(sent, { request, repeats: index === undefined ? undefined : requests[index] });
+  }
+
+  /** Returns the reply to the last poll if this request is a further one, and otherwise the real reply. */
+  pendingReply(sent: RequestRecord, realReply: RawReply): RawReply {
+    const seen = this.seen.get(sent);
+    if (seen === undefined) return realReply;
+    seen.request.reply = seen.repeats?.reply ?? realReply;
+    return seen.request.reply;
+  }
+}
