@@ -334,7 +334,7 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
     codes: ['unclear-as-refusal', 'unclear-as-not-now', 'refused-without-reason', 'wrong-balance'],
     when: { after: ['pending operation'], response: ['refused', 'not now'] },
     cause:
-      '{interrupted} answers {response} once its poll has run out of tries or of time, although the operation may still succeed',
+      'the hook answers {response} once its poll has run out of tries or of time, although the operation may still succeed',
     fix: 'throw, or answer unknown, after the last poll. Answer refused only if your service has refused the order',
   },
   {
