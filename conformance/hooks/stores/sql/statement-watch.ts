@@ -129,7 +129,7 @@ export class StatementWatch {
     if (reply === 'lock timeout') await failOnlyStatement(statement, shape);
     const response = effect === 'now' ? await statement.send(reply === 'true') : undefined;
     const hasFailed = response === undefined || response.kind === 'error';
-    if (logged !== undefined) Object.assign(logged, { endedAt: preciseTime(), hasFailed });
+    Object.assign(logged, { endedAt: preciseTime(), hasFailed });
     /** MySQL rolls a transaction back by itself after a deadlock. */
     if (hasFailed && statement.hasEndedTransaction?.() === true) this.transactions.end(connection);
     if (beforeCut !== undefined) await beforeCut();
@@ -138,11 +138,12 @@ export class StatementWatch {
     connection.state = 'idle';
   }
 
-  /** Adds the statement to the log of transactions. Returns its record, unless it is outside a transaction. */
-  private log({ isInTransaction }: Statement, shape: string, connection: Connection): StatementRecord | undefined {
+  /** Adds the statement to the log of transactions. A statement outside a transaction counts as one by itself. */
+  private log({ isInTransaction }: Statement, shape: string, connection: Connection): StatementRecord {
     if (!isInTransaction) this.transactions.end(connection);
-    const logged = isInTransaction || BEGINS.test(shape) ? this.transactions.add(connection, shape) : undefined;
-    if (ENDS.test(shape)) this.transactions.end(connection);
+    const logged = this.transactions.add(connection, shape);
+    const isAlone = !isInTransaction && !BEGINS.test(shape);
+    if (isAlone || ENDS.test(shape)) this.transactions.end(connection);
     return logged;
   }
 

@@ -4,7 +4,7 @@ import { preciseTime } from '../../../io/clock.ts';
 import type { StatementRecord, TransactionRecord } from '../../record/transactions.ts';
 
 /** So many transactions that have ended are kept, which is more than one order has. */
-const MOST_ENDED = 100;
+const MOST_ENDED = 300;
 /** A transaction keeps its first statements, since one that was left open may be joined for as long as the run lasts. */
 const MOST_STATEMENTS = 200;
 
@@ -31,7 +31,7 @@ export class TransactionLog {
     return [...this.ended, ...this.open.values()].sort((one, other) => one.beganAt - other.beganAt);
   }
 
-  /** Adds a statement that has arrived inside a transaction, or that begins one. The caller completes the record after the response. */
+  /** Adds a statement to the transaction of its connection, or begins one with it. The caller completes the record after the response. */
   add(connection: object, shape: string): StatementRecord {
     const statement: StatementRecord = { beganAt: preciseTime(), ...describe(shape) };
     const transaction = this.open.get(connection) ?? { beganAt: statement.beganAt, statements: [] };
