@@ -99,9 +99,11 @@ export class SuiteInPieces {
     return this.whole.hopeless !== null;
   }
 
-  /** Whether the run has this case, after what the pieces so far have learnt about the target. */
+  /** Whether the run has this case, after what the pieces so far have learnt about the target. The first piece may have any candidate. */
   hasCase(id: string): boolean {
-    return askedOf(this.whole).some((each) => each.id === id);
+    const { whole } = this;
+    const cases = whole.results.size === 0 ? wantedBy(whole) : askedOf(whole);
+    return cases.some((each) => each.id === id);
   }
 
   /** The result of this piece alone. */

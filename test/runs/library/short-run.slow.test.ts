@@ -107,6 +107,11 @@ describe('in a test runner', () => {
     }
   });
 
+  test('a test that is selected alone starts the hooks, since only they show whether its case applies', async () => {
+    const { skips } = await inRunner(SHORT, /meets-silence/);
+    expect([...skips.values()]).toEqual([expect.stringMatching(/^only for hooks that call a `provider`/)]);
+  });
+
   fullTest('the record has the cases that the library runs', async () => {
     const { skips } = await inRunner({ ...SHORT, events: 'suite.events.ndjson' });
     const { checks } = JSON.parse(finality(['report', 'suite.events.ndjson', '--format', 'json']).out);
