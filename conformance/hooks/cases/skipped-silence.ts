@@ -17,23 +17,41 @@ import type { HooksCase } from './case.ts';
 
 const NEEDS_REAL_TIME = 'the case has not passed with the clock of the hooks ahead, so it must wait in real time';
 
+/** What a case has seen on the moved clock. */
+interface WithdrawnFailure {
+  readonly saw: string;
+  /** The hooks have broken a rule by what they did or said, and not only by giving no definite response. */
+  readonly isHarmful: boolean;
+}
+
+/** Right hooks respond so if their service turns away a request from the future. */
+const NO_DEFINITE_RESPONSE: readonly unknown[] = ['hooks/never-clear', 'hooks/throws'];
+
 /** For each run, what its cases have seen on the moved clock before they were played again, by their ids. */
-const withdrawnFailures = new WeakMap<HooksSetup, Map<string, string>>();
+const withdrawnFailures = new WeakMap<HooksSetup, Map<string, WithdrawnFailure>>();
 
 const onlyOnMovedClock = (id: string, saw: string): string =>
   `hooks whose clock is some seconds ahead of their servers, since ${id} has passed only in real time: if clocks may differ so in production, look into this failure: ${saw}`;
+
+const failedOnMovedClock = (id: string, saw: string): string =>
+  `${id} failed with the clock of the hooks some seconds ahead, and then passed in real time. That is a bug which does not show in every run, unless the hooks may rely on clocks that agree: ${saw}`;
 
 /** True if the books no longer keep an invariant. A second play would then ignore the invariant, so the first play must count. */
 async function areBooksBroken({ driver, money }: HooksTrial): Promise<boolean> {
   return !money.wasBrokenBefore && (await driver.fixture.books.audit?.().catch(() => undefined)) !== undefined;
 }
 
+/** True if a later case meets state that has seen the moved clock: at the top of a function's module, in a service, or in a store. */
+const hasLastingState = ({ driver: { fixture }, canKill }: HooksTrial): boolean =>
+  fixture.isFunction || (canKill && (fixture.service !== undefined || fixture.stores.length > 0));
+
 /**
- * State at the top of a function's module outlives the case, and may mind that time goes backwards, as some id generators do. If the hooks
- * cannot pay an order on the real clock, this waits until that clock has caught up.
+ * State that outlives the case may mind that time goes backwards, as some id generators do, and a service that wants rising timestamps. If
+ * the hooks cannot pay an order on the real clock, this waits until that clock has caught up.
  */
 async function returnToRealTime(trial: HooksTrial, clock: HooksClock): Promise<void> {
   const { skippedMs } = clock;
+  if (!trial.driver.fixture.isFunction) await trial.driver.kill();
   clock.putBack();
   const order = trial.driver.furtherOrder();
   const isReserved = !trial.canReserve || (await callUnchecked(trial, 'reserve', order)) === 'done';
@@ -51,18 +69,24 @@ async function runOnMovedClock({ id, run }: HooksCase, trial: HooksTrial, clock:
     await trial.money.compareAll();
   } catch (error) {
     if (clock.skippedMs === 0 || driver.fixture.problem !== undefined || (await areBooksBroken(trial))) throw error;
-    const saw = trial.failures[0]?.saw ?? driver.fixture.withoutSecrets(String(error));
-    withdrawnFailures.set(setup, new Map(withdrawnFailures.get(setup)).set(id, saw));
+    const [failure] = trial.failures;
+    const saw = failure?.saw ?? driver.fixture.withoutSecrets(String(error));
+    const isHarmful =
+      failure !== undefined && failure.mayBeLate !== true && !NO_DEFINITE_RESPONSE.includes(failure.reason?.code);
+    withdrawnFailures.set(setup, new Map(withdrawnFailures.get(setup)).set(id, { saw, isHarmful }));
     trial.verdict.dropControlRuns();
     playAgain(trial, NEEDS_REAL_TIME);
   }
-  if (driver.fixture.isFunction && clock.skippedMs > 0) await driver.offRecord(() => returnToRealTime(trial, clock));
+  if (hasLastingState(trial) && clock.skippedMs > 0) await driver.offRecord(() => returnToRealTime(trial, clock));
 }
 
 async function runInRealTime({ id, run }: HooksCase, trial: HooksTrial): Promise<void> {
   await run(trial);
-  const saw = withdrawnFailures.get(trial.setup)?.get(id);
-  if (saw !== undefined) trial.findings.gaps.add(onlyOnMovedClock(id, saw));
+  const withdrawn = withdrawnFailures.get(trial.setup)?.get(id);
+  if (withdrawn === undefined) return;
+  if (withdrawn.isHarmful)
+    trial.remark('failed-on-moved-clock', failedOnMovedClock(id, withdrawn.saw), { subject: id });
+  else trial.findings.gaps.add(onlyOnMovedClock(id, withdrawn.saw));
 }
 
 export const skippingSilences = (hooksCase: HooksCase): HooksCase => ({

@@ -223,9 +223,11 @@ export class HooksClock {
     }
   }
 
-  /** Sets the clock of a function back to the real time. */
+  /** Sets the clock of the hooks back to the real time. Hooks that are a process must not be running. */
   putBack(): void {
+    this.noteFurthestSkip();
     this.inProcess?.advance(-this.skippedMs);
+    if (!this.setting.isOfFunction) this.followers?.clock.reset();
     this.skippedMs = 0;
   }
 
@@ -245,14 +247,18 @@ export class HooksClock {
   }
 
   close(): void {
-    for (const { followers } of this.setting.stores)
-      if (followers !== undefined)
-        furthestSkips.set(followers, Math.max(this.skippedMs, furthestSkips.get(followers) ?? 0));
+    this.noteFurthestSkip();
     this.inProcess?.close();
     this.socketTimeouts.close();
     for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
+  }
+
+  private noteFurthestSkip(): void {
+    for (const { followers } of this.setting.stores)
+      if (followers !== undefined)
+        furthestSkips.set(followers, Math.max(this.skippedMs, furthestSkips.get(followers) ?? 0));
   }
 
   private get isRestless(): boolean {

@@ -8,6 +8,9 @@ export const SUITE_REMARKS = {
     'After many orders of one account, a hook gives no definite response at any try. The subject is the hook.',
   ),
   'late-hold': warning('A reserve that arrives after its release makes a hold that nothing ends.'),
+  'failed-on-moved-clock': warning(
+    'Hooks break a rule while their clock is some seconds ahead, and not in a second play in real time. The subject is the case.',
+  ),
   'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
   'outside-contract': warning('The program sends a message that its contract does not define.'),
   'newer-contract': warning('The program fails a demand that a later version of its contract has added.'),

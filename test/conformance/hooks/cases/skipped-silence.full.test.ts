@@ -19,10 +19,14 @@ interface Received {
   readonly isAhead: boolean;
 }
 
-/** Starts a service with right books. With the trait `checks-time`, it turns away a request from the future, as a signature check does. */
+/**
+ * Starts a service with right books. With the trait `checks-time`, it turns away a request from the future, as a signature check does. With
+ * `rising-time`, it turns away a request that is much older than an earlier one, as a guard against replays does.
+ */
 async function serviceFor(traits: string): Promise<{ provider: string; received: readonly Received[] }> {
   const states = new Map<string, 'held' | 'paid' | 'void'>();
   const received: Received[] = [];
+  let latest = 0;
   function outcomeOf(hook: string, key: string): string {
     if (hook === 'reserve' && !states.has(key)) states.set(key, 'held');
     if (hook === 'post' && states.get(key) === 'held') states.set(key, 'paid');
@@ -36,7 +40,10 @@ async function serviceFor(traits: string): Promise<{ provider: string; received:
     const { key, isRetry, now } = JSON.parse(await text(request));
     const isAhead = now > Date.now() + AHEAD_MS;
     received.push({ hook, isRetry, isAhead });
-    response.end(isAhead && traits.includes('checks-time') ? 'unknown' : outcomeOf(hook, key));
+    latest = Math.max(latest, now);
+    const isStale = now < latest - AHEAD_MS;
+    const isTurnedAway = (isAhead && traits.includes('checks-time')) || (isStale && traits.includes('rising-time'));
+    response.end(isTurnedAway ? 'unknown' : outcomeOf(hook, key));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());
@@ -56,6 +63,9 @@ async function tested(target: Target, traits: string, create = createHooks, ids 
 }
 
 const wasPlayedAgain = ({ result }: Conformance): boolean => result.unseen.join().includes('only in real time');
+
+const warningsIn = ({ result }: Conformance): readonly string[] =>
+  (result.remarks ?? []).filter(({ kind }) => kind === 'warning').map(({ id }) => id);
 
 describe.each<Target>(['function', 'module', 'command'])('a %s', (target) => {
   test.each(['fetch', 'http', 'race'])(
@@ -87,6 +97,32 @@ test('the whole silence passes on the clock of a process that has no timeout', a
 test('hooks whose service minds their clock pass in real time, and the report says so', KNOWN, async () => {
   const { run, wasAhead } = await tested('function', 'checks-time');
   expect([run.exitCode, wasAhead, wasPlayedAgain(run)], run.text).toEqual([0, true, true]);
+  expect(warningsIn(run)).toEqual([]);
+});
+
+test('hooks that take only their first timeout for a refusal get a warning', KNOWN, async () => {
+  let timeouts = 0;
+  const refusingOnce: CreateHooks = async (setting) => {
+    const hooks = await createHooks(setting);
+    return {
+      ...hooks,
+      async post(call) {
+        try {
+          return await hooks.post(call);
+        } catch (error) {
+          if (++timeouts === 1) return 'refused';
+          throw error;
+        }
+      },
+    };
+  };
+  const { run } = await tested('function', 'fetch', refusingOnce);
+  expect(warningsIn(run), run.text).toEqual(['failed-on-moved-clock:hooks-post-meets-silence']);
+});
+
+test('a service that wants rising timestamps from a process fails no later case', KNOWN, async () => {
+  const { run, wasAhead } = await tested('module', 'rising-time', createHooks, ['post', 'lookup']);
+  expect([run.exitCode, wasAhead], run.text).toEqual([0, true]);
 });
 
 test('hooks that do not start on the clock pass in real time', async () => {
