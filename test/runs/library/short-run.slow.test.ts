@@ -19,7 +19,7 @@ import { packaged } from '../../../runs/inputs/examples.ts';
 import type { ConformanceOptions } from '../../../runs/library/conformance-plan.ts';
 import type { TaskNode } from '../../../runs/library/suite-name.ts';
 import { folder } from '../../bin/folder.ts';
-import { fullTest } from '../../level.ts';
+import { fullTest, IS_FULL } from '../../level.ts';
 import { memoryWallet } from './memory-wallet.mjs';
 
 const { path, finality, written, remove } = folder();
@@ -133,38 +133,40 @@ describe('in a test runner', () => {
   );
 });
 
-describe('the command, with an effects file', () => {
-  const hooks = `node ${packaged('test/conformance/hooks/programs/over-stdio.mjs')} ${join(path, 'cards.mjs')}`;
-  const file = { format: 'composite-finality/effects', version: 3, services: { hooks: { run: `stdio:${hooks}` } } };
-  const command = ['test', 'sink', 'hooks:cards.effects.json', '--case', 'short'];
-  /** The gift cards of a release, with the async hooks and the names that `over-stdio.mjs` expects. */
-  const cards = `import { createHooks as createCards } from '${pathToFileURL(packaged(`${STORED}/documents/cards.mjs`))}';
+if (IS_FULL)
+  describe('the command, with an effects file', () => {
+    const hooks = `node ${packaged('test/conformance/hooks/programs/over-stdio.mjs')} ${join(path, 'cards.mjs')}`;
+    const file = { format: 'composite-finality/effects', version: 3, services: { hooks: { run: `stdio:${hooks}` } } };
+    const command = ['test', 'sink', 'hooks:cards.effects.json', '--case', 'short'];
+    /** The gift cards of a release, with the async hooks and the names that `over-stdio.mjs` expects. */
+    const cards = `import { createHooks as createCards } from '${pathToFileURL(packaged(`${STORED}/documents/cards.mjs`))}';
     export function createHooks() {
       const { lookUp, ...others } = createCards({ dataDir: process.env.FINALITY_DATA_DIR });
       const byKey = ([name, hook]) => [name, async ({ key }) => hook({ reservationId: key })];
       return Object.fromEntries(Object.entries({ ...others, lookup: lookUp }).map(byKey));
     }`;
-  beforeAll(() => {
-    written('cards.mjs', cards);
-    written('cards.effects.json', JSON.stringify(file));
-  });
+    beforeAll(() => {
+      written('cards.mjs', cards);
+      written('cards.effects.json', JSON.stringify(file));
+    });
 
-  fullTest('says in every format that it was the short run, also after its shards were merged', () => {
-    for (const part of ['1', '2']) finality([...command, '--shard', `${part}/2`, '--events', `${part}.events.ndjson`]);
-    const merged = finality(['runs', 'merge', '1.events.ndjson', '2.events.ndjson']);
-    expect(merged, merged.err).toMatchObject({ code: 0, out: expect.stringMatching(/held: .*; only the short run/) });
-    const marks = {
-      text: /held: .*; only the short run/,
-      markdown: /^### .*; only the short run$/m,
-      html: /<h1>.*This was only the short run\.<\/h1>/,
-      junit: /<testsuite name="cases \(the short run\)"/,
-      annotations: /::notice .*; only the short run/,
-      json: /"name": "selection",\s+"value": "the short run"/,
-    };
-    for (const [format, mark] of Object.entries(marks))
-      expect(finality(['report', 'latest', '--format', format]).out, format).toMatch(mark);
+    test('says in every format that it was the short run, also after its shards were merged', () => {
+      for (const part of ['1', '2'])
+        finality([...command, '--shard', `${part}/2`, '--events', `${part}.events.ndjson`]);
+      const merged = finality(['runs', 'merge', '1.events.ndjson', '2.events.ndjson']);
+      expect(merged, merged.err).toMatchObject({ code: 0, out: expect.stringMatching(/held: .*; only the short run/) });
+      const marks = {
+        text: /held: .*; only the short run/,
+        markdown: /^### .*; only the short run$/m,
+        html: /<h1>.*This was only the short run\.<\/h1>/,
+        junit: /<testsuite name="cases \(the short run\)"/,
+        annotations: /::notice .*; only the short run/,
+        json: /"name": "selection",\s+"value": "the short run"/,
+      };
+      for (const [format, mark] of Object.entries(marks))
+        expect(finality(['report', 'latest', '--format', format]).out, format).toMatch(mark);
+    });
   });
-});
 
 describe('the CI gate', () => {
   let whole: RunRecord;
