@@ -6,13 +6,14 @@
  * checks both responses.
  */
 
-import { catchUp, within } from '../../io/clock.ts';
+import { within } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { IN_STORES, type Pause, type PausePoints, type Point } from '../pause-points/pause-points.ts';
-import type { Call, CompletedCall, Fault, Order } from '../record/history.ts';
+import type { Call, CallRecord, CompletedCall, Order } from '../record/history.ts';
 import { withNames } from '../record/narration.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { killHooks, killService, topUp } from './kills-and-top-ups.ts';
 import { skipPolls } from './skip-polls.ts';
 import { CONNECTION_CUT, type Interruption } from './table.ts';
 
@@ -126,138 +127,149 @@ async function noticeJob(
   if ((await within(money.awaitsJob(order), LEDGER_READ_MS)) === true) jobs.areKnown = true;
 }
 
+const lastCallOf = ({ driver }: HooksTrial, order: Order): CallRecord | undefined =>
+  driver.history.calls.findLast((called) => called.order === order);
+
 /** The clocks jump while the last call of this order is held. */
-async function delay({ driver }: HooksTrial, order: Order, source: PausePoints, ms: number): Promise<void> {
-  const held = driver.history.calls.findLast((called) => called.order === order);
+async function delay(trial: HooksTrial, order: Order, source: PausePoints, ms: number): Promise<void> {
+  const { driver } = trial;
+  const held = lastCallOf(trial, order);
   if (held !== undefined) held.wasDelayed = true;
   driver.fixture.beforeFault();
   const jump = async (): Promise<void> => driver.fixture.clock?.jump(ms);
   await (source.isInService === true ? driver.provider.whileHeldInService(jump) : jump());
 }
 
-/** Kills the hooks while their call is held. The held step then never reaches its server. */
-async function kill({ driver }: HooksTrial, pause: Pause): Promise<void> {
-  /**
-   * `catchUp` lets pending callbacks run. The call must have been sent before the kill. And hooks in this process must have begun to close
-   * before their database client sees the cut.
-   */
-  await catchUp();
-  await driver
-    .kill()
-    .then(catchUp)
-    .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
+/** An attempt at the moment at which its call is held. */
+interface HeldCall {
+  readonly trial: HooksTrial;
+  readonly call: Call;
+  readonly openCall: Promise<CompletedCall>;
+  readonly plannedRivals: readonly Call[];
+  readonly place: PausePlace;
+  readonly pause: Pause;
+  readonly row: Interruption;
+  readonly handling: CallHandling;
 }
 
-/** The held step gets to its store within so long, and a rival shows within so long whether it is blocked. */
-const LONGEST_WAIT_MS = 2_000;
+/** Carries one kind of row out, and marks the call that is blamed if the balance turns out to be wrong. */
+type RowAction = (held: HeldCall) => Promise<Partial<Attempt>>;
 
-/** Kills the service while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
-async function killService({ driver }: HooksTrial, pause: Pause, fault: Fault): Promise<void> {
-  let noteDeath = (): void => {};
-  const death = new Promise<void>((resolve) => {
-    noteDeath = resolve;
-  });
-  const readyForKill = new Promise<void>((noteReady) => {
-    const beforeCut = (): Promise<void> => {
-      noteReady();
-      return death;
-    };
-    pause.resume({ fault: { ...fault, beforeCut } });
-  });
-  await within(readyForKill, LONGEST_WAIT_MS);
-  /** The cut frees the locks of the dead service, which its next start may need. */
-  await driver.killService(async () => noteDeath());
+/** The provider's server reports a fault together with its request. */
+const isReportedByProvider = ({ place, row }: HeldCall): boolean =>
+  place.source.kind === 'request' && row.fault !== undefined;
+
+/** Records where the call is held and what happens there, for the report. */
+function announce({ trial: { driver }, call, plannedRivals, pause, row }: HeldCall): void {
+  const [hook, order] = call;
+  const text = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) ${pause.text}, and ${row.text}`;
+  driver.note('fault', text);
+  for (const [, each] of [call, ...plannedRivals]) each.pauseText = withNames(driver.history, text);
 }
 
-const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was held';
+/** Lets the call go on after its rival, and says so in the report. */
+function resumeAfterRival({ trial, place, pause }: HeldCall): void {
+  if (place.source.kind !== 'moment') trial.driver.note('fault', 'the call that was stopped goes on');
+  pause.resume();
+}
 
-/** Adds funds to the account of the held call. The call goes on once the top-up has ended, or is blocked by it. */
-async function topUp({ driver, findings }: HooksTrial, order: Order, pause: Pause): Promise<void> {
-  const { topUps } = driver;
-  const account = driver.accounts?.of(order)?.account;
-  if (topUps === undefined || account === undefined) return pause.resume();
-  let hasEnded = false;
-  const adding = topUps.add(account).then((isDone) => {
-    hasEnded = true;
-    driver.note('fault', isDone ? `ledger.deposit adds ${topUps.amount} to the account` : 'ledger.deposit fails');
-    if (!isDone) findings.gaps.add(UNCLEAR_TOP_UPS);
-  });
-  /** No relay sees a deposit at a direct URL, so only its time shows that it is blocked. The relays do see one through the service. */
-  const othersWait = within(
-    pause.untilOthersWait(() => hasEnded),
-    LONGEST_WAIT_MS,
-  );
-  await Promise.all([within(adding, topUps.blockedAfterMs), othersWait]).finally(() => pause.resume());
-  await adding;
+function noteMeeting({ trial, call: [, order] }: HeldCall, met: NonNullable<CallRecord['met']>): void {
+  const record = lastCallOf(trial, order);
+  if (record !== undefined) record.met = met;
+}
+
+async function meetRivals(held: HeldCall): Promise<Partial<Attempt>> {
+  const { trial, call, openCall, plannedRivals, place, pause, row, handling } = held;
+  const watchedPause: Pause = {
+    ...pause,
+    resume: () => resumeAfterRival(held),
+    untilOthersWait: (haveEnded) => pause.untilOthersWait(haveEnded).then(() => noticeJob(trial, call, place)),
+  };
+  const raced = await race(trial, openCall, watchedPause, plannedRivals, row, handling);
+  trial.driver.accounts?.suspect(...raced.lastWriter);
+  return raced;
+}
+
+async function meetTopUp(held: HeldCall): Promise<Partial<Attempt>> {
+  const { trial, call, pause } = held;
+  const [hook, order] = call;
+  noteMeeting(held, 'top-up');
+  await topUp(trial, order, { ...pause, resume: () => resumeAfterRival(held) });
+  trial.driver.accounts?.suspect(hook, order);
+  return {};
+}
+
+async function meetKillOfService(held: HeldCall): Promise<Partial<Attempt>> {
+  const { trial, call, pause, row } = held;
+  noteMeeting(held, 'killed service');
+  await killService(trial, pause, row.fault ?? CONNECTION_CUT.fault);
+  trial.driver.accounts?.suspect(...call);
+  return {};
+}
+
+/** The response of a call comes before the fault of its job, so that response is not marked. */
+async function blameLostStep({ trial, call, openCall, place, row }: HeldCall): Promise<void> {
+  trial.driver.accounts?.suspect(...call);
+  if (place.source.kind !== 'job') Object.assign(await openCall, { storeFault: row.fault });
+}
+
+async function meetKillOfHooks(held: HeldCall): Promise<Partial<Attempt>> {
+  held.trial.driver.noteLostConnection();
+  await killHooks(held.trial, held.pause);
+  await blameLostStep(held);
+  return {};
+}
+
+async function meetFault(held: HeldCall): Promise<Partial<Attempt>> {
+  const { trial, call, pause, row } = held;
+  const { driver } = trial;
+  const [, order] = call;
+  driver.noteLostConnection();
+  pause.resume(row);
+  const record = lastCallOf(trial, order);
+  if (row.pendingMs !== undefined && record !== undefined) await skipPolls(record, driver.fixture.clock, row.pendingMs);
+  if (!isReportedByProvider(held)) await blameLostStep(held);
+  if (row.needsRestart === true) await driver.kill();
+  return {};
+}
+
+function actionOf(row: Interruption): RowAction {
+  if (row.topsUp === true) return meetTopUp;
+  if (row.killsService === true) return meetKillOfService;
+  if (row.kind === 'concurrent call') return meetRivals;
+  return row.fault === undefined ? meetKillOfHooks : meetFault;
+}
+
+/** Carries the row out while the call is held. */
+async function applyRow(held: HeldCall): Promise<Partial<Attempt>> {
+  const { trial, call, place, row } = held;
+  const [, order] = call;
+  if (isReportedByProvider(held)) trial.driver.fixture.beforeFault();
+  else announce(held);
+  if (row.delayMs !== undefined) await delay(trial, order, place.source, row.delayMs);
+  return actionOf(row)(held);
 }
 
 /** Makes the call, and lets it meet the row at this place. If the call ends before it gets there, the attempt has no `row`. */
 export async function interrupt(
   trial: HooksTrial,
   call: Call,
-  { source, point }: PausePlace,
+  place: PausePlace,
   row: Interruption,
   handling: CallHandling,
 ): Promise<Attempt> {
   const { driver } = trial;
   const [hook, order] = call;
   const plannedRivals = await rivalsOf(trial, call, row, handling);
-
-  /** Records where the call is held and what happens there, for the report. */
-  function announce(pause: Pause): void {
-    const text = `${hookFor(hook, order.call).toLowerCase()}(${order.name}) ${pause.text}, and ${row.text}`;
-    driver.note('fault', text);
-    for (const [, each] of [call, ...plannedRivals]) each.pauseText = withNames(driver.history, text);
-  }
-
-  /** Carries the row out while the call is held. `suspect` marks the call that is blamed if the balance turns out to be wrong. */
-  async function applyRow(pause: Pause, openCall: Promise<CompletedCall>): Promise<Partial<Attempt>> {
-    /** The provider's server reports a fault together with its request. */
-    const isReportedByProvider = source.kind === 'request' && row.fault !== undefined;
-    if (isReportedByProvider) driver.fixture.beforeFault();
-    else announce(pause);
-    if (row.delayMs !== undefined) await delay(trial, order, source, row.delayMs);
-    const resume = (): void => {
-      if (source.kind !== 'moment') driver.note('fault', 'the call that was stopped goes on');
-      pause.resume();
-    };
-    if (row.topsUp === true || row.killsService === true) {
-      const held = driver.history.calls.findLast((called) => called.order === order);
-      if (held !== undefined) held.met = row.topsUp === true ? 'top-up' : 'killed service';
-      await (row.fault === undefined
-        ? topUp(trial, order, { ...pause, resume })
-        : killService(trial, pause, row.fault));
-      driver.accounts?.suspect(hook, order);
-      return {};
-    }
-    if (row.kind === 'concurrent call') {
-      const untilOthersWait = (haveEnded: () => boolean): Promise<void> =>
-        pause.untilOthersWait(haveEnded).then(() => noticeJob(trial, call, { source, point }));
-      const raced = await race(trial, openCall, { ...pause, resume, untilOthersWait }, plannedRivals, row, handling);
-      driver.accounts?.suspect(...raced.lastWriter);
-      return raced;
-    }
-    driver.noteLostConnection();
-    if (row.fault === undefined) await kill(trial, pause);
-    else pause.resume(row);
-    const held = driver.history.calls.findLast((called) => called.order === order);
-    if (row.pendingMs !== undefined && held !== undefined) await skipPolls(held, driver.fixture.clock, row.pendingMs);
-    if (!isReportedByProvider) {
-      driver.accounts?.suspect(hook, order);
-      if (source.kind !== 'job') Object.assign(await openCall, { storeFault: row.fault });
-    }
-    if (row.needsRestart === true) await driver.kill();
-    return {};
-  }
-
   let attempt: Attempt | undefined;
   await sendAndCheck(trial, handling, [call, ...plannedRivals], async () => {
     const openCall = driver.call(hook, order);
     /** The call may fail before it is awaited below, which must not count as an unhandled rejection. */
     openCall.catch(() => {});
-    const pause = await source.pause(point, openCall);
+    const pause = await place.source.pause(place.point, openCall);
     if (pause !== undefined) handling.onPause?.();
-    const outcome = pause && { row, pause, ...(await applyRow(pause, openCall)) };
+    const held = pause && { trial, call, openCall, plannedRivals, place, pause, row, handling };
+    const outcome = held && { row, pause: held.pause, ...(await applyRow(held)) };
     attempt = { called: await openCall, plannedRivals, rivals: [], lastWriter: call, ...outcome };
     return [attempt.called, ...attempt.rivals];
   });

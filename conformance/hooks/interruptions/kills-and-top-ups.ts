@@ -1,0 +1,63 @@
+/** The interruptions that are no call of a hook and no mere fault: a kill of the hooks, a kill of their service, and a top-up. Each ends the pause. */
+
+import { catchUp, within } from '../../io/clock.ts';
+import type { Pause } from '../pause-points/pause-points.ts';
+import type { Fault, Order } from '../record/history.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { CONNECTION_CUT } from './table.ts';
+
+/** Kills the hooks while their call is held. The held step then never reaches its server. */
+export async function killHooks({ driver }: HooksTrial, pause: Pause): Promise<void> {
+  /**
+   * `catchUp` lets pending callbacks run. The call must have been sent before the kill. And hooks in this process must have begun to close
+   * before their database client sees the cut.
+   */
+  await catchUp();
+  await driver
+    .kill()
+    .then(catchUp)
+    .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
+}
+
+/** The held step gets to its store within so long, and a rival shows within so long whether it is blocked. */
+const LONGEST_WAIT_MS = 2_000;
+
+/** Kills the service while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
+export async function killService({ driver }: HooksTrial, pause: Pause, fault: Fault): Promise<void> {
+  let noteDeath = (): void => {};
+  const death = new Promise<void>((resolve) => {
+    noteDeath = resolve;
+  });
+  const readyForKill = new Promise<void>((noteReady) => {
+    const beforeCut = (): Promise<void> => {
+      noteReady();
+      return death;
+    };
+    pause.resume({ fault: { ...fault, beforeCut } });
+  });
+  await within(readyForKill, LONGEST_WAIT_MS);
+  /** The cut frees the locks of the dead service, which its next start may need. */
+  await driver.killService(async () => noteDeath());
+}
+
+const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was held';
+
+/** Adds funds to the account of the held call. The call goes on once the top-up has ended, or is blocked by it. */
+export async function topUp({ driver, findings }: HooksTrial, order: Order, pause: Pause): Promise<void> {
+  const { topUps } = driver;
+  const account = driver.accounts?.of(order)?.account;
+  if (topUps === undefined || account === undefined) return pause.resume();
+  let hasEnded = false;
+  const adding = topUps.add(account).then((isDone) => {
+    hasEnded = true;
+    driver.note('fault', isDone ? `ledger.deposit adds ${topUps.amount} to the account` : 'ledger.deposit fails');
+    if (!isDone) findings.gaps.add(UNCLEAR_TOP_UPS);
+  });
+  /** No relay sees a deposit at a direct URL, so only its time shows that it is blocked. The relays do see one through the service. */
+  const othersWait = within(
+    pause.untilOthersWait(() => hasEnded),
+    LONGEST_WAIT_MS,
+  );
+  await Promise.all([within(adding, topUps.blockedAfterMs), othersWait]).finally(() => pause.resume());
+  await adding;
+}
