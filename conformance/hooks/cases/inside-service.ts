@@ -14,6 +14,7 @@ import type { Order } from '../record/history.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import { callUnchecked, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { untilBooked } from './job-faults.ts';
 
 /** A call must still end before its timeout after it has been held, and has waited for a concurrent call. */
 const SLOWEST_CALL_MS = 2_000;
@@ -51,13 +52,19 @@ export function gapOfService(setup: HooksSetup): string | null {
   return `${INSIDE}: if the service is yours and has a database server, ${steps.join(', and ')}`;
 }
 
+/** Returns whether the account of this order gets right. A job has time for that, since it may wait for a lease of the service's last start. */
+async function becomesRight(trial: HooksTrial, order: Order): Promise<boolean> {
+  if (trial.jobs.areKnown) await untilBooked(trial, order);
+  return trial.money.becomesRight(order);
+}
+
 /** Returns whether a payment and a hold from before the restart are still there. No response is checked against the duties. */
 async function hasKeptBooks(trial: HooksTrial, paid: Order, reserved: Order): Promise<boolean> {
   return (
     (await callUnchecked(trial, 'post', reserved)) === 'done' &&
     (await trial.driver.call('lookUp', paid)).outcome === 'done' &&
-    (await trial.money.becomesRight(paid)) &&
-    trial.money.becomesRight(reserved)
+    (await becomesRight(trial, paid)) &&
+    becomesRight(trial, reserved)
   );
 }
 
@@ -77,7 +84,7 @@ async function problemOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DI
     ...driver.fixture.storesOfService.map((store) => store.stepsOf(paying)),
   ]);
   const msOfCall = (preciseTime() - began) / (trial.canReserve ? 2 : 1);
-  if (outcome !== 'done' || !(await trial.money.becomesRight(order))) return 'fails';
+  if (outcome !== 'done' || !(await becomesRight(trial, order))) return 'fails';
   if (steps.flat().length === 0) return 'bypasses';
   return msOfCall > SLOWEST_CALL_MS ? 'isSlow' : undefined;
 }
@@ -97,6 +104,8 @@ async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Ord
 async function tryRelays(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
   const [paid, reserved] = [await postedOrder(trial), await heldOrder(trial)];
+  /** The restart must not kill a job that is still booking one of these orders. */
+  for (const order of [paid, reserved]) await untilBooked(trial, order);
   const problem = await driver.offRecord(() => problemBehindRelays(trial, paid, reserved));
   /** The service may have lost these accounts. */
   for (const order of driver.history.orders) trial.money.forget(order);

@@ -83,6 +83,10 @@ export interface ClockSetting {
  */
 const furthestSkips = new WeakMap<Followers, number>();
 
+/** Returns how far the clocks of these stores have been ahead in earlier cases. */
+export const furthestSkipOf = (stores: readonly Store[]): number =>
+  Math.max(0, ...stores.map(({ followers }) => (followers && furthestSkips.get(followers)) ?? 0));
+
 export class HooksClock {
   skippedMs = 0;
   /** The clock of the test's own functions. There is none if the test runner has replaced the timers already. */
@@ -113,7 +117,7 @@ export class HooksClock {
       this.followersOfStores ?? (this.hasPrograms ? new Followers(new SharedClock(dirname(dataDir))) : undefined);
     const ofStores = new Set(stores.flatMap(({ followers }) => followers ?? []));
     this.furtherFollowers = [...ofStores].filter((each) => each !== this.followers);
-    const furthestMs = Math.max(0, ...[...ofStores].map((each) => furthestSkips.get(each) ?? 0));
+    const furthestMs = furthestSkipOf(stores);
     if (setting.resumesTime === true && furthestMs > 0) this.advance(furthestMs);
   }
 

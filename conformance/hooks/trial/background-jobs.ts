@@ -11,7 +11,7 @@ import { applyResponse, type CompletedCall, type Order } from '../record/history
 import { MAX_LAG_MS } from '../record/retries.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import { growingSteps } from '../time/growing-steps.ts';
-import type { HooksClock } from '../time/hooks-clock.ts';
+import { furthestSkipOf, type HooksClock } from '../time/hooks-clock.ts';
 import type { HooksDriver } from './driver.ts';
 
 /** A job has so long for its retry. That is more than a day, so that a nightly job runs too. */
@@ -65,6 +65,11 @@ export class BackgroundJobs {
     const { fixture, hasProviderRecords } = this.driver;
     const areStoresStarted = !fixture.sharesStore || fixture.stores.every(({ followers }) => followers !== undefined);
     return areStoresStarted && fixture.service?.isStarted !== false && !hasProviderRecords;
+  }
+
+  /** True if this case runs in real time on stores in which a job may have left a lease or a due time from an earlier case's future. */
+  get isBehindStores(): boolean {
+    return this.areKnown && !this.hasClock && furthestSkipOf(this.driver.fixture.stores) > 0;
   }
 
   /** Call this once it is known that jobs may run early, and while all workers are alive. */

@@ -150,10 +150,13 @@ export class MoneyComparison {
       await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.books.audit : this.invariant);
   }
 
-  /** Compares every account at the end of a case. If a job may have been interrupted, a day passes first, in which it can run again. */
+  /**
+   * Compares every account at the end of a case. If a job may have been interrupted, a day passes first, in which it can run again.
+   * No day passes if some clock stands still, since a job would leave times of the future in a store that outlives the case.
+   */
   async compareAtEnd(): Promise<void> {
     const { jobs, driver } = this;
-    if (this.mayJobRetry && jobs.hasClock && !this.isStopped) {
+    if (this.mayJobRetry && jobs.movesAllClocks && !this.isStopped) {
       await jobs.releaseHolds();
       await jobs.skip(LONGEST_RETRY_MS);
     }
@@ -351,6 +354,11 @@ export class MoneyComparison {
     if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
   }
 
+  /** A job may stand still only because the clock has jumped back. The case is then played again from the latest time that the stores have seen. */
+  private async catchUpWithStores(account: TestAccount): Promise<void> {
+    if (!this.isInControlRun && this.jobs.isBehindStores && (await this.isUnderWay(account))) this.jobs.demandClock();
+  }
+
   /** Returns what is wrong with the account once its job has had its time. It returns undefined if nothing is, or if that is still open. */
   private async differenceAfterRetries(account: TestAccount): Promise<string | undefined> {
     const { jobs } = this;
@@ -386,6 +394,7 @@ export class MoneyComparison {
     const wasRightAfterMove = !this.uncompared.delete(account);
     const check: Audit = () => this.differenceIn(account);
     const found = await (this.undecided.has(account) ? check() : this.confirmedFinding(check));
+    if (found !== undefined) await this.catchUpWithStores(account);
     if (found !== undefined && blame === undefined) await this.lookForUnknownJob(account);
     const isLeftToJob = found !== undefined && blame === undefined && this.mayJobRetry;
     const difference = isLeftToJob ? await this.differenceAfterRetries(account) : found;

@@ -48,6 +48,7 @@ test.for([
   ['not idempotent', /That job is stopped before (the "COMMIT"|"DELETE FROM jobs).*the job of post is not idempotent/],
   ['not idempotent,at once', /That job is stopped before .*the job of post is not idempotent/],
   ['not idempotent,slow retry', /That job is stopped before .*the job of post is not idempotent/],
+  ['not idempotent,at once,slow job', /That job is stopped before .*the job of post is not idempotent/],
   ['acknowledges first', /the job of post is lost after an error.*That job is stopped before .*A day has passed/],
   ['redis,not idempotent', /That job is stopped before (the "COMMIT"|"ZREM").*the job of post is not idempotent/],
   ['redis,no sweep of the queue', /post records its key and enqueues the job .* in two steps/],
@@ -72,14 +73,29 @@ test('a case that finds the job by itself is played again on a clock', async () 
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
 });
 
-test('on a server whose clock stands still, money that has not moved yet is not tested, and is no failure', async () => {
+/** Starts a server with the tables, and returns its URL. With that URL as `database`, its clock stands still. */
+async function urlOfOwnServer(): Promise<string> {
   let url = '';
   async function setup({ databaseUrl }: { databaseUrl: string }): Promise<void> {
     url = databaseUrl;
     await promisify(exec)(`${SERVICE} setup`, { env: { ...process.env, DATABASE_URL: url } });
   }
   await tested('', ['plain'], { database: { kind: 'postgres', setup } });
-  const run = await tested('acknowledges first', POST, { database: url });
+  return url;
+}
+
+test.for(['started by the suite', 'given by its URL'])(
+  'a lease that a worker keeps in a store %s does not fail the case after a skip of time',
+  KNOWN,
+  async (store) => {
+    const options = store === 'given by its URL' ? { database: await urlOfOwnServer() } : {};
+    const run = await tested('leader', [...POST, 'repeats'], options);
+    expect(run.exitCode, run.text).toBe(0);
+  },
+);
+
+test('on a server whose clock stands still, money that has not moved yet is not tested, and is no failure', async () => {
+  const run = await tested('acknowledges first', POST, { database: await urlOfOwnServer() });
   expect(run.exitCode, run.text).toBe(0);
   expect(run.result.unseen?.join()).toContain('whether a job is retried after a fault');
 });

@@ -6,6 +6,7 @@
  *   still not booked after ten minutes. A claim of a job lasts for five minutes.
  * - `at once`: the capture also runs the due jobs itself, and waits for them for 30 ms at most, so no balance lags.
  * - `worker exits`: the worker ends at its first error. `slow retry`: a claim lasts for two hours.
+ * - `slow job`: a job takes 300 ms after its claim. `leader`: the worker runs jobs only under a lease of a second, which it keeps in a table.
  * - Bugs of the worker: `not idempotent` and `acknowledges first`. A bug of the capture: `no sweep of the queue`.
  * - Bugs of the sweep of expired holds: `sweep pays first` and `sweep marks first`.
  */
@@ -105,13 +106,19 @@ async function sweepHolds() {
 async function runDueJobs(queue) {
   for (let job = await queue.claim(); job !== undefined; job = await queue.claim()) {
     if (has('acknowledges first')) await queue.acknowledge(job);
+    if (has('slow job')) await sleep(300);
     await book(job.key);
     if (!has('acknowledges first')) await queue.acknowledge(job);
   }
 }
 
+async function mayRunJobs() {
+  const renew = 'UPDATE leader SET owner = $1, expiry = $2 WHERE owner = $1 OR expiry < $3 RETURNING owner';
+  return !has('leader') || (await query(renew, process.pid, Date.now() + 1_000, Date.now())).length > 0;
+}
+
 function work(queue) {
-  repeat(200, () => runDueJobs(queue));
+  repeat(200, async () => (await mayRunJobs()) && runDueJobs(queue));
   repeat(MINUTE, sweepHolds);
   if (has('redis') && !has('no sweep of the queue'))
     repeat(10 * MINUTE, async () => {
@@ -170,6 +177,7 @@ if (role === 'setup') {
   await pool.query(`
     CREATE TABLE accounts (name text PRIMARY KEY, free int, held int, paid int);
     CREATE TABLE holds (key text PRIMARY KEY, state text, account text, amount int, expiry bigint, booked bool DEFAULT false);
+    CREATE TABLE leader AS SELECT 0 AS owner, 0::bigint AS expiry;
     CREATE TABLE jobs (id serial, key text, due bigint DEFAULT 0)`);
   await pool.end();
 } else {
