@@ -56,7 +56,7 @@ export interface Replayer {
   expectCaught(fault: KnownFault, options?: EffectsOptions): Promise<EffectsTested>;
   /** The same for a batch whose faults are all in one program, which is then set up only once. */
   expectAllCaught(): Promise<EffectsTested>;
-  /** The repaired twin breaks nothing under that schedule. */
+  /** The repaired twin breaks nothing under that schedule, and gets no warning. */
   expectTwinHolds(fault: KnownFault): Promise<EffectsTested>;
   /** A search that does not know the schedule finds the fault. */
   expectFound(fault: KnownFault): Promise<EffectsTested>;
@@ -94,7 +94,7 @@ export function replayerOf(batch: Batch): Replayer {
       return tested;
     },
     async expectTwinHolds({ name }) {
-      const twin = await replay(name, 'repaired');
+      const twin = await replay(name, 'repaired', { failOnWarnings: true });
       expect(failedIn(twin.result), twin.text).toEqual([]);
       /** A repair may do without the call or statement at which the fault was. */
       expect(twin.exitCode === 0 || /never made the call/.test(flat(twin.text)), twin.text).toBe(true);

@@ -13,7 +13,12 @@ testSearches(replayer, WEBHOOK_SHOPS.faults);
 
 /** The first run blamed this twin, because the played customer paid an intent that no response had shown. */
 test('the twin of course-inbox holds when requests overlap', KNOWN, async () => {
-  const { exitCode, text } = await replayer.run('course-inbox', 'repaired', { only: 'overlap,together' });
+  // A repeated enrolment makes a second payment intent without a key. The customer pays only one, so no money moves twice.
+  const warningRules = { failOnWarnings: true, acceptWarnings: ['retry-without-key:pay'] };
+  const { exitCode, text } = await replayer.run('course-inbox', 'repaired', {
+    only: 'overlap,together',
+    ...warningRules,
+  });
   expect(exitCode, text).toBe(0);
 });
 
