@@ -93,7 +93,7 @@ describe.each([
     const faults = only('reply-lost', 'refused', 'hang-up');
     const { result, text } = await example(name, {}, faults);
     expect(failedIn(result), text).toEqual([label]);
-    const keyed = await example(name, { KEYED: '1' }, faults);
+    const keyed = await example(name, { KEYED: '1' }, faults, { failOnWarnings: true });
     expect(keyed.exitCode, keyed.text).toBe(0);
   });
 });
