@@ -77,5 +77,7 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   const options = { database: { kind: 'mysql', setup }, ledger, always, cases: ['hooks-time'], runs: 1 } as const;
   const { ok, text } = await runConformance('hooks', createHooks, options);
   expect(ok, text).toBe(true);
-  expect(aheadHours.filter((hours, at) => hours !== aheadHours[at - 1])).toEqual([0, 1, 2, 27, 0]);
+  const steps = aheadHours.filter((hours, at) => hours !== aheadHours[at - 1]);
+  // Two more days pass after the case's own day, while the writes of the wallet's sweep meet their faults.
+  expect(steps).toEqual([0, 1, 2, 27, 77, 0]);
 });
