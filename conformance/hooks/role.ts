@@ -40,6 +40,15 @@ const WHAT_IS_CHECKED: Readonly<Record<Records, string>> = {
 
 const isWrongBalance = ({ reason }: Check): boolean => reason?.code === 'hooks/wrong-balance';
 
+/** Compares all balances. A second play that has found neither the missing money of the first nor a job must not hide that money. */
+async function compareAtEnd(trial: HooksTrial): Promise<void> {
+  await trial.money.compareAtEnd();
+  const difference = trial.jobs.unexplainedDifference;
+  if (difference === undefined) return;
+  const text = `after a fault in a store, an account ${difference}. A second play of the case did not show that again, and found no job that moves the money later`;
+  trial.remark('money-missing-once', text);
+}
+
 /** The first case, `hooks-plain`, which makes ordinary calls without any fault. */
 const [PLAIN] = HOOKS_CASES;
 
@@ -84,7 +93,7 @@ export const HOOKS = defineRole({
   /** Runs the case, and compares all balances once more. The control runs then look for the cause of any violation. */
   async play(hooksCase, trial) {
     const running = prepareClockForJobs(trial).then(() => hooksCase.run(trial));
-    await trial.watchForFatalError(running.then(() => trial.money.compareAtEnd())).finally(async () => {
+    await trial.watchForFatalError(running.then(() => compareAtEnd(trial))).finally(async () => {
       await explainViolation(trial);
       await explainByReplicas(trial);
       await ruleOutRelay(trial);

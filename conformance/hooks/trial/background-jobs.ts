@@ -29,6 +29,9 @@ const clocksOfRuns = new WeakMap<HooksSetup, ClockForJobs>();
 export const clockForJobsIn = (setup: HooksSetup): ClockForJobs | undefined => clocksOfRuns.get(setup);
 export const noteUnusableClock = (setup: HooksSetup): void => void clocksOfRuns.set(setup, 'unusable');
 
+/** For each run, the wrong balances for which its cases were played again in search of a job, by those cases. */
+const missingMoneyOfRuns = new WeakMap<HooksSetup, Map<object, string>>();
+
 type Condition = () => boolean | Promise<boolean>;
 
 export class BackgroundJobs {
@@ -39,14 +42,17 @@ export class BackgroundJobs {
   /** It is undefined until `allowSkips` is called. */
   private clock: HooksClock | undefined;
   private readonly driver: HooksDriver;
+  /** The definition of the case, which is the same object in each of its plays. */
+  private readonly hooksCase: object;
   private readonly mayPlayAgainOnClock: boolean;
   /** For each order that may have a hold, the time on the clock at which that hold may expire. */
   private readonly expiries = new Map<Order, number>();
   /** How many processes the hooks and their service have while all workers are alive. */
   private usualProcesses = { ofHooks: 0, ofService: 0 };
 
-  constructor(driver: HooksDriver, areKnown: boolean, mayPlayAgainOnClock: boolean) {
+  constructor(driver: HooksDriver, hooksCase: object, areKnown: boolean, mayPlayAgainOnClock: boolean) {
     this.driver = driver;
+    this.hooksCase = hooksCase;
     this.areKnown = areKnown;
     this.mayPlayAgainOnClock = mayPlayAgainOnClock;
   }
@@ -88,6 +94,19 @@ export class BackgroundJobs {
     const { setup } = this.driver;
     if (clockForJobsIn(setup) !== 'needed') clocksOfRuns.set(setup, this.areKnown ? 'needed' : 'worth a try');
     throw new NotReached('a job may finish the work of the calls, so the case needs a clock that it can move');
+  }
+
+  /** Like `demandClock`, for a wrong balance that only a job could excuse. `difference` says what the account shows. */
+  demandClockToExplain(difference: string): void {
+    const { setup } = this.driver;
+    if (this.mayPlayAgainOnClock)
+      missingMoneyOfRuns.set(setup, new Map(missingMoneyOfRuns.get(setup)).set(this.hooksCase, difference));
+    this.demandClock();
+  }
+
+  /** The wrong balance of the first play of this case, unless a job has turned up since. */
+  get unexplainedDifference(): string | undefined {
+    return this.areKnown ? undefined : missingMoneyOfRuns.get(this.driver.setup)?.get(this.hooksCase);
   }
 
   noteResponse({ hook, order, outcome }: CompletedCall): void {

@@ -344,12 +344,15 @@ export class MoneyComparison {
    * Hooks may move the money themselves, and leave it to a job only after an error. No balance lags then until a fault in a store. So money
    * that is missing after such a fault gets its day too, if all clocks can move. Otherwise nothing speaks for a job, and the case fails.
    */
-  private async lookForUnknownJob(account: TestAccount): Promise<void> {
+  private async lookForUnknownJob(account: TestAccount, difference: string): Promise<void> {
     const { jobs, driver } = this;
-    const hasMetFault = driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
+    /** Without a store, the fault was an error of a file, after which the hooks were started anew. */
+    const hasMetFault =
+      driver.fixture.stores.length > 0 &&
+      driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
     if (jobs.areKnown || this.isInControlRun || !hasMetFault || !jobs.couldMoveAllClocks) return;
     if (!(await this.isUnderWay(account))) return;
-    jobs.demandClock();
+    jobs.demandClockToExplain(difference);
     const hasMoved = async (): Promise<boolean> => !(await this.isUnderWay(account));
     if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
   }
@@ -395,7 +398,7 @@ export class MoneyComparison {
     const check: Audit = () => this.differenceIn(account);
     const found = await (this.undecided.has(account) ? check() : this.confirmedFinding(check));
     if (found !== undefined) await this.catchUpWithStores(account);
-    if (found !== undefined && blame === undefined) await this.lookForUnknownJob(account);
+    if (found !== undefined && blame === undefined) await this.lookForUnknownJob(account, found);
     const isLeftToJob = found !== undefined && blame === undefined && this.mayJobRetry;
     const difference = isLeftToJob ? await this.differenceAfterRetries(account) : found;
     /** An interrupted job stays the suspect, since its queue may deliver it again much later. */

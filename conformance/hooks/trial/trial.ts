@@ -82,7 +82,7 @@ export class HooksTrial extends Trial<HooksTarget> {
     this.findings = new Findings(learnt, driver);
     this.verdict = new Verdict(driver, this);
     const hasJobs = learnt.hasJobs || clockForJobsIn(this.setup) === 'needed';
-    this.jobs = new BackgroundJobs(driver, hasJobs, mayPlayAgainOnClock(options, demands, needs));
+    this.jobs = new BackgroundJobs(driver, demands, hasJobs, mayPlayAgainOnClock(options, demands, needs));
     this.money = new MoneyComparison(driver, this.jobs, this.findings.gaps, (violation, order) =>
       this.verdict.reportBalance(violation, order),
     );

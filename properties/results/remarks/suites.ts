@@ -11,6 +11,9 @@ export const SUITE_REMARKS = {
   'failed-on-moved-clock': warning(
     'Hooks break a rule while their clock is some seconds ahead, and not in a second play in real time. The subject is the case.',
   ),
+  'money-missing-once': warning(
+    'Money of hooks is missing after a fault in a store. A second play, which looks for a job that moves the money, does not repeat that.',
+  ),
   'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
   'outside-contract': warning('The program sends a message that its contract does not define.'),
   'newer-contract': warning('The program fails a demand that a later version of its contract has added.'),

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import mysql from 'mysql2/promise';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { StartedServer } from '../../../../conformance/hooks/stores/sql/started-server.ts';
-import { type Ledger, runConformance } from '../../../../index.ts';
+import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
 import { expectCaught, MYSQL_BUGS } from '../ledger-bugs.ts';
 import { PROGRAMS } from '../run.ts';
 
@@ -80,4 +81,24 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   const steps = aheadHours.filter((hours, at) => hours !== aheadHours[at - 1]);
   // Two more days pass after the case's own day, while the writes of the wallet's sweep meet their faults.
   expect(steps).toEqual([0, 1, 2, 27, 77, 0]);
+});
+
+test('money that is missing only in the first play of a case gets a warning', KNOWN, async () => {
+  let errors = 0;
+  const swallowingFirstError: CreateHooks = (setting) => {
+    const hooks = createHooks(setting);
+    const release = (call: object) =>
+      hooks.release(call).catch((error: unknown) => (++errors === 1 ? 'done' : Promise.reject(error)));
+    return { ...hooks, release };
+  };
+  const setup = async ({ databaseUrl = '' }) => {
+    for (const sql of SCHEMA) await resultAt(databaseUrl, sql);
+  };
+  const options = { database: { kind: 'mysql', setup }, ledger, cases: ['hooks-release-statements'] } as const;
+  const { exitCode, result, text } = await runConformance('hooks', swallowingFirstError, {
+    ...options,
+    failOnWarnings: true,
+  });
+  expect(result.remarks ?? [], text).toContainEqual(expect.objectContaining({ id: 'money-missing-once' }));
+  expect(exitCode).toBe(2);
 });
