@@ -43,5 +43,7 @@ export async function explainByReplicas(trial: HooksTrial): Promise<void> {
   const showsInPlainCalls = mayBeRaceOfJobs(trial, shown) || !(await passes(trial, plainCalls));
   const failingWork = showsInPlainCalls ? plainCalls : shown.order?.repeatAttempt;
   if (failingWork === undefined) return;
+  /** An attempt that has failed by luck would pass on one replica too, which then says nothing about replicas. */
+  if (!showsInPlainCalls && (await passes(trial, failingWork))) return;
   if (await passes(trial, () => process.runAlone().then(failingWork))) verdict.blameReplicas();
 }

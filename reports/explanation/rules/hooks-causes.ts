@@ -360,6 +360,14 @@ const IN_JOBS: readonly CauseRow[] = [
       'the job of {hook} is lost when the service is killed: the job is only in memory by then, or its claim never expires, so no later start runs it',
     fix: 'keep the job in the store until the money has moved, and let its claim expire, or let each start run the jobs that are not marked as booked',
   },
+  /** The same write has met a cut connection before, without harm. So the kill or the next start makes the difference. */
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call'], killed: ['service'] },
+    cause:
+      'the service is killed while the job of {hook} is at work. Either its start-up routine frees or books money that the job has yet to move, or only its memory would have undone a first write of the job',
+    fix: `let the start-up routine leave the money of an unfinished job alone, and let the job make all its changes in ${ONE_STEP}`,
+  },
   {
     codes: ['wrong-balance'],
     when: { job: ['of the call'], moved: ['too much'] },

@@ -95,6 +95,14 @@ test.each([
   expect([run.exitCode, blamedIn(run.result)], run.text).toEqual([blamed.length, blamed]);
 });
 
+test('a violation that does not repeat on two replicas is not blamed on them', async () => {
+  let deposits = 0;
+  // The first deposit only tries the ledger out.
+  const deposit: Ledger['deposit'] = (setting) => (++deposits === 2 ? undefined : ledger.deposit?.(setting));
+  const run = await tested('', ['reserve-statements'], { replicas: 2, ledger: { ...ledger, deposit } });
+  expect(flat(run)).toContain('between reserve and a top-up');
+});
+
 test('a top-up stays within maxFunds', async () => {
   const fundsAfterTopUps: number[] = [];
   const deposit: Ledger['deposit'] = async (setting) => {
