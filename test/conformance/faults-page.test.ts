@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import BLIND_HOOKS from '../corpus/hooks/blind/expected.json' with { type: 'json' };
 import HOOKS_ON_PACKAGES from '../corpus/hooks/packages/plan.json' with { type: 'json' };
+import HOOKS_ON_QUEUES from '../corpus/hooks/queues/plan.json' with { type: 'json' };
 import REPORTED_HOOKS from '../corpus/hooks/reported/expected.json' with { type: 'json' };
 import { corpusFaults } from '../corpus-faults.ts';
 import { EXPECTED as AGENT_MUTANTS } from '../extras/a2a/agent/expected.ts';
@@ -31,6 +32,7 @@ test('the list of what is left out names only faults that exist', () => {
     ...REPORTED_HOOKS.map(({ name }) => `hooks/reported/${name}`),
     ...BLIND_HOOKS.map(({ name }) => `hooks/blind/${name}`),
     ...HOOKS_ON_PACKAGES.bugs.map(({ stack, variant }) => `hooks/packages/${stack}/${variant}`),
+    ...Object.keys(HOOKS_ON_QUEUES).map((name) => `hooks/queues/${name}`),
     ...readdirSync(new URL('../corpus/effects/timeouts', import.meta.url)).map((name) => `effects/timeouts/${name}`),
     ...corpusFaults().map(({ batch, name }) => `${batch}/${name}`),
     ...searched.flatMap(([role, rows]) => rows.map(({ mutant }) => `${role}/${SEARCH_ALONE}/${mutant}`)),

@@ -48,6 +48,8 @@ const faultsOnStacks = (batch: string, names: readonly string[]): readonly Fault
 
 const bugsOfAdapters = read<{ bugs: object }>('adapters', 'plan.json').bugs;
 const bugsOfPackages = read<{ bugs: readonly { stack: string; variant: string }[] }>('packages', 'plan.json').bugs;
+const planOfQueues = read<Record<string, { isRight: boolean }>>('queues', 'plan.json');
+const bugsOfQueues = Object.keys(planOfQueues).filter((name) => !planOfQueues[name]?.isRight);
 
 /** These include the few faults that the whole suite does not catch either. */
 const FAULTS = [
@@ -57,6 +59,7 @@ const FAULTS = [
     'packages',
     bugsOfPackages.map(({ stack, variant }) => `${stack}/${variant}`),
   ),
+  ...bugsOfQueues.map((name) => ({ batch: 'queues', name, backends: BOTH })),
 ];
 
 const recordedCaseOf = ({ batch, name }: Fault) => read<Record<string, string>>(batch, 'caught-by.json')[name];

@@ -1,0 +1,48 @@
+/** Replays each caught fault of `test/corpus/hooks/queues` by its recorded case. A right design takes many minutes, so only the search runs those. */
+
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { runConformance } from '../../../runs/library/conformance.ts';
+import type { ConformanceOptions } from '../../../runs/library/conformance-plan.ts';
+import { inCorpus } from '../../corpus.ts';
+import { installIn } from '../../installed.ts';
+import { KNOWN } from '../../known.ts';
+import { searchRows } from '../../search.ts';
+import { blamedIn } from './run.ts';
+
+const BATCH = 'hooks/queues';
+const RIGHT_DESIGN_MS = 3_600_000;
+const read = (file: string) => JSON.parse(readFileSync(inCorpus(`${BATCH}/${file}`), 'utf8'));
+
+const plan: Record<string, { folder: string; isRight: boolean }> = read('plan.json');
+const caughtBy: Record<string, string> = read('caught-by.json');
+/** The true causes of the faults whose first report has named another cause. */
+const CAUSES: Record<string, string> = { 'node/boot-recount': 'its start-up routine frees or books money' };
+const root = process.cwd();
+
+beforeAll(() => installIn(inCorpus(BATCH)));
+afterEach(() => {
+  vi.unstubAllEnvs();
+  process.chdir(root);
+});
+
+async function testProgram(name: string, options: ConformanceOptions = {}) {
+  const folder = inCorpus(`${BATCH}/${plan[name]?.folder}`);
+  const suite = await import(`${folder}/suite.js`);
+  vi.stubEnv('VARIANT', name);
+  process.chdir(folder);
+  return runConformance('hooks', suite.createHooks, { ...suite.options, ...options });
+}
+
+for (const [name, id] of Object.entries(caughtBy))
+  test(`${BATCH}/${name} is caught by ${id}`, KNOWN, async () => {
+    const { result, text } = await testProgram(name, { cases: [id], maxFailures: 1 });
+    expect(blamedIn(result), text).not.toEqual([]);
+    if (name in CAUSES) expect(text.replace(/\s+/g, ' ')).toContain(CAUSES[name]);
+  });
+
+for (const name of searchRows(Object.keys(plan).filter((each) => plan[each]?.isRight)))
+  test(`${name} passes the default run`, { timeout: RIGHT_DESIGN_MS }, async () => {
+    const { ok, text } = await testProgram(name);
+    expect(ok, text).toBe(true);
+  });

@@ -1,0 +1,4 @@
+"""The worker's process, which service.py starts."""
+import jobs
+
+jobs.work()
