@@ -36,7 +36,7 @@ async function testProgram(name: string, options: ConformanceOptions = {}) {
 
 for (const [name, id] of Object.entries(caughtBy))
   test(`${BATCH}/${name} is caught by ${id}`, KNOWN, async () => {
-    const { result, text } = await testProgram(name, { cases: [id], maxFailures: 1 });
+    const { result, text } = await testProgram(name, { cases: [...new Set(['hooks-plain', id])], maxFailures: 1 });
     expect(blamedIn(result), text).not.toEqual([]);
     if (name in CAUSES) expect(text.replace(/\s+/g, ' ')).toContain(CAUSES[name]);
   });
