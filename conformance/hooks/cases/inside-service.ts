@@ -92,7 +92,7 @@ async function problemOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DI
 /** Starts the service anew behind the relays. Returns why it cannot stay there. */
 async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
   try {
-    await trial.driver.fixture.restartService(true);
+    await trial.driver.fixture.serviceControl.restart(true);
     const problem = (await hasKeptBooks(trial, paid, reserved)) ? await problemOfNewOrder(trial) : 'fails';
     return problem && WHY_DIRECT[problem];
   } catch {
@@ -116,7 +116,7 @@ async function tryRelays(trial: HooksTrial): Promise<void> {
    * Some services start only on empty tables. `NotReached` then makes the runner play the case once more, with new stores and without a
    * restart.
    */
-  await driver.fixture.restartService(false).catch((error: Error) => {
+  await driver.fixture.serviceControl.restart(false).catch((error: Error) => {
     throw new NotReached(`after a restart, ${error.message}`);
   });
   /** The hooks may have a login that the service has lost. */

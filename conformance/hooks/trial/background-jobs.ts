@@ -171,7 +171,7 @@ export class BackgroundJobs {
     const [lacksOfHooks, lacksOfService] = [ofHooks < usualProcesses.ofHooks, ofService < usualProcesses.ofService];
     if (!lacksOfHooks && !lacksOfService) return;
     driver.note('fault', 'a worker has ended, and its command is started again');
-    if (lacksOfService) await driver.fixture.restartWorkersOfService();
+    if (lacksOfService) await driver.fixture.serviceControl.restartWorkers();
     if (lacksOfHooks) await driver.fixture.connection.kill();
     await driver.prepare();
     await this.clock?.untilIdle();

@@ -388,7 +388,7 @@ export class HooksDriver {
     history.events.push({ type: 'note', kind: 'crash', text, order: undefined, isOfService: true });
     for (const order of history.orders) if (order.phase === 'held') order.outlived = 'a kill';
     history.kills++;
-    await this.fixture.killService(whileDead);
+    await this.fixture.serviceControl.kill(whileDead);
     this.noteLostConnection();
   }
 

@@ -3,7 +3,8 @@
 import { sleep } from '../../io/clock.ts';
 import { hear } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
-import { type Fixture, inOtherFixture } from '../fixture/fixture.ts';
+import type { Fixture } from '../fixture/fixture.ts';
+import { inOtherFixture } from '../fixture/other-fixture.ts';
 import { isDefinite, type Order } from '../record/history.ts';
 import { RETRY_DELAYS_MS, TIMEOUT_MS } from '../record/retries.ts';
 import { callFor, type HooksDriver } from './driver.ts';
