@@ -20,6 +20,7 @@ import { explainViolation } from './causes/control-run.ts';
 import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
 import { explainByReplicas } from './causes/replica-control.ts';
+import { explainByStartUp } from './causes/start-up-control.ts';
 import { learntIn, notTested } from './not-tested.ts';
 import type { Records } from './record/history.ts';
 import { learntSchema } from './record/learnt.ts';
@@ -96,6 +97,7 @@ export const HOOKS = defineRole({
     await trial.watchForFatalError(running.then(() => compareAtEnd(trial))).finally(async () => {
       await explainViolation(trial);
       await explainByReplicas(trial);
+      await explainByStartUp(trial);
       await ruleOutRelay(trial);
       /**
        * Hooks that fail the plain case would fail all others, which `hopeless` tells the runner to skip. But a baseline of known failures

@@ -10,19 +10,27 @@ import type { Counterexample } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
 
-/** Runs the work as a control run, and returns whether it has passed. */
-async function passes(trial: HooksTrial, work: () => Promise<unknown>): Promise<boolean> {
-  const { hasPassed } = await trial.verdict.runControl(async () => {
+/** A control run shows `nothing` if it has missed its pause point, or has ended by an error that is no violation. */
+type Finding = 'a violation' | 'no violation' | 'nothing';
+
+/** The work of a control run. It resolves with false if it has not got to its pause point. */
+type Work = () => Promise<boolean>;
+
+async function findingOf(trial: HooksTrial, work: Work): Promise<Finding> {
+  let hasReachedPoint = false;
+  const { hasPassed, counterexamples } = await trial.verdict.runControl(async () => {
     await prepareControl(trial);
-    await work();
+    hasReachedPoint = await work();
     await trial.money.compareAll();
   });
-  return hasPassed;
+  if (counterexamples.length > 0) return 'a violation';
+  return hasPassed && hasReachedPoint ? 'no violation' : 'nothing';
 }
 
-async function repeatCalls(trial: HooksTrial, { history, order }: Counterexample): Promise<void> {
+async function repeatCalls(trial: HooksTrial, { history, order }: Counterexample): Promise<true> {
   const twins = new Twins(trial);
   for (const called of callsToRepeat(history, order)) await repeat(trial, called, twins.of(called.order));
+  return true;
 }
 
 /** The workers of two replicas may take the same job without any interruption. That is a matter of luck, which a repeat may not have. */
@@ -39,11 +47,12 @@ export async function explainByReplicas(trial: HooksTrial): Promise<void> {
   if (shown === undefined || process === undefined || process.urls().length === 1) return;
   /** A broken invariant stays broken. */
   if (shown.violation.isOfInvariant === true || driver.fixture.problem !== undefined) return;
-  const plainCalls = (): Promise<void> => repeatCalls(trial, shown);
-  const showsInPlainCalls = mayBeRaceOfJobs(trial, shown) || !(await passes(trial, plainCalls));
+  const plainCalls: Work = () => repeatCalls(trial, shown);
+  const showsInPlainCalls = mayBeRaceOfJobs(trial, shown) || (await findingOf(trial, plainCalls)) === 'a violation';
   const failingWork = showsInPlainCalls ? plainCalls : shown.order?.repeatAttempt;
   if (failingWork === undefined) return;
   /** An attempt that has failed by luck would pass on one replica too, which then says nothing about replicas. */
-  if (!showsInPlainCalls && (await passes(trial, failingWork))) return;
-  if (await passes(trial, () => process.runAlone().then(failingWork))) verdict.blameReplicas();
+  if (!showsInPlainCalls && (await findingOf(trial, failingWork)) !== 'a violation') return;
+  const onOneReplica = await findingOf(trial, () => process.runAlone().then(failingWork));
+  if (onOneReplica === 'no violation') verdict.blameReplicas();
 }

@@ -142,7 +142,11 @@ export class Interrupter {
     const { trial, situation } = this;
     const topUps = row.topsUp === true ? trial.driver.topUps : undefined;
     const call = await (topUps?.leavingRoom(() => this.newCall()) ?? this.newCall());
-    const repeatAttempt = async (): Promise<unknown> => situation.conclude(await this.attempt(place, row));
+    const repeatAttempt = async (): Promise<boolean> => {
+      const attempt = await this.attempt(place, row);
+      await situation.conclude(attempt);
+      return attempt.pause !== undefined;
+    };
     const ordersBefore = trial.driver.history.orders.length;
     return interrupt(trial, call, place, row, situation).finally(() => {
       for (const order of [call[1], ...trial.driver.history.orders.slice(ordersBefore)])

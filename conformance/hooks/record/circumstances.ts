@@ -98,6 +98,23 @@ export const isKillOfService = (event: HistoryEvent | undefined): boolean =>
 /** True if the vendor's service was killed in the current trace. */
 export const hasKilledService = ({ events }: Pick<History, 'events'>): boolean => events.some(isKillOfService);
 
+export interface StartUpEvidence {
+  readonly startUp: NonNullable<Circumstances['startUp']>;
+  /** The statement by which the start-up routine has changed rows. */
+  readonly statement?: string;
+}
+
+/** Says what the service has done at its start after the last kill in the trace. Returns undefined if the relays cannot tell. */
+export function startUpEvidenceOf({ events }: Pick<History, 'events'>): StartUpEvidence | undefined {
+  const kill = events.findLast(isKillOfService);
+  if (kill?.type !== 'note' || kill.start === undefined) return undefined;
+  const { changes, areAllStoresRead } = kill.start;
+  const deletion = changes.find((statement) => /^delete\b/i.test(statement));
+  if (deletion !== undefined) return { startUp: 'deletes rows', statement: deletion };
+  if (changes[0] !== undefined) return { startUp: 'changes rows', statement: changes[0] };
+  return areAllStoresRead ? { startUp: 'changes nothing' } : undefined;
+}
+
 /** Describes a violation that needs no interruption, by the state in which the last call of the blamed hook has found its order. */
 export function withoutInterruption({ calls }: History, blamed: keyof Hooks, order: Order | undefined): Circumstances {
   const ofOrder = calls.filter((each) => each.order === order && !isProbe(each));

@@ -37,8 +37,8 @@ export interface Order {
   interruptedJob?: { readonly job: 'of the call' | 'timed'; readonly after: InterruptionKind };
   /** What has come between the reserve and the post, and may have ended the hold. */
   outlived?: 'a kill' | 'a wait';
-  /** Lets a new order meet the same interruption at the same pause point as this one has. */
-  repeatAttempt?: () => Promise<unknown>;
+  /** Lets a new order meet the same interruption at the same pause point as this one has. Returns whether it has got to that point. */
+  repeatAttempt?: () => Promise<boolean>;
   /** The hooks' own id of the effect, from the first `post` or `lookUp` that was done. */
   reference?: string;
   /** Only a reversal, such as a refund, has this: the order whose payment it undoes. */
@@ -138,6 +138,14 @@ export interface CallRecord extends Partial<Heard> {
 
 export type CompletedCall = CallRecord & Heard;
 
+/** What the vendor's service has done to its stores between a kill and the moment at which it has listened again. */
+export interface StartOfService {
+  /** The SQL statements that have changed rows, without those that its calls and jobs send too. */
+  readonly changes: readonly string[];
+  /** False if the service also has a store whose writes the harness cannot read, such as Redis. */
+  readonly areAllStoresRead: boolean;
+}
+
 /** One step of a report. */
 export type HistoryEvent =
   | { readonly type: 'call'; readonly called: CallRecord }
@@ -159,6 +167,8 @@ export type HistoryEvent =
       readonly order: Order | undefined;
       /** The kill has hit the vendor's service, and not the hooks. */
       readonly isOfService?: true;
+      /** Is set once that service has started again, if it reaches its stores through relays. */
+      start?: StartOfService | undefined;
       readonly kind: TimelineEvent['kind'];
       readonly text: string;
     };

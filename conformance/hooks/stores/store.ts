@@ -15,6 +15,7 @@ import type { StoreOfJob } from '../pause-points/job-points.ts';
 import type { PausePoints } from '../pause-points/pause-points.ts';
 import type { TransactionRecord } from '../record/transactions.ts';
 import type { ServerSite } from './server-site.ts';
+import type { StartUpLog } from './sql/start-up-log.ts';
 
 export interface Store extends PausePoints, Traffic, Pick<StoreOfJob, 'barrier'> {
   /** The URL for the hooks, which leads through the relay. */
@@ -29,6 +30,8 @@ export interface Store extends PausePoints, Traffic, Pick<StoreOfJob, 'barrier'>
   readonly followers: Followers | undefined;
   /** The open and the latest transactions, if the harness reads the protocol. */
   readonly transactions?: readonly TransactionRecord[];
+  /** What the start-up routine of the vendor's service has changed, if the harness reads the protocol. */
+  readonly startUps?: StartUpLog;
   /** What the vendor is told if the hooks send nothing through the relay. */
   readonly messageIfBypassed: string;
   /** The line under `Not tested` if the server's clock cannot be moved. */

@@ -25,6 +25,7 @@ import {
   type Count,
   type FaultPlan,
   type History,
+  type HistoryEvent,
   isDefinite,
   type Order,
   type Records,
@@ -385,10 +386,12 @@ export class HooksDriver {
   async killService(whileDead?: () => Promise<unknown>): Promise<void> {
     const { history } = this;
     const text = 'the service is killed, and started again';
-    history.events.push({ type: 'note', kind: 'crash', text, order: undefined, isOfService: true });
+    const kill: HistoryEvent = { type: 'note', kind: 'crash', text, order: undefined, isOfService: true };
+    history.events.push(kill);
     for (const order of history.orders) if (order.phase === 'held') order.outlived = 'a kill';
     history.kills++;
     await this.fixture.serviceControl.kill(whileDead);
+    kill.start = this.fixture.serviceControl.lastStart;
     this.noteLostConnection();
   }
 

@@ -11,6 +11,7 @@
  * 1. The case runs, and calls `pass`, `report`, `reportBalance`, `blaming` and `noteNotDone` in any order. The first violation ends this stage.
  * 2. If `unexplained` is set, `causes/control-run.ts` calls `runControl`, and then `blameInterruption` or `showSimpler` or neither.
  *    If the service has replicas, `causes/replica-control.ts` then calls `runControl`, and perhaps `blameReplicas`.
+ *    After a kill of the service, `causes/start-up-control.ts` may call `runControl` and `addStartUp`.
  * 3. If `failedWithoutFault` is set, `causes/relay-control.ts` calls `runControl` with hooks that go past the relay.
  *
  * In stages 2 and 3, the methods of stage 1 still throw, but only fill the result of `runControl`.
@@ -25,6 +26,7 @@ import {
   interruptedBy,
   interruptedJobOf,
   isKillOfService,
+  type StartUpEvidence,
   withoutInterruption,
 } from '../record/circumstances.ts';
 import { type Counterexample, checkOf, type FailedCall, snapshotOf, withPauseText } from '../record/counterexample.ts';
@@ -81,6 +83,11 @@ export class Verdict {
 
   get shown(): Counterexample | undefined {
     return this.checks.failures.length > 0 ? this.reported?.counterexample : undefined;
+  }
+
+  /** What is known so far of the cause of the violation that the report shows. */
+  get circumstances(): Circumstances | undefined {
+    return this.reported?.circumstances;
   }
 
   get historyToShow(): History {
@@ -171,6 +178,16 @@ export class Verdict {
     const { counterexample, circumstances } = this.reported;
     this.replaceFailedCheck(counterexample, { ...circumstances, needs: 'another replica' });
     this.firstFailedCall = undefined;
+  }
+
+  /** Adds what the service has done at its start after the kill. */
+  addStartUp({ startUp, statement }: StartUpEvidence): void {
+    if (this.reported === undefined) return;
+    const { counterexample, circumstances } = this.reported;
+    const { violation } = counterexample;
+    const change = `At its start, the service ${startUp} by "${statement}", which no call and no job has sent.`;
+    const saw = statement === undefined ? violation.saw : `${violation.saw} ${change}`;
+    this.replaceFailedCheck({ ...counterexample, violation: { ...violation, saw } }, { ...circumstances, startUp });
   }
 
   private replaceFailedCheck(counterexample: Counterexample, circumstances: Circumstances): void {

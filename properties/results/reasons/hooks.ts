@@ -54,6 +54,8 @@ export type Circumstances = {
   readonly interrupted?: string;
   /** The kill or the restart has hit the vendor's service, and not the hooks. */
   readonly killed?: 'service';
+  /** What that service has done to its databases before it has listened again, apart from the statements of its calls and jobs. */
+  readonly startUp?: 'deletes rows' | 'changes rows' | 'changes nothing';
   /** The same calls, with the same interruption, go well if the vendor's service runs as one process. */
   readonly needs?: 'another replica';
   /** The response of the interrupted call, or else of the blamed hook's last call. */

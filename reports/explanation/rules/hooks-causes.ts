@@ -26,6 +26,7 @@ interface CauseRow {
    * - `accounts`, `locks`: the concurrent calls were for `different` accounts, or their transactions have `taken` locks.
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `killed`: the kill hit the vendor's `service`. `needs`: one process of that service does not show the failure.
+   * - `startUp`: what the start-up routine of the killed service was seen to do to its databases.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
    * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
    *   The value `a new reservation` says that the hook has made one more reservation.
@@ -352,6 +353,33 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
   },
 ];
 
+const CHANGES_AT_START = ['deletes rows', 'changes rows'] as const;
+
+/** The report shows the statement of the start-up routine under `Seen`. */
+const BY_START_UP: readonly CauseRow[] = [
+  {
+    codes: ['overtaken', 'revived', 'twice', 'look-up-lags', 'forgotten', 'forgets-key'],
+    when: { startUp: ['deletes rows'] },
+    cause:
+      'after a kill of the service, its start-up routine deletes the records that mark a key as released or posted, so a later call takes that key for a new one',
+    fix: 'let the start-up routine keep the record of each `key` that has ended: only that record stops a late reserve or a repeat',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { startUp: CHANGES_AT_START, job: ['of the call'] },
+    cause:
+      'the service is killed while the job of {hook} is at work, and its start-up routine frees or books money that the job has yet to move, or drops that job',
+    fix: 'let the start-up routine leave an unfinished job and its money alone',
+  },
+  {
+    codes: ['wrong-balance', 'hold-ends-early', 'hold-not-posted', 'refused-without-reason'],
+    when: { startUp: CHANGES_AT_START, after: ['restart', 'wait'] },
+    cause:
+      'the service is killed and started again between two calls, and its start-up routine frees a hold that is still promised, or moves the money of an order again',
+    fix: 'let the start-up routine end only holds whose time is over, and book only what is not marked as booked',
+  },
+];
+
 const IN_JOBS: readonly CauseRow[] = [
   {
     codes: ['wrong-balance'],
@@ -359,6 +387,13 @@ const IN_JOBS: readonly CauseRow[] = [
     cause:
       'the job of {hook} is lost when the service is killed: the job is only in memory by then, or its claim never expires, so no later start runs it',
     fix: 'keep the job in the store until the money has moved, and let its claim expire, or let each start run the jobs that are not marked as booked',
+  },
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call'], startUp: ['changes nothing'] },
+    cause:
+      'the service is killed between two writes of the job of {hook}, and only its memory would have undone the first. The retry skips the second write or makes the first again. No start-up routine was seen to change a row',
+    fix: `let the job make all its changes of the balance, and mark \`key\` as booked, in ${ONE_STEP}`,
   },
   /** The same write has met a cut connection before, without harm. So the kill or the next start makes the difference. */
   {
@@ -486,9 +521,16 @@ const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
   },
   {
     codes: 'any',
+    when: { startUp: ['changes nothing'] },
+    cause:
+      'the service is killed and started again between two calls, and a hold, a key or a job was only in its memory. No start-up routine was seen to change a row',
+    fix: 'let the service store each hold, key and job before it responds',
+  },
+  {
+    codes: 'any',
     when: { killed: ['service'] },
     cause:
-      'the service is killed and started again between two calls. Either a hold, a key or a job was only in its memory, or its start-up routine frees a hold that is still promised or books an order again',
+      'the service is killed and started again between two calls. Either a hold, a key or a job was only in its memory, or its start-up routine frees a hold that is still promised, deletes the record of a key or books an order again',
     fix: 'let the service store each hold, key and job before it responds. At its start, let it end only holds whose time is over, and book only what is not marked as booked',
   },
 ];
@@ -496,6 +538,7 @@ const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
 const ROWS = [
   ...AT_REPLICAS,
   ...AFTER_TOP_UP,
+  ...BY_START_UP,
   ...IN_JOBS,
   ...AFTER_KILLED_SERVICE,
   ...AFTER_MANY_ORDERS,

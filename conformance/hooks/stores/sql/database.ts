@@ -15,6 +15,7 @@ import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
 import type { TransactionRecord } from '../../record/transactions.ts';
 import type { Store, StoreUser } from '../store.ts';
+import { StartUpLog } from './start-up-log.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
 /** A database with its relays, which may outlive a case. */
@@ -80,6 +81,10 @@ export class SqlStore implements Store {
     return this.relayed.statements.transactions.all;
   }
 
+  get startUps(): StartUpLog {
+    return this.relayed.statements.startUps;
+  }
+
   get isAwaitingReply(): boolean {
     return this.relayed.statements.isPreparing;
   }
@@ -111,6 +116,7 @@ export class SqlStore implements Store {
   forService(user: StoreUser): Store {
     const { close: _, ...shared } = this.relayed;
     shared.ofService.statements.isDown = false;
+    shared.ofService.statements.startUps = new StartUpLog();
     return new SqlStore({ ...shared, ...shared.ofService }, user);
   }
 

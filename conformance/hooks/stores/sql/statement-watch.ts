@@ -17,6 +17,7 @@ import { Barrier } from '../../pause-points/barrier.ts';
 import type { Step, StepInJob } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/history.ts';
 import type { StatementRecord } from '../../record/transactions.ts';
+import { StartUpLog } from './start-up-log.ts';
 import { TransactionLog } from './transaction-log.ts';
 
 interface Connection {
@@ -49,6 +50,8 @@ export class StatementWatch {
   /** The labels of the statements that were seen while no call was open. Those come from background jobs. */
   labelsOfJobs: ReadonlySet<string | undefined> = new Set();
   readonly transactions = new TransactionLog();
+  /** Each case that has the vendor's service behind this relay begins a new log. */
+  startUps = new StartUpLog();
   /** The server has refused the latest connection. */
   isDown = false;
   /** The kind of the server, and the statements that the user wants ignored. */
@@ -130,6 +133,7 @@ export class StatementWatch {
     const response = effect === 'now' ? await statement.send(reply === 'true') : undefined;
     const hasFailed = response === undefined || response.kind === 'error';
     Object.assign(logged, { endedAt: preciseTime(), hasFailed });
+    if (response !== undefined) this.startUps.add(shape, response);
     /** MySQL rolls a transaction back by itself after a deadlock. */
     if (hasFailed && statement.hasEndedTransaction?.() === true) this.transactions.end(connection);
     if (beforeCut !== undefined) await beforeCut();
