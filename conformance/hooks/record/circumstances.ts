@@ -68,6 +68,18 @@ const callsIn = (events: readonly HistoryEvent[]): readonly CallRecord[] =>
 export const isTracePlain = ({ events }: History): boolean =>
   events.every((event) => event.type !== 'note' && interruptionOf(event.called) === undefined);
 
+/**
+ * True if a reserve has succeeded although the release of its key had begun before. The release is then to blame, since it has not closed
+ * the key.
+ */
+export function isOvertaken(history: History, order: Order): boolean {
+  const calls = history.calls.filter((each) => each.order === order);
+  const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
+  const hasSucceeded = ({ outcome, sent, hasWriteArrivedLate }: CallRecord): boolean =>
+    outcome === 'done' || hasWriteArrivedLate === true || sent.some(({ hasArrivedLate }) => hasArrivedLate);
+  return isReleasedFirst && calls.some((called) => called.hook === 'reserve' && hasSucceeded(called));
+}
+
 /** True if time has passed in the current trace. */
 export const hasWaited = ({ events }: History): boolean =>
   events.some((event) => event.type === 'note' && event.kind === 'timer');

@@ -6,44 +6,27 @@
  * A balance may *lag* behind the responses, so a difference counts only if it lasts. Once a balance was seen to lag, the case compares only
  * at its end, so that it does not wait after every call.
  *
- * After an interruption, the job behind a lagging balance may retry only minutes later. One rule covers every such interruption. Money that
- * has moved too far fails at once. For money that has not moved yet, time is skipped for up to a day, and the money is lost if it has not
- * moved by then. If some clock cannot be moved, `Not tested` says so, and nothing fails.
- *
- * The ledger also settles what the responses leave open: `showsPayment` and `lacksPayment` tell whether `lookup` must find a payment.
+ * This file decides when to compare, and which call to blame. `balance-reader.ts` knows the expected balances and reads the real ones, and
+ * `job-retries.ts` decides whether missing money may still be moved by the retry of a job.
  */
 
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
-import {
-  type Balance,
-  differenceOf,
-  type ExpectedBalance,
-  expectedBalance,
-  mayBeUnderWay,
-  movedBy,
-  movesSince,
-  type Position,
-  positionAfter,
-} from '../money/expected-balance.ts';
-import { hasInterruption } from '../record/circumstances.ts';
+import { hasInterruption, isOvertaken } from '../record/circumstances.ts';
 import { type CallRecord, type CompletedCall, type HistoryEvent, isProbe, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import type { Violation } from '../record/violation.ts';
 import { callText } from '../record/violation.ts';
 import type { Audit } from '../setup/setup.ts';
-import { type BackgroundJobs, LONGEST_RETRY_MS } from './background-jobs.ts';
+import type { BackgroundJobs } from './background-jobs.ts';
+import { BalanceReader } from './balance-reader.ts';
 import type { HooksDriver } from './driver.ts';
+import { JobRetries } from './job-retries.ts';
 
 /** The line under `Not tested` if `wasBrokenBefore` is set. */
 export const BROKEN_BEFORE =
   '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';
-
-const RETRY_NOT_SEEN =
-  'whether a job is retried after a fault, since some money had not moved yet and not every clock could be moved to a later retry: let the test start the service and its stores, or let jobs retry within three seconds in the test';
-const REDELIVERY_NOT_SEEN =
-  'a job that is delivered again minutes after a fault, since not every clock could be moved: let the test start the service and its stores';
 
 /** The wait for a lagging balance is so many times the longest lag that was seen. */
 const LAG_MARGIN = 1.5;
@@ -69,8 +52,8 @@ export class MoneyComparison {
   wasBrokenBefore = false;
   private readonly driver: HooksDriver;
   private readonly fail: (violation: Violation, order: Order) => void;
-  /** Where the money of each order must be, by the responses so far. */
-  private readonly positions = new Map<Order, Position>();
+  private readonly balances: BalanceReader;
+  private readonly retries: JobRetries;
   /** The last move on each account, and below it the accounts that have not been compared since their last move. */
   private readonly lastMoves = new Map<TestAccount, Move>();
   private readonly uncompared = new Set<TestAccount>();
@@ -79,18 +62,10 @@ export class MoneyComparison {
   private isInvariantUnchecked = false;
   private isInControlRun = false;
   private isStopped = false;
-  /** The balance that was read last. */
-  private lastBalance: Balance | undefined;
   /** The longest lag that was seen. It is undefined while every balance has been right at once. */
   private lagMs: number | undefined;
   private readonly jobs: BackgroundJobs;
   private readonly gaps: Set<string>;
-  /** The orders that have had a hold. */
-  private readonly reserved = new Set<Order>();
-  /** The state in which the ledger has last shown each order. */
-  private readonly booked = new Map<Order, Position['state']>();
-  /** The accounts whose money has not moved yet, and whose job could not be given all its time so far. */
-  private readonly undecided = new Set<TestAccount>();
 
   /** `gaps` has the lines under `Not tested`. `fail` reports a violation, and throws. */
   constructor(
@@ -103,6 +78,8 @@ export class MoneyComparison {
     this.jobs = jobs;
     this.gaps = gaps;
     this.fail = fail;
+    this.balances = new BalanceReader(driver);
+    this.retries = new JobRetries(driver, jobs, this.balances, () => this.isInControlRun);
     driver.onResponse = (called) => this.noteResponse(called);
   }
 
@@ -125,7 +102,7 @@ export class MoneyComparison {
   async afterCalls(): Promise<void> {
     for (const account of this.uncompared) {
       /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
-      const isOverdrawn = this.expectedBalanceOf(account).free < 0;
+      const isOverdrawn = this.balances.expectedBalanceOf(account).free < 0;
       if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
     }
     if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.invariant);
@@ -150,23 +127,12 @@ export class MoneyComparison {
       await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.books.audit : this.invariant);
   }
 
-  /**
-   * Compares every account at the end of a case. If a job may have been interrupted, a day passes first, in which it can run again.
-   * No day passes if some clock stands still, since a job would leave times of the future in a store that outlives the case.
-   */
+  /** Compares every account at the end of a case. If a job may have been interrupted, a day passes first. */
   async compareAtEnd(): Promise<void> {
-    const { jobs, driver } = this;
-    if (this.mayJobRetry && jobs.movesAllClocks && !this.isStopped) {
-      await jobs.releaseHolds();
-      await jobs.skip(LONGEST_RETRY_MS);
-    }
+    if (!this.isStopped) await this.retries.passLastDay();
     await this.compareAll();
-    if (this.undecided.size > 0) this.gaps.add(RETRY_NOT_SEEN);
-    else if (
-      !jobs.movesAllClocks &&
-      driver.history.orders.some(({ interruptedJob }) => interruptedJob?.job === 'of the call')
-    )
-      this.gaps.add(REDELIVERY_NOT_SEEN);
+    const { gap } = this.retries;
+    if (gap !== undefined) this.gaps.add(gap);
   }
 
   /** Compares the account of this order now, although balances lag. A later report on that account shows the trace up to here. */
@@ -186,7 +152,7 @@ export class MoneyComparison {
   /** Returns whether the account of this order differs from the responses only by money that has not moved yet. */
   async awaitsJob(order: Order): Promise<boolean> {
     const account = this.driver.accounts?.of(order)?.account;
-    return account !== undefined && (await this.isUnderWay(account));
+    return account !== undefined && (await this.balances.isUnderWay(account));
   }
 
   /**
@@ -196,42 +162,19 @@ export class MoneyComparison {
   async becomesRight(order: Order): Promise<boolean> {
     const account = this.driver.accounts?.of(order)?.account;
     this.forget(order);
-    return account === undefined || (await ifItLasts(() => this.differenceIn(account))) === undefined;
+    return account === undefined || (await ifItLasts(() => this.balances.differenceIn(account))) === undefined;
   }
 
-  /**
-   * Returns whether `paid` shows that an unclear post of this order has taken effect. It can tell only if every other order of the account
-   * is certain.
-   */
+  /** Returns whether `paid` shows that an unclear post of this order has taken effect. */
   async showsPayment(order: Order): Promise<boolean> {
-    const { accounts } = this.driver;
-    const charge = accounts?.of(order);
-    if (accounts === undefined || charge === undefined || accounts.hasForeignAct) return false;
-    if (this.isStopped) return false;
-    const isUnansweredPost = order.phase === 'posting' && this.positions.get(order)?.uncertainCall === 'post';
-    const others = [...charge.account.orders.keys()].filter((each) => each !== order);
-    if (!isUnansweredPost || order.parent !== undefined || !this.isCertain(others)) return false;
-    const paidBefore = this.expectedBalanceOf(charge.account).paid;
-    return paidBefore !== undefined && (await accounts.balanceOf(charge.account)).paid === paidBefore + charge.amount;
+    return !this.isStopped && this.balances.showsPayment(order);
   }
 
-  /** Whether the ledger still has the balance from before the post of this order, although that post was done. */
+  /** Returns whether the ledger still has the balance from before the post of this order, although that post was done. */
   async lacksPayment(order: Order): Promise<boolean> {
-    const { accounts } = this.driver;
-    const account = accounts?.of(order)?.account;
-    const position = this.positions.get(order);
-    if (accounts === undefined || account === undefined || accounts.hasForeignAct || position?.state !== 'paid')
-      return false;
-    if (this.isStopped || !this.uncompared.has(account) || !this.isCertain(account.orders.keys())) return false;
-    const wasHeld = this.driver.fixture.canReserve && order.parent === undefined;
-    const others = [...account.orders.keys()].flatMap((each) =>
-      each === order ? [] : (this.positions.get(each) ?? []),
-    );
-    const before = expectedBalance(account.funds, [...others, { ...position, state: wasHeld ? 'held' : 'none' }]);
-    const found = await accounts.balanceOf(account);
-    return (
-      differenceOf(found, before) === undefined && differenceOf(found, this.expectedBalanceOf(account)) !== undefined
-    );
+    const account = this.driver.accounts?.of(order)?.account;
+    if (this.isStopped || account === undefined || !this.uncompared.has(account)) return false;
+    return this.balances.lacksPayment(order);
   }
 
   /** The account of this order is not compared, unless it gets a further call. */
@@ -239,7 +182,7 @@ export class MoneyComparison {
     const account = this.driver.accounts?.of(order)?.account;
     if (account === undefined) return;
     this.lastMoves.delete(account);
-    this.undecided.delete(account);
+    this.balances.undecided.delete(account);
     this.uncompared.delete(account);
   }
 
@@ -262,8 +205,8 @@ export class MoneyComparison {
    * is, or if a call is still uncertain.
    */
   async findingIn(account: TestAccount): Promise<string | undefined> {
-    if (!this.isCertain(account.orders.keys())) return undefined;
-    const difference = await ifItLasts(() => this.differenceIn(account));
+    if (!this.balances.isCertain(account.orders.keys())) return undefined;
+    const difference = await ifItLasts(() => this.balances.differenceIn(account));
     return difference === undefined ? this.invariant && ifItLasts(this.invariant) : `the account ${difference}`;
   }
 
@@ -274,13 +217,11 @@ export class MoneyComparison {
     this.uncompared.clear();
   }
 
-  /** Updates the expected balance by a response. */
+  /** Notes the account of a call that may have moved money, so that the next comparison covers it. */
   private noteResponse(called: CompletedCall): void {
     const { order, hook } = called;
-    const { account, amount = 0 } = this.driver.accounts?.of(order) ?? {};
-    const before = this.positions.get(order) ?? { amount, state: 'none', isRefund: order.parent !== undefined };
-    this.positions.set(order, positionAfter(before, called));
-    if (hook === 'reserve' && called.outcome !== 'refused' && before.state === 'none') this.reserved.add(order);
+    const account = this.driver.accounts?.of(order)?.account;
+    this.balances.noteResponse(called);
     this.jobs.noteResponse(called);
     if (hook === 'lookUp' || isProbe(called)) return;
     this.lastMove = { called, trace: [...this.driver.history.events] };
@@ -288,96 +229,6 @@ export class MoneyComparison {
     if (account === undefined) return;
     this.lastMoves.set(account, this.lastMove);
     this.uncompared.add(account);
-  }
-
-  /** True if no call is open, and each of these orders has had a definite response. Only then is the expected balance known. */
-  private isCertain(orders: Iterable<Order>): boolean {
-    return (
-      this.driver.openCalls === 0 &&
-      [...orders].every((order) => this.positions.get(order)?.uncertainCall === undefined)
-    );
-  }
-
-  private async differenceIn(account: TestAccount): Promise<string | undefined> {
-    const { accounts } = this.driver;
-    if (accounts === undefined || accounts.hasForeignAct) return undefined;
-    const expected = this.expectedBalanceOf(account);
-    this.lastBalance = await accounts.balanceOf(account);
-    const difference = differenceOf(this.lastBalance, expected);
-    if (difference === undefined) this.noteBooked(account);
-    return difference;
-  }
-
-  /** A released order looks the same as one whose reserve and release are both still to be booked, so its state is not noted. */
-  private noteBooked(account: TestAccount): void {
-    this.undecided.delete(account);
-    for (const order of account.orders.keys()) {
-      const state = this.positions.get(order)?.state;
-      if (state === 'held' || state === 'paid') this.booked.set(order, state);
-    }
-  }
-
-  /** Reads the balance, and returns whether it is wrong only by money that has not moved yet. */
-  private async isUnderWay(account: TestAccount): Promise<boolean> {
-    if ((await this.differenceIn(account)) === undefined) return false;
-    const moves = [...account.orders].flatMap(([order, amount]) => {
-      const position = this.positions.get(order);
-      const hooks = position && movesSince(this.booked.get(order) ?? 'none', position, this.reserved.has(order));
-      return (hooks ?? []).map((hook) => ({ hook, amount }));
-    });
-    return mayBeUnderWay(this.lastBalance ?? {}, this.expectedBalanceOf(account), moves);
-  }
-
-  /**
-   * True if a job moves the money, and may be waiting for a retry. Concurrent calls and faults of requests do not hit a job itself, so they
-   * count only if the retry can be seen.
-   */
-  private get mayJobRetry(): boolean {
-    const { history } = this.driver;
-    const hasJobs = this.jobs.areKnown || history.orders.some(({ interruptedJob }) => interruptedJob !== undefined);
-    if (this.isInControlRun || !hasJobs) return false;
-    const mayHaveHitJob = history.kills > 0 || history.connectionLostAt !== undefined;
-    return mayHaveHitJob || (this.jobs.movesAllClocks && hasInterruption(history));
-  }
-
-  /**
-   * Hooks may move the money themselves, and leave it to a job only after an error. No balance lags then until a fault in a store. So money
-   * that is missing after such a fault gets its day too, if all clocks can move. Otherwise nothing speaks for a job, and the case fails.
-   */
-  private async lookForUnknownJob(account: TestAccount, difference: string): Promise<void> {
-    const { jobs, driver } = this;
-    /** Without a store, the fault was an error of a file, after which the hooks were started anew. */
-    const hasMetFault =
-      driver.fixture.stores.length > 0 &&
-      driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
-    if (jobs.areKnown || this.isInControlRun || !hasMetFault || !jobs.couldMoveAllClocks) return;
-    if (!(await this.isUnderWay(account))) return;
-    jobs.demandClockToExplain(difference);
-    const hasMoved = async (): Promise<boolean> => !(await this.isUnderWay(account));
-    if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
-  }
-
-  /** A job may stand still only because the clock has jumped back. The case is then played again from the latest time that the stores have seen. */
-  private async catchUpWithStores(account: TestAccount): Promise<void> {
-    if (!this.isInControlRun && this.jobs.isBehindStores && (await this.isUnderWay(account))) this.jobs.demandClock();
-  }
-
-  /** Returns what is wrong with the account once its job has had its time. It returns undefined if nothing is, or if that is still open. */
-  private async differenceAfterRetries(account: TestAccount): Promise<string | undefined> {
-    const { jobs } = this;
-    const hasHadItsTime = await jobs.awaitRetry(async () => !(await this.isUnderWay(account)));
-    if (!(await this.isUnderWay(account))) return this.differenceIn(account);
-    const difference = await this.differenceIn(account);
-    if (hasHadItsTime) return difference && `${difference}. A day has passed, in which no job has moved the rest`;
-    jobs.demandClock();
-    this.expectLag();
-    this.undecided.add(account);
-    return undefined;
-  }
-
-  private expectedBalanceOf({ funds, orders }: TestAccount): ExpectedBalance {
-    const positions = [...orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
-    return expectedBalance(funds, positions);
   }
 
   /** Returns what the check finds, if that lasts and no other call has begun meanwhile. If the finding goes away, it records the lag. */
@@ -393,26 +244,28 @@ export class MoneyComparison {
   /** Fails the case if the balance of the account stays wrong. `blame` and `when` are those of `compareAll`. */
   private async compare(account: TestAccount, blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
     const move = this.lastMoves.get(account);
-    if (this.isStopped || move === undefined || !this.isCertain(account.orders.keys())) return;
+    if (this.isStopped || move === undefined || !this.balances.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
-    const check: Audit = () => this.differenceIn(account);
-    const found = await (this.undecided.has(account) ? check() : this.confirmedFinding(check));
-    if (found !== undefined) await this.catchUpWithStores(account);
-    if (found !== undefined && blame === undefined) await this.lookForUnknownJob(account, found);
-    const isLeftToJob = found !== undefined && blame === undefined && this.mayJobRetry;
-    const difference = isLeftToJob ? await this.differenceAfterRetries(account) : found;
+    const check: Audit = () => this.balances.differenceIn(account);
+    const found = await (this.balances.undecided.has(account) ? check() : this.confirmedFinding(check));
+    if (found !== undefined) await this.retries.catchUpWithStores(account);
+    if (found !== undefined && blame === undefined) await this.retries.lookForUnknownJob(account, found);
+    const isLeftToJob = found !== undefined && blame === undefined && this.retries.mayJobRetry;
+    const difference = isLeftToJob ? await this.retries.differenceAfterRetries(account) : found;
+    if (this.balances.undecided.has(account)) this.expectLag();
     /** An interrupted job stays the suspect, since its queue may deliver it again much later. */
     const { suspect } = account;
-    if (!this.undecided.has(account) && suspect?.order.interruptedJob === undefined) account.suspect = undefined;
+    if (!this.balances.undecided.has(account) && suspect?.order.interruptedJob === undefined)
+      account.suspect = undefined;
     if (difference === undefined) return;
     /** An interrupted call is more likely to be wrong than the plain call that has finished its order. */
     const { hook: suspectedHook, order } = suspect ?? move.called;
     /** A job that ends an expired hold does the work of `release`. */
     const hook = order.interruptedJob?.job === 'timed' ? 'release' : suspectedHook;
-    const usualBlame: Omit<Violation, 'saw'> = this.isOvertaken(order)
+    const usualBlame: Omit<Violation, 'saw'> = isOvertaken(this.driver.history, order)
       ? { hook: 'release', code: 'hooks/overtaken' }
       : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
-    const moved = this.howMuchMoved(
+    const moved = this.balances.howMuchMoved(
       account,
       order,
       usualBlame.hook,
@@ -426,42 +279,15 @@ export class MoneyComparison {
     );
   }
 
-  /** Says whether the hook has moved too much or too little. A balance that may still lag, or that has changed by itself, does not tell. */
-  private howMuchMoved(
-    account: TestAccount,
-    order: Order,
-    hook: Violation['hook'],
-    isDoingOfCalls: boolean,
-  ): Violation['moved'] {
-    const expected = this.expectedBalanceOf(account);
-    const isOverdrawn = expected.free < 0;
-    if (!isOverdrawn && !isDoingOfCalls) return undefined;
-    const wasRefused = this.positions.get(order)?.state === 'none';
-    const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
-    return movedBy(hook, amount, this.lastBalance ?? expected, expected);
-  }
-
-  /**
-   * True if a reserve has succeeded although the release of its key had begun before. The release is then to blame, since it has not closed
-   * the key.
-   */
-  private isOvertaken(order: Order): boolean {
-    const calls = this.driver.history.calls.filter((each) => each.order === order);
-    const isReleasedFirst = calls.some(({ hook, phaseBefore }) => hook === 'release' && phaseBefore === 'new');
-    const hasSucceeded = ({ outcome, sent, hasWriteArrivedLate }: CallRecord): boolean =>
-      outcome === 'done' || hasWriteArrivedLate === true || sent.some(({ hasArrivedLate }) => hasArrivedLate);
-    return isReleasedFirst && calls.some((called) => called.hook === 'reserve' && hasSucceeded(called));
-  }
-
   private async checkInvariants(audit: Audit | undefined): Promise<void> {
     const move = this.lastMove;
-    if (this.isStopped || audit === undefined || move === undefined || !this.isCertain(this.positions.keys())) return;
+    if (this.isStopped || audit === undefined || move === undefined || !this.balances.isCertain()) return;
     this.isInvariantUnchecked = false;
     const wrong = await this.confirmedFinding(audit);
     /** An invariant may rightly wait for the same job as a balance does. */
-    if (wrong === undefined || this.undecided.size > 0) return;
+    if (wrong === undefined || this.balances.undecided.size > 0) return;
     const holds = async (): Promise<boolean> => (await audit()) === undefined;
-    if (this.mayJobRetry && (await this.jobs.awaitRetry(holds)) && (await holds())) return;
+    if (this.retries.mayJobRetry && (await this.jobs.awaitRetry(holds)) && (await holds())) return;
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;
     this.report(

@@ -1,0 +1,100 @@
+/**
+ * Decides whether a wrong balance may still be waiting for the retry of a background job. For example, `post` is done, its job has lost the
+ * connection to the store, and the queue delivers that job again after five minutes.
+ *
+ * One rule covers every interruption. Money that has moved too far fails at once. For money that has not moved yet, time is skipped for up
+ * to a day, and the money is lost if it has not moved by then. If some clock cannot be moved, `Not tested` says so, and nothing fails.
+ *
+ * `background-jobs.ts` moves the clocks. Its `demandClock` ends a case that has no clock, and the runner then plays the case again with one.
+ */
+import type { TestAccount } from '../money/accounts.ts';
+import { hasInterruption } from '../record/circumstances.ts';
+import { type BackgroundJobs, LONGEST_RETRY_MS } from './background-jobs.ts';
+import type { BalanceReader } from './balance-reader.ts';
+import type { HooksDriver } from './driver.ts';
+
+const RETRY_NOT_SEEN =
+  'whether a job is retried after a fault, since some money had not moved yet and not every clock could be moved to a later retry: let the test start the service and its stores, or let jobs retry within three seconds in the test';
+const REDELIVERY_NOT_SEEN =
+  'a job that is delivered again minutes after a fault, since not every clock could be moved: let the test start the service and its stores';
+
+export class JobRetries {
+  private readonly driver: HooksDriver;
+  private readonly jobs: BackgroundJobs;
+  private readonly balances: BalanceReader;
+  /** A control run neither waits for a retry nor asks for a clock. */
+  private readonly isInControlRun: () => boolean;
+
+  constructor(driver: HooksDriver, jobs: BackgroundJobs, balances: BalanceReader, isInControlRun: () => boolean) {
+    this.driver = driver;
+    this.jobs = jobs;
+    this.balances = balances;
+    this.isInControlRun = isInControlRun;
+  }
+
+  /**
+   * True if a job moves the money, and may be waiting for a retry. Concurrent calls and faults of requests do not hit a job itself, so they
+   * count only if the retry can be seen.
+   */
+  get mayJobRetry(): boolean {
+    const { history } = this.driver;
+    const hasJobs = this.jobs.areKnown || history.orders.some(({ interruptedJob }) => interruptedJob !== undefined);
+    if (this.isInControlRun() || !hasJobs) return false;
+    const mayHaveHitJob = history.kills > 0 || history.connectionLostAt !== undefined;
+    return mayHaveHitJob || (this.jobs.movesAllClocks && hasInterruption(history));
+  }
+
+  /**
+   * Hooks may move the money themselves, and leave it to a job only after an error. No balance lags then until a fault in a store. So money
+   * that is missing after such a fault gets its day too, if all clocks can move. Otherwise nothing speaks for a job, and the case fails.
+   */
+  async lookForUnknownJob(account: TestAccount, difference: string): Promise<void> {
+    const { jobs, driver } = this;
+    /** Without a store, the fault was an error of a file, after which the hooks were started anew. */
+    const hasMetFault =
+      driver.fixture.stores.length > 0 &&
+      driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
+    if (jobs.areKnown || this.isInControlRun() || !hasMetFault || !jobs.couldMoveAllClocks) return;
+    if (!(await this.balances.isUnderWay(account))) return;
+    jobs.demandClockToExplain(difference);
+    const hasMoved = async (): Promise<boolean> => !(await this.balances.isUnderWay(account));
+    if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
+  }
+
+  /** A job may stand still only because the clock has jumped back. The case is then played again from the latest time that the stores have seen. */
+  async catchUpWithStores(account: TestAccount): Promise<void> {
+    if (!this.isInControlRun() && this.jobs.isBehindStores && (await this.balances.isUnderWay(account)))
+      this.jobs.demandClock();
+  }
+
+  /** Returns what is wrong with the account once its job has had its time. It returns undefined if nothing is, or if that is still open. */
+  async differenceAfterRetries(account: TestAccount): Promise<string | undefined> {
+    const { jobs } = this;
+    const hasHadItsTime = await jobs.awaitRetry(async () => !(await this.balances.isUnderWay(account)));
+    if (!(await this.balances.isUnderWay(account))) return this.balances.differenceIn(account);
+    const difference = await this.balances.differenceIn(account);
+    if (hasHadItsTime) return difference && `${difference}. A day has passed, in which no job has moved the rest`;
+    jobs.demandClock();
+    this.balances.undecided.add(account);
+    return undefined;
+  }
+
+  /**
+   * Lets a day pass at the end of a case, in which an interrupted job can run again. No day passes if some clock stands still, since a job
+   * would leave times of the future in a store that outlives the case.
+   */
+  async passLastDay(): Promise<void> {
+    if (!this.mayJobRetry || !this.jobs.movesAllClocks) return;
+    await this.jobs.releaseHolds();
+    await this.jobs.skip(LONGEST_RETRY_MS);
+  }
+
+  /** The line under `Not tested` at the end of a case, if a retry could not be waited for. */
+  get gap(): string | undefined {
+    if (this.balances.undecided.size > 0) return RETRY_NOT_SEEN;
+    const hasInterruptedJob = this.driver.history.orders.some(
+      ({ interruptedJob }) => interruptedJob?.job === 'of the call',
+    );
+    return hasInterruptedJob && !this.jobs.movesAllClocks ? REDELIVERY_NOT_SEEN : undefined;
+  }
+}
