@@ -9,9 +9,7 @@ import { isTracePlain } from '../record/circumstances.ts';
 import type { Counterexample } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
-
-/** A control run shows `nothing` if it has missed its pause point, or has ended by an error that is no violation. */
-type Finding = 'a violation' | 'no violation' | 'nothing';
+import { type Finding, passesOnOneReplica, triesUntilViolation } from './replica-evidence.ts';
 
 /** The work of a control run. It resolves with false if it has not got to its pause point. */
 type Work = () => Promise<boolean>;
@@ -51,8 +49,8 @@ export async function explainByReplicas(trial: HooksTrial): Promise<void> {
   const showsInPlainCalls = mayBeRaceOfJobs(trial, shown) || (await findingOf(trial, plainCalls)) === 'a violation';
   const failingWork = showsInPlainCalls ? plainCalls : shown.order?.repeatAttempt;
   if (failingWork === undefined) return;
-  /** An attempt that has failed by luck would pass on one replica too, which then says nothing about replicas. */
-  if (!showsInPlainCalls && (await findingOf(trial, failingWork)) !== 'a violation') return;
-  const onOneReplica = await findingOf(trial, () => process.runAlone().then(failingWork));
-  if (onOneReplica === 'no violation') verdict.blameReplicas();
+  const tries = showsInPlainCalls ? 1 : await triesUntilViolation(() => findingOf(trial, failingWork));
+  if (tries === undefined) return;
+  const { hasPassed: runsAlone } = await verdict.runControl(async () => void (await process.runAlone()));
+  if (runsAlone && (await passesOnOneReplica(() => findingOf(trial, failingWork), tries))) verdict.blameReplicas();
 }

@@ -26,6 +26,8 @@ export interface Violation {
   readonly moved?: Circumstances['moved'] | undefined;
   /** The balance lags, so a job moves the money. */
   readonly isLeftToJob?: boolean;
+  /** The post was done, and the money of its hold is free again although the time of that hold is not over. */
+  readonly isHoldGivenBack?: boolean;
   /** An invariant has found the violation. A broken invariant stays broken, so no control run can tell anything more. */
   readonly isOfInvariant?: true;
 }
@@ -76,11 +78,12 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
 export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved, isLeftToJob } = violation;
+  const { hook, code, thrown, moved, isLeftToJob, isHoldGivenBack } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',
     stack: thrown?.stack.join(', ') ?? '',
   };
   const job = isLeftToJob === true && { job: 'not interrupted' };
-  return { code, facts: { hook, ...exception, ...job, ...circumstances, ...(moved && { moved }) }, events };
+  const hold = isHoldGivenBack === true && { hold: 'given back' };
+  return { code, facts: { hook, ...exception, ...job, ...hold, ...circumstances, ...(moved && { moved }) }, events };
 }

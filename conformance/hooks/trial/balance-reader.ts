@@ -110,6 +110,13 @@ export class BalanceReader {
     return movedBy(hook, amount, this.lastBalance ?? expected, expected);
   }
 
+  /** True if the ledger has shown the hold of this paid order, and the balance that was read last is the one after a release of that hold. */
+  showsHoldGivenBack(account: TestAccount, order: Order): boolean {
+    if (this.positions.get(order)?.state !== 'paid' || this.booked.get(order) !== 'held') return false;
+    const afterRelease = this.expectedBalanceIf(account, order, 'released');
+    return this.lastBalance !== undefined && differenceOf(this.lastBalance, afterRelease) === undefined;
+  }
+
   /**
    * Returns whether `paid` shows that an unclear post of this order has taken effect. It can tell only if every other order of the account
    * is certain.

@@ -271,9 +271,11 @@ export class MoneyComparison {
       usualBlame.hook,
       isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined),
     );
+    /** After the end of its time, a hold may have been given back by a sweep, and not by the job of the post. */
+    const isHoldGivenBack = this.balances.showsHoldGivenBack(account, order) && !this.jobs.mayHaveExpired(order);
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
     this.report(
-      { ...(blame ?? usualBlame), moved, isLeftToJob, saw: `${moment}, the account ${difference}.` },
+      { ...(blame ?? usualBlame), moved, isLeftToJob, isHoldGivenBack, saw: `${moment}, the account ${difference}.` },
       move,
       order,
     );

@@ -46,6 +46,8 @@ export type Circumstances = {
    * With `not interrupted`, the fault has hit the call that hands its work to the job.
    */
   readonly job?: 'of the call' | 'timed' | 'not interrupted';
+  /** The post was done, and the money of its hold is free again although the time of that hold is not over. */
+  readonly hold?: 'given back';
   /** No concurrent call was for the account of the failed order. */
   readonly accounts?: 'different';
   /** The transactions of the concurrent calls have locked what they update. */

@@ -26,6 +26,7 @@ interface CauseRow {
    * - `accounts`, `locks`: the concurrent calls were for `different` accounts, or their transactions have `taken` locks.
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `killed`: the kill hit the vendor's `service`. `needs`: one process of that service does not show the failure.
+   * - `hold`: the hold of a post that is done was `given back`, before its time was over.
    * - `startUp`: what the start-up routine of the killed service was seen to do to its databases.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
    * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
@@ -381,6 +382,13 @@ const BY_START_UP: readonly CauseRow[] = [
 ];
 
 const IN_JOBS: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance'],
+    when: { job: ['of the call'], after: FAULTS, hold: ['given back'] },
+    cause:
+      'after a passing error, the job of {hook} gives up and gives the held money back, although {hook} has answered done',
+    fix: 'let the job retry after an error, for as long as it takes. A payment for which {hook} has answered done is final',
+  },
   {
     codes: ['wrong-balance'],
     when: { job: ['of the call'], killed: ['service'], moved: ['too little'] },
