@@ -19,7 +19,7 @@ export class Account {
   /** The amount of the next orders. */
   amount = 101;
   /** With a ledger, the account that the next orders use. If it is undefined, the next order opens a new one. */
-  ledgerAccount: TestAccount | undefined;
+  private ledgerAccount: TestAccount | undefined;
   private readonly trial: HooksTrial;
   private readonly orders: Order[] = [];
 
@@ -30,6 +30,18 @@ export class Account {
   /** Gives the next orders a new amount. A wrong balance then shows which orders have caused it. */
   nextAmount(): void {
     this.amount += 2;
+  }
+
+  /** Begins a new trace, on a new account if there is a ledger. Returns an order that is ready for a call of this hook. */
+  beginExperiment(write: WritingHook): Promise<Order> {
+    this.trial.driver.beginTrace();
+    this.ledgerAccount = undefined;
+    return this.readyFor(write);
+  }
+
+  /** Reserves a further order. Without its hold, a guard such as `reserved >= amount` would hide a release that gives the funds back twice. */
+  async addSecondHold(): Promise<void> {
+    if (this.trial.canReserve) await this.completeOrder('reserve');
   }
 
   /** The sum of the open holds and the payments, less the refunds. It is only used without a ledger. */

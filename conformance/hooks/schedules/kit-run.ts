@@ -27,7 +27,8 @@ import type { Learnt } from '../record/learnt.ts';
 import { RETRY_DELAYS_MS } from '../record/retries.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { DrawnFaults, hasWait, WAIT } from './drawn-faults.ts';
+import { hasWait, prepareWait, WAIT, type WaitBeforePost } from './scheduled-wait.ts';
+import { callWithFault, statementFaultOf } from './statement-faults.ts';
 
 /** A scenario has one decision for each order. */
 const scenarioSchema = z.strictObject({
@@ -73,16 +74,16 @@ class FaultyWire {
   private readonly trial: HooksTrial;
   private readonly orders: readonly Order[];
   private readonly injector: Injector<string>;
-  private readonly drawn: DrawnFaults;
+  private readonly waitBeforePost: WaitBeforePost;
   private readonly lateCalls: (() => Promise<unknown>)[] = [];
   /** The latest call. It rejects if any call so far has shown a violation, which the kit itself would take for "unknown". */
   latestCall: Promise<unknown> = Promise.resolve();
 
-  constructor(trial: HooksTrial, orders: readonly Order[], injector: Injector<string>, drawn: DrawnFaults) {
+  constructor(trial: HooksTrial, orders: readonly Order[], injector: Injector<string>, waitBeforePost: WaitBeforePost) {
     this.trial = trial;
     this.orders = orders;
     this.injector = injector;
-    this.drawn = drawn;
+    this.waitBeforePost = waitBeforePost;
   }
 
   /** Makes one call at a time, so that the same schedule always gives the same run. */
@@ -109,10 +110,18 @@ class FaultyWire {
       this.lateCalls.push(() => trial.calls.once(hook, Object.assign(order, { call })));
       return this.noResponse(hook, order, ': the call is still on its way');
     }
-    const response =
-      (await this.drawn.before(hook, order)) ??
-      (await trial.calls.once(hook, order, this.requestFaultsOf(hook, order)));
+    const response = await this.callHook(hook, order);
     return fault === 'answer-lost' ? this.noResponse(hook, order) : response;
+  }
+
+  /** Only the first call of a hook for an order can meet a wait, or a fault at a statement. */
+  private async callHook(hook: HookName, order: Order): Promise<Heard> {
+    const { trial, injector } = this;
+    const isFirstCall = !trial.driver.history.calls.some((each) => each.hook === hook && each.order === order);
+    if (isFirstCall && hook === 'post') await this.waitBeforePost(order);
+    const statementFault = isFirstCall ? statementFaultOf(trial, injector, [hook, order]) : undefined;
+    if (statementFault !== undefined) return callWithFault(trial, [hook, order], statementFault);
+    return trial.calls.once(hook, order, this.requestFaultsOf(hook, order));
   }
 
   /** The plan asks the schedule at each request of the call whether that request meets a fault. */
@@ -153,7 +162,10 @@ function startKit(trial: HooksTrial, wire: FaultyWire, decisionLog: ReadonlyMap<
 async function play(trial: HooksTrial, { decisions }: Scenario, injector: Injector<string>): Promise<void> {
   const orders = decisions.map((_, index) => (index === 0 ? trial.driver.newOrder() : trial.driver.furtherOrder()));
   await trial.driver.prepare();
-  const wire = new FaultyWire(trial, orders, injector, await DrawnFaults.begin(trial, injector));
+  const waitBeforePost = await prepareWait(trial, injector);
+  /** `prepareWait` may have paid an order of its own, which a report should not show. */
+  trial.driver.beginTrace();
+  const wire = new FaultyWire(trial, orders, injector, waitBeforePost);
   const decisionLog = new Map<string, string>();
   const askKit = startKit(trial, wire, decisionLog);
 

@@ -1,0 +1,104 @@
+/**
+ * The experiments of `hooks-balance` (`balances.ts`) that interrupt a call. An `Interrupter` makes one such experiment for each row and each
+ * pause point, always in these steps:
+ *
+ * 1. `prepareOrder` begins the experiment.
+ * 2. The interrupter calls the hook, holds that call, and kills the hooks or sends the concurrent calls (the *rivals*).
+ * 3. `finishCalls` retries each call until it is done.
+ * 4. The balance is checked. `experimentOf` says which hook is to blame if it is wrong.
+ */
+import { hookFor } from '../../kit/sink/hooks.ts';
+import type { Attempt } from '../interruptions/interrupt.ts';
+import { Interrupter } from '../interruptions/loop.ts';
+import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE, TOP_UP } from '../interruptions/table.ts';
+import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
+import { applyResponse, kitHookOf, type Order } from '../record/history.ts';
+import type { Account, WritingHook } from './account.ts';
+import type { BalanceContext, Experiment } from './balance-check.ts';
+
+/**
+ * At how many pause points a call is killed, or meets a concurrent call. Without a ledger, each race that pays uses up an order of the
+ * vendor's stock, so there are few of those.
+ */
+const MOST_POINTS = { crowds: 1, kills: 7, races: 12, racesThatPay: 2 } as const;
+
+export interface HookWithPoints {
+  readonly write: WritingHook;
+  readonly interrupter: Interrupter;
+}
+
+async function prepareOrder(account: Account, write: WritingHook): Promise<Order> {
+  const order = await account.beginExperiment(write);
+  if (write === 'post' || write === 'release') await account.addSecondHold();
+  return order;
+}
+
+async function finishCalls(account: Account, { called, rivals, plannedRivals, row }: Attempt): Promise<void> {
+  const responses = [called, ...rivals];
+  for (const { hook, order, outcome } of responses) await account.judgeRefusal(hook, order, outcome);
+  /** The response of a killed call is ignored, so that the call is retried. Hooks in this process may still return one after their kill. */
+  if (row !== KILL) for (const response of responses) applyResponse(response);
+  /** The kit does not retry a reserve whose key it has released. */
+  if (row !== OVERTAKING_RELEASE) await account.finish(called.hook, called.order);
+  for (const rival of plannedRivals) await account.finish(...rival);
+}
+
+/** After concurrent calls, the call that has written last is to blame. An attempt without a `row` was not interrupted. */
+function experimentOf(write: WritingHook, { called, lastWriter, row }: Attempt): Experiment {
+  if (row === undefined) return { what: `one ${write}`, blamed: write, order: called.order };
+  if (row === KILL) return { what: `a ${write} that was killed at work`, blamed: write, order: called.order };
+  const [hook, order] = lastWriter;
+  const blamed = row === OVERTAKING_RELEASE ? 'release' : (hookFor(hook, order.call) as WritingHook);
+  return { what: 'these concurrent calls', blamed, order };
+}
+
+/** Finds the pause points of this hook by two experiments without an interruption. */
+export async function findPausePoints(
+  { trial, account, balance }: BalanceContext,
+  write: WritingHook,
+): Promise<HookWithPoints> {
+  const interrupter = await Interrupter.of(trial, {
+    hook: write,
+    checks: 'no call',
+    ready: () => prepareOrder(account, write),
+    /** To the kit, a reverse is a post. So if a reverse is held, a rival `post` stands for another reverse. */
+    otherOrder: (hook) => account.readyFor(hook === kitHookOf(write) ? write : (hook as WritingHook)),
+    async conclude(attempt) {
+      await finishCalls(account, attempt);
+      await balance.endExperiment(experimentOf(write, attempt));
+    },
+  });
+  return { write, interrupter };
+}
+
+/** Sends many concurrent calls at once. */
+export async function tryCrowds({ interrupter }: HookWithPoints): Promise<void> {
+  await interrupter.tryEach(CROWDS, MOST_POINTS.crowds);
+}
+
+export async function tryKills({ account }: BalanceContext, { interrupter }: HookWithPoints): Promise<void> {
+  account.nextAmount();
+  await interrupter.tryEach([KILL], MOST_POINTS.kills);
+}
+
+/**
+ * Holds the hook at each pause point outside the stores, while one other call runs. The cases `hooks-…-statements` do the same inside the
+ * stores.
+ */
+export async function trySingleRivals(
+  { trial, account }: BalanceContext,
+  { write, interrupter }: HookWithPoints,
+): Promise<void> {
+  const hasLedger = trial.driver.accounts !== undefined;
+  const pays = kitHookOf(write) === 'post';
+  /**
+   * Without a ledger, these races need funds that released holds have given back. Post-only hooks have no such holds, and each race of
+   * `reverse` would cost further payments.
+   */
+  if (!hasLedger && (write === 'reverse' || !trial.canReserve)) return;
+  const mayRivalPay = hasLedger || pays;
+  const otherOrders = OTHER_ORDERS.filter(({ name }) => mayRivalPay || name !== 'rival-post');
+  const mostPoints = pays && !hasLedger ? MOST_POINTS.racesThatPay : MOST_POINTS.races;
+  account.nextAmount();
+  await interrupter.tryEach([COPY, ...otherOrders, OVERTAKING_RELEASE, TOP_UP], mostPoints, OUTSIDE_STORES);
+}
