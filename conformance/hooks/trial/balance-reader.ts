@@ -110,9 +110,9 @@ export class BalanceReader {
     return movedBy(hook, amount, this.lastBalance ?? expected, expected);
   }
 
-  /** True if the ledger has shown the hold of this paid order, and the balance that was read last is the one after a release of that hold. */
+  /** True if the ledger has shown this paid order as held or paid, and the balance that was read last is the one after a release. */
   showsHoldGivenBack(account: TestAccount, order: Order): boolean {
-    if (this.positions.get(order)?.state !== 'paid' || this.booked.get(order) !== 'held') return false;
+    if (this.positions.get(order)?.state !== 'paid' || !this.booked.has(order)) return false;
     const afterRelease = this.expectedBalanceIf(account, order, 'released');
     return this.lastBalance !== undefined && differenceOf(this.lastBalance, afterRelease) === undefined;
   }

@@ -34,8 +34,20 @@ function tested(design: string, ids: readonly string[], { ledger = withoutDeposi
 test.each<[design: string, id: string, options: Options, blamed: string, cause: string]>([
   ['retry in memory', 'post-statements', { kills: true }, 'post', 'the service is killed after one write of post'],
   ['mark for ever', 'post-statements', { kills: true }, 'post', 'only the killed process would have removed'],
-  ['mark in memory', 'restarts', { kills: true }, 'release', 'killed and started again between two calls'],
-  ['frees at start', 'restarts', { kills: true }, 'reserve', 'its start-up routine frees a hold'],
+  [
+    'mark in memory',
+    'restarts',
+    { kills: true },
+    'release',
+    'between two calls, and a hold, a key or a job was only in its memory',
+  ],
+  [
+    'frees at start',
+    'restarts',
+    { kills: true },
+    'reserve',
+    'between two calls, and its start-up routine frees a hold',
+  ],
   ['job in memory', 'post-statements', { kills: true }, 'post', 'is lost when the service is killed'],
   ['job without claim', 'post-statements', { replicas: 2 }, 'post', 'the same job'],
   ['mutex', 'last-funds', { replicas: 2 }, 'reserve', 'does not stop a concurrent call at another process'],
