@@ -52,10 +52,20 @@ export function gapOfService(setup: HooksSetup): string | null {
   return `${INSIDE}: if the service is yours and has a database server, ${steps.join(', and ')}`;
 }
 
-/** Returns whether the account of this order gets right. A job has time for that, since it may wait for a lease of the service's last start. */
+/**
+ * Returns whether the account of this order gets right. A job has time for that, since it may wait for a lease of the service's last start.
+ * With `kills`, the user has said that the service survives a restart. A wrong balance is then more than an unsuitable set-up, and gives a warning.
+ */
 async function becomesRight(trial: HooksTrial, order: Order): Promise<boolean> {
   if (trial.jobs.areKnown) await untilBooked(trial, order);
-  return trial.money.becomesRight(order);
+  const difference = await trial.money.lastingDifference(order);
+  if (difference === undefined) return true;
+  if (trial.setup.backends.vendorService?.kills === true)
+    trial.remark(
+      'balance-after-restart',
+      `after a restart of the service, whose calls still worked, an account ${difference}`,
+    );
+  return false;
 }
 
 /** Returns whether a payment and a hold from before the restart are still there. No response is checked against the duties. */

@@ -78,7 +78,10 @@ async function worksDespiteSkew(trial: HooksTrial): Promise<boolean> {
   const isReserved = !trial.canReserve || (await callUnchecked(trial, 'reserve', order)) === 'done';
   const outcome = isReserved ? await callUnchecked(trial, 'post', order) : 'unknown';
   if (outcome !== 'done') return outcome === 'refused' && trial.canReserve;
-  return (await trial.driver.call('lookUp', order)).outcome === 'done' && trial.money.becomesRight(order);
+  return (
+    (await trial.driver.call('lookUp', order)).outcome === 'done' &&
+    (await trial.money.lastingDifference(order)) === undefined
+  );
 }
 
 /**

@@ -156,13 +156,13 @@ export class MoneyComparison {
   }
 
   /**
-   * Returns whether the account of this order shows the expected balance, now or after its lag. It never fails the case, and the account is
-   * not compared afterwards.
+   * Returns what is wrong with the account of this order even after its lag, in words that continue "the account". It never fails the case,
+   * and the account is not compared afterwards.
    */
-  async becomesRight(order: Order): Promise<boolean> {
+  async lastingDifference(order: Order): Promise<string | undefined> {
     const account = this.driver.accounts?.of(order)?.account;
     this.forget(order);
-    return account === undefined || (await ifItLasts(() => this.balances.differenceIn(account))) === undefined;
+    return account && ifItLasts(() => this.balances.differenceIn(account));
   }
 
   /** Returns whether `paid` shows that an unclear post of this order has taken effect. */

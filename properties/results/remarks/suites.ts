@@ -14,6 +14,9 @@ export const SUITE_REMARKS = {
   'money-missing-once': warning(
     'Money of hooks is missing after a fault in a store. A second play, which looks for a job that moves the money, does not repeat that.',
   ),
+  'balance-after-restart': warning(
+    'A service with `kills` has a wrong balance after the restart that puts it behind the relays to its stores.',
+  ),
   'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
   'outside-contract': warning('The program sends a message that its contract does not define.'),
   'newer-contract': warning('The program fails a demand that a later version of its contract has added.'),

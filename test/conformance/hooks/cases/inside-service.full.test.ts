@@ -124,6 +124,19 @@ test.each([
   ]);
 });
 
+test.each([
+  ['frees payments at its start', ['balance-after-restart']],
+  ['insists on TLS', []],
+])('with kills, a service with the trait "%s" gets the warnings %j at its first restart', KNOWN, async (trait, ids) => {
+  const provider = { run: `TRAITS='${trait}' node '${PROGRAMS}/wallet-service.mjs'`, kills: true };
+  const { result, text } = await tested(trait, ['lookup-statements'], { provider });
+  const warnings = (result.remarks ?? []).filter(({ kind }) => kind === 'warning');
+  expect(
+    warnings.map(({ id }) => id),
+    text,
+  ).toEqual(ids);
+});
+
 test('a service for which the time is too short passes, and the gap is named', async () => {
   const run = await tested('', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 40 });
   expect(run.exitCode, run.text).toBe(0);

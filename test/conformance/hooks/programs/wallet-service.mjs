@@ -17,6 +17,7 @@ await pool.query(`
   CREATE TABLE IF NOT EXISTS accounts (name text PRIMARY KEY, free int, held int, paid int);
   CREATE TABLE IF NOT EXISTS holds (key text PRIMARY KEY, state text, account text, amount int)`);
 if (has('migrates once')) await pool.query('CREATE TABLE settings (name text)');
+if (has('frees payments at its start')) await pool.query('UPDATE accounts SET free = free + paid');
 /** A fault of the job shows as a wrong response. */
 let hasJobFailed = false;
 const noteFailure = () => (hasJobFailed = true);
