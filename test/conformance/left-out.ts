@@ -24,8 +24,6 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'hooks/blind/post-trusts-key-forever':
     'the contract allows it: the kit repeats a post only after `lookup` has said absent, so a forgotten key does no harm',
   'hooks/reported/double-commit': 'it spoils only balances that no answer shows, and no file gives it a reconciliation',
-  'hooks/queues/node/sweep-fixed-age':
-    'hooks-time catches it after a few other cases, but the whole run passes it, for a reason that is not known',
   'hooks/packages/cards/default-delay-cancels':
     'its holds last for 7 days whatever `seconds` says, which is right unless a promise lasts longer: docs/limits.md states that limit',
 

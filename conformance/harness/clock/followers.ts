@@ -78,6 +78,8 @@ export class Followers {
   readonly clock: SharedClock;
   /** The first deadline of a sleeper at the last rest. */
   nextDeadline = Infinity;
+  /** Rises whenever a look finds that a thread has run. */
+  runsSeen = 0;
   readonly brokers: Broker[] = [];
   private readonly strays: Strays;
   private readonly processes = new Map<number, Follower>();
@@ -229,6 +231,7 @@ export class Followers {
         if (!(await this.awaitAsleep(watched, ownDueAt, isOver))) return undefined;
         if (!this.noteActivity(watched)) continue;
         hasRun = true;
+        this.runsSeen++;
         follower.isActive = true;
         for (const child of watched.thread.children) this.add(child);
       }

@@ -15,6 +15,7 @@ import { isDefinite, type Order } from '../record/history.ts';
 import type { Suspect } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { whyJobsMustNotRunEarly, whyNoClockIn } from '../trial/may-skip.ts';
+import { isFirstPlay } from '../trial/start.ts';
 import { callUnchecked, endOrder, expectReleased, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { tryFaultsInTimedJobs, untilBooked, watchBalance, writesDuring } from './job-faults.ts';
@@ -113,6 +114,7 @@ async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: num
   const meanwhile = driver.history.events.slice(eventsBefore);
   if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
     trial.findings.unmovedClocks.add(KILLED_IN_SKIP);
+  trial.jobs.noteSkew();
   for (const line of clock.gaps) trial.findings.unmovedClocks.add(line);
   /** The clock of the simulated provider never moves. */
   const isSkewed = clock.isSkewed || driver.hasProviderRecords;
@@ -211,6 +213,9 @@ async function postAfterLongReservation(
 export async function letTimePass(trial: HooksTrial): Promise<void> {
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw withoutVerdict(trial, clock);
+  /** Another suite of this process has moved the clock of a store. The runner plays the case again, which then begins at that time. */
+  if (clock.beganBehindStores && trial.jobs.movesAllClocks && isFirstPlay(trial.options))
+    throw new NotReached('a store may hold due times of the future, so the case must begin at a later time');
   const since = clock.now;
   trial.driver.beginTrace();
   const order = await furtherHeldOrder(trial, { holdMs: HOLD_MS });

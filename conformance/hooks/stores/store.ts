@@ -82,6 +82,8 @@ export interface StoreRequest {
 export interface StoreSource {
   /** True if all cases have the same data, so that they must run one after the other. */
   readonly isShared: boolean;
+  /** True if the harness has started the server for this process, so that no case of another process uses the server. */
+  readonly isOfThisProcess?: boolean;
   /** The name of the lock that keeps those cases apart, if the store has no lock of its own for that. */
   readonly lockName?: string;
   /** The host of a server that is not on this machine. */

@@ -20,17 +20,24 @@ import type { JobWait, Traffic } from '../pause-points/idle.ts';
 import type { Silence } from '../provider/silence.ts';
 import type { VendorService } from '../provider/vendor-service.ts';
 import type { Store } from '../stores/store.ts';
+import { furthestSkipOf, noteSkipOf } from './furthest-skips.ts';
+import { restTogether } from './rest-together.ts';
 import { SkippingClock } from './skipping-clock.ts';
 import { SocketTimeouts } from './socket-timeouts.ts';
 
 /**
- * A skip has three segments, which end at these shares of it. In each, timers fire at their exact times, as a cron job needs, until the
+ * A skip has four segments, which end at these shares of it. In each, timers fire at their exact times, as a cron job needs, until the
  * budget is used up. Then the clock jumps to the end of the segment, where each timer that is due fires once.
+ *
+ * The last segment is short, so that timers also fire one after the other near the end of the skip. A job may need two of them: that of the
+ * scheduler which enqueues it, and then that of a worker which polls.
  */
-const SEGMENT_ENDS = [0.5, 0.8, 1] as const;
+const SEGMENT_ENDS = [0.5, 0.8, 0.98, 1] as const;
+/** Any skip soon passes a due time that a store has from an earlier case, if that case has moved the clock by no more than this. */
+const HARMLESS_LEAD_OF_STORE_MS = 60_000;
 /**
  * Limits the real time that a segment takes. Each timer that fires costs a part of it. So in a whole skip, a repeating timer fires at most
- * about 1,200 times, and about 30 times if its job uses the service or a store.
+ * about 1,600 times, and about 40 times if its job uses the service or a store.
  */
 const BUDGET_OF_SEGMENT = 400;
 /** What one timer costs: if it does nothing in this process, if it does nothing in another process, and if its job sends anything. */
@@ -57,6 +64,8 @@ const UNFINISHED =
   'what a job does in the end, since it was still sending statements when the test went on: begin with empty tables';
 const ONLY_JUMPED =
   'timers at their exact times, since a thread kept working and the clock could only jump: let idle threads sleep, and switch busy polling off for the test';
+const BEHIND_STORES =
+  'periodic jobs of a queue, whose next run an earlier case may have put off by moving the clock of the store: run only the case hooks-time, in a process of its own';
 const OF_SERVICE = "expiry by the service's own clock, which stood still";
 const ONLY_IF_STARTED = 'let the test start the service, by `provider: { run: COMMAND }`';
 /** A job of a process may send several requests, and sleep between them. The clock waits for so many of those. */
@@ -77,18 +86,10 @@ export interface ClockSetting {
   readonly service: Pick<VendorService, 'isStarted'> | undefined;
 }
 
-/**
- * How far each server's clock has been ahead. A queue keeps locks and due times in its store. If the next case began at the real time, a
- * lock that a worker has taken for a minute would last for as long as the earlier case has skipped.
- */
-const furthestSkips = new WeakMap<Followers, number>();
-
-/** Returns how far the clocks of these stores have been ahead in earlier cases. */
-export const furthestSkipOf = (stores: readonly Store[]): number =>
-  Math.max(0, ...stores.map(({ followers }) => (followers && furthestSkips.get(followers)) ?? 0));
-
 export class HooksClock {
   skippedMs = 0;
+  /** This clock has begun long before the latest time that the stores have seen, so a job that waits in a store may not become due. */
+  readonly beganBehindStores: boolean;
   /** The clock of the test's own functions. There is none if the test runner has replaced the timers already. */
   private readonly inProcess = areTimersFake() ? undefined : new SkippingClock();
   private readonly socketTimeouts = new SocketTimeouts();
@@ -119,6 +120,7 @@ export class HooksClock {
     this.furtherFollowers = [...ofStores].filter((each) => each !== this.followers);
     const furthestMs = furthestSkipOf(stores);
     if (setting.resumesTime === true && furthestMs > 0) this.advance(furthestMs);
+    this.beganBehindStores = furthestMs - this.skippedMs > HARMLESS_LEAD_OF_STORE_MS;
   }
 
   /** The time on this clock in ms, which includes what was skipped. */
@@ -150,6 +152,7 @@ export class HooksClock {
     return [
       ...(this.isJobUnfinished ? [UNFINISHED] : []),
       ...(this.hasOnlyJumped ? [ONLY_JUMPED] : []),
+      ...(this.beganBehindStores ? [BEHIND_STORES] : []),
       ...this.gapsOfServers,
       ...(whyNotOfHooks === undefined ? outside : [`the clock and the timers of the hooks, since ${whyNotOfHooks}`]),
     ];
@@ -163,11 +166,10 @@ export class HooksClock {
   /** Resolves once the processes have started and sleep. Only then is it known whether they follow the clock. */
   async untilIdle(): Promise<void> {
     const deadline = preciseTime() + (this.isRestless ? JOB_MS : MAX_IDLE_WAIT_MS);
-    let areAllAsleep = true;
-    for (const each of [this.followers, ...this.furtherFollowers]) {
-      if (each === undefined || each.clock.whyNot !== undefined) continue;
-      if (!(await each.rest(() => preciseTime() > deadline))) areAllAsleep = false;
-    }
+    const groups = [this.followers ?? [], this.furtherFollowers]
+      .flat()
+      .filter(({ clock }) => clock.whyNot === undefined);
+    const areAllAsleep = await restTogether(groups, () => preciseTime() > deadline);
     this.failedIdleWaits = areAllAsleep ? 0 : this.failedIdleWaits + 1;
   }
 
@@ -229,7 +231,7 @@ export class HooksClock {
 
   /** Sets the clock of the hooks back to the real time. Hooks that are a process must not be running. */
   putBack(): void {
-    this.noteFurthestSkip();
+    noteSkipOf(this.setting.stores, this.skippedMs);
     this.inProcess?.advance(-this.skippedMs);
     if (!this.setting.isOfFunction) this.followers?.clock.reset();
     this.skippedMs = 0;
@@ -251,18 +253,12 @@ export class HooksClock {
   }
 
   close(): void {
-    this.noteFurthestSkip();
+    noteSkipOf(this.setting.stores, this.skippedMs);
     this.inProcess?.close();
     this.socketTimeouts.close();
     for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
-  }
-
-  private noteFurthestSkip(): void {
-    for (const { followers } of this.setting.stores)
-      if (followers !== undefined)
-        furthestSkips.set(followers, Math.max(this.skippedMs, furthestSkips.get(followers) ?? 0));
   }
 
   private get isRestless(): boolean {

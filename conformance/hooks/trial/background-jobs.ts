@@ -10,8 +10,9 @@ import { NotReached } from '../../io/could-not-run.ts';
 import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import type { HooksSetup } from '../setup/setup.ts';
+import { furthestSkipOf } from '../time/furthest-skips.ts';
 import { growingSteps } from '../time/growing-steps.ts';
-import { furthestSkipOf, type HooksClock } from '../time/hooks-clock.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
 import type { HooksDriver } from './driver.ts';
 
 /** A job has so long for its retry. That is more than a day, so that a nightly job runs too. */
@@ -28,6 +29,11 @@ const clocksOfRuns = new WeakMap<HooksSetup, ClockForJobs>();
 
 export const clockForJobsIn = (setup: HooksSetup): ClockForJobs | undefined => clocksOfRuns.get(setup);
 export const noteUnusableClock = (setup: HooksSetup): void => void clocksOfRuns.set(setup, 'unusable');
+
+/** The runs in which the latest case with a clock could move all clocks. A later case can then begin at any time without skew. */
+const runsWithoutSkew = new WeakSet<HooksSetup>();
+
+export const hasMovedAllClocks = (setup: HooksSetup): boolean => runsWithoutSkew.has(setup);
 
 /** For each run, the wrong balances for which its cases were played again in search of a job, by those cases. */
 const missingMoneyOfRuns = new WeakMap<HooksSetup, Map<object, string>>();
@@ -82,6 +88,13 @@ export class BackgroundJobs {
   allowSkips(clock: HooksClock): void {
     this.clock = clock;
     this.countWorkers();
+    this.noteSkew();
+  }
+
+  /** Tells the later cases whether all clocks move. Call this after a skip too, since only a skip shows some waits that ignore the clock. */
+  noteSkew(): void {
+    if (this.movesAllClocks) runsWithoutSkew.add(this.driver.setup);
+    else runsWithoutSkew.delete(this.driver.setup);
   }
 
   countWorkers(): void {

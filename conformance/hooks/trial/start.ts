@@ -5,7 +5,7 @@ import type { FixtureNeeds } from '../fixture/fixture.ts';
 import type { Order } from '../record/history.ts';
 import type { Learnt } from '../record/learnt.ts';
 import type { HooksTarget } from '../setup/setup.ts';
-import { clockForJobsIn, noteUnusableClock } from './background-jobs.ts';
+import { clockForJobsIn, hasMovedAllClocks, noteUnusableClock } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 import { startWithEitherHost } from './either-host.ts';
 import { findRecords } from './find-records.ts';
@@ -30,7 +30,7 @@ const mayHaveClockForJobs = (options: TrialOptions<HooksTarget>, { clockForJobs 
   whyNoClockIn(options) === undefined &&
   clockForJobsIn(options.target.setup) !== 'unusable';
 
-const isFirstPlay = ({ slower = 1 }: TrialOptions<HooksTarget>): boolean => slower === 1;
+export const isFirstPlay = ({ slower = 1 }: TrialOptions<HooksTarget>): boolean => slower === 1;
 
 /** True if the case has no clock, and would get one for its jobs if it were played again. */
 export const mayPlayAgainOnClock = (
@@ -59,7 +59,8 @@ export function fixtureNeedsOf(
   return {
     skipsTime,
     isClockForJobs,
-    resumesTime: skipsTime && hasJobs,
+    /** A sweep lets no balance lag, so a store may hold the due time of a job although no job is known. */
+    resumesTime: skipsTime && (hasJobs || hasMovedAllClocks(options.target.setup)),
     skipsSilences: demands.skipsSilences === true && mayHaveClock && isFirstPlay(options),
     watchesSockets: isFirstCase || hasFirstCaseEndedEarly,
     relaysService: demands.holdsService === true && worksThroughRelays,

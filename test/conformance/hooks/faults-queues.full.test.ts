@@ -1,4 +1,4 @@
-/** Replays each caught fault of `test/corpus/hooks/queues` by its recorded case. A right design takes many minutes, so only the search runs those. */
+/** Replays each caught fault of `test/corpus/hooks/queues` by its recorded case. A right design takes minutes, so only the search runs those. */
 
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
@@ -31,12 +31,21 @@ afterEach(() => {
   process.chdir(root);
 });
 
+/**
+ * Each program has its own `setup`, and so its own stores. The designs keep their accounts in different tables, so the sweep of one would
+ * throw at a hold that another has left.
+ */
 async function testProgram(name: string, options: ConformanceOptions = {}) {
   const folder = inCorpus(`${BATCH}/${plan[name]?.folder}`);
   const suite = await import(`${folder}/suite.js`);
   vi.stubEnv('VARIANT', name);
   process.chdir(folder);
-  return runConformance('hooks', suite.createHooks, { ...suite.options, ...options });
+  const { books, queue } = suite.options.database;
+  const database = {
+    books: { ...books, setup: `VARIANT=${name} ${books.setup}` },
+    queue: { ...queue, setup: `true ${name}` },
+  };
+  return runConformance('hooks', suite.createHooks, { ...suite.options, database, ...options });
 }
 
 for (const [name, id] of Object.entries(caughtBy))
@@ -45,6 +54,19 @@ for (const [name, id] of Object.entries(caughtBy))
     expect(blamedIn(result), text).not.toEqual([]);
     if (name in CAUSES) expect(text.replace(/\s+/g, ' ')).toContain(CAUSES[name]);
   });
+
+/** A skip leaves the next sweep of BullMQ in Redis, where it is due long after the real time. */
+test(
+  'a sweep of a queue runs in hooks-time also after earlier cases and suites have moved the clock',
+  KNOWN,
+  async () => {
+    for (const earlier of [['hooks-post-statements'], []]) {
+      const cases = ['hooks-plain', ...earlier, 'hooks-time'];
+      const { result, text } = await testProgram('node/sweep-fixed-age', { cases });
+      expect(blamedIn(result), text).toEqual(['reserve hooks/hold-ends-early']);
+    }
+  },
+);
 
 for (const name of searchRows(Object.keys(plan).filter((each) => plan[each]?.isRight)))
   test(`${name} passes the default run`, { timeout: RIGHT_DESIGN_MS }, async () => {

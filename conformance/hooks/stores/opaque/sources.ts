@@ -100,6 +100,7 @@ async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<Relay
 /** Suites with the same `setup` and name share one Redis. */
 export const onStartedRedis = (setup: StartedDatabase['setup'], name: string): StoreSource => ({
   isShared: true,
+  isOfThisProcess: true,
   lockName: `the Redis of process ${process.pid}`,
   open: async ({ user }) => new OpaqueStore(await startedRedis.of(setup, name, () => startRedisOfTests(setup)), user),
 });

@@ -187,6 +187,7 @@ async function migrated({ started }: ServerOfTests, setup: StartedDatabase['setu
 
 export const onStartedServer = (kind: DatabaseKind, setup: StartedDatabase['setup'], name: string): StoreSource => ({
   isShared: true,
+  isOfThisProcess: true,
   async open({ user, locks }) {
     const server = await remembered(serversOfTests, kind, () => startServerOfTests(kind));
     const database = await server.databases.of(setup, name, () => migrated(server, setup));
