@@ -37,7 +37,7 @@ export const longestDowntimeOf = (spec: Spec): number =>
 /** It outlasts a timeout of five minutes. A backoff that has grown for so long still ends within the horizon. */
 const DEFAULT_WAIT_MS = 6 * MINUTE;
 
-export const longestHoldOf = (spec: Spec): number =>
+export const longestMessageDelayOf = (spec: Spec): number =>
   spec.clock === undefined
     ? (spec.limits.holdMs ?? DEFAULT_WAIT_MS)
     : Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);

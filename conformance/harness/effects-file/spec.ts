@@ -17,8 +17,8 @@ export const VERBS = [...WRITING_VERBS, 'list', 'read'] as const;
 export type WritingVerb = (typeof WRITING_VERBS)[number];
 export type Verb = (typeof VERBS)[number];
 
-export const isFirst = (verb: Verb | null): boolean => verb === 'do' || verb === 'prepare';
-export const isInverse = (verb: Verb | null): boolean => verb === 'abort' || verb === 'undo';
+export const isCreating = (verb: Verb | null): boolean => verb === 'do' || verb === 'prepare';
+export const isReverting = (verb: Verb | null): boolean => verb === 'abort' || verb === 'undo';
 export const isRead = (verb: Verb | null): boolean => verb === 'read' || verb === 'list';
 
 /** A sign of `outcome` that was likely meant as an exit code. Three digits are likely an HTTP status that is printed. */

@@ -1,14 +1,14 @@
 /** What outlasts the call that caused it: a key that is in use, a search that is behind, and what is not decided yet. */
-import { allowed, isFirst, isRead } from '../effects-file/spec.ts';
+import { allowed, isCreating, isRead } from '../effects-file/spec.ts';
 import type { CallEvent, Phase } from '../events/events.ts';
-import type { Answered, Backend } from './backend.ts';
-import type { Thing } from './ledger.ts';
+import type { Backend, BackendResult } from './backend.ts';
+import type { Resource } from './ledger.ts';
 import type { Pages, PagesRun, Undecided } from './pages.ts';
 import { isQuirk } from './quirks.ts';
 import type { Call } from './request.ts';
 
 /** What the aftermath needs of the run. */
-export interface Course extends PagesRun {
+export interface AftermathRun extends PagesRun {
   readonly phase: Phase | undefined;
   disturbed(ms: number): void;
   now(): number;
@@ -21,44 +21,44 @@ interface Spell {
 }
 
 export class Aftermath {
-  private readonly run: Course;
+  private readonly run: AftermathRun;
   private readonly pages: Pages;
-  /** By service and key, by the id of a task that stalls, or by the thing that a search does not show. */
-  private readonly spells = new Map<string | Thing, Spell>();
-  private readonly stalled: Thing[] = [];
+  /** By service and key, by the id of a task that stalls, or by the resource that a search does not show. */
+  private readonly spells = new Map<string | Resource, Spell>();
+  private readonly stalled: Resource[] = [];
   private readonly open = new Set<Undecided>();
 
-  constructor(run: Course, pages: Pages) {
+  constructor(run: AftermathRun, pages: Pages) {
     this.run = run;
     this.pages = pages;
   }
 
-  async carryOut(backend: Backend, call: Call, event: CallEvent): Promise<Answered> {
+  async handle(backend: Backend, call: Call, event: CallEvent): Promise<BackendResult> {
     const { fault, to, key, effect } = event;
     const { verb, lags } = call.route;
     if (key !== null && this.lasts(`${to} ${key}`))
       return { ...backend.mock.fails('key_in_use', call), isReplay: false };
     const unlisted =
       lags === true
-        ? ([...this.spells.keys()].filter((each) => typeof each === 'object' && each.effect === effect) as Thing[])
+        ? ([...this.spells.keys()].filter((each) => typeof each === 'object' && each.effect === effect) as Resource[])
         : [];
-    for (const thing of unlisted) thing.isUnlisted = this.lasts(thing);
+    for (const resource of unlisted) resource.isUnlisted = this.lasts(resource);
     if (isRead(verb)) for (const { id, task } of this.stalled) if (task?.isStalled) task.isStalled = this.lasts(id);
-    const answered = await backend.carryOut(call, fault === 'refused' || isQuirk(fault) ? fault : undefined);
-    const { thing, decide } = answered;
-    if (fault === 'task-stalls' && thing !== undefined) {
-      this.stalled.push(thing);
-      this.spells.set(thing.id, { tries: 0 });
+    const answered = await backend.handle(call, fault === 'refused' || isQuirk(fault) ? fault : undefined);
+    const { resource, decide } = answered;
+    if (fault === 'task-stalls' && resource !== undefined) {
+      this.stalled.push(resource);
+      this.spells.set(resource.id, { tries: 0 });
     }
     if (fault === 'key-busy') this.spells.set(`${to} ${key}`, { tries: 0 });
     /** After a stored error a search is the only way to learn the outcome, so there it lags too. */
     const isBehind =
       fault === 'search-lags' ||
       (fault === 'error-stored' && allowed(['search-lags'], this.run.spec, call.effect).length > 0);
-    if (isBehind && isFirst(verb) && thing !== undefined) this.spells.set(thing, { tries: 0 });
-    if (thing !== undefined && decide !== undefined) {
-      if (thing.detail === 'customer') this.pages.add({ event, thing, decide });
-      else this.open.add({ event, thing, decide });
+    if (isBehind && isCreating(verb) && resource !== undefined) this.spells.set(resource, { tries: 0 });
+    if (resource !== undefined && decide !== undefined) {
+      if (resource.substate === 'customer') this.pages.add({ event, resource, decide });
+      else this.open.add({ event, resource, decide });
     }
     if (isRead(verb)) this.passRead(call.effect.name);
     return unlisted.some(({ isUnlisted }) => isUnlisted) ? { ...answered, caveat: 'stale' } : answered;
@@ -71,10 +71,10 @@ export class Aftermath {
     this.pages.letCustomersPay();
   }
 
-  /** The first read shows a thing undecided, and the next its outcome. */
+  /** The first read shows a resource undecided, and the next its outcome. */
   private passRead(effect: string): void {
-    for (const each of this.open) if (each.thing.effect === effect) this.decide(each);
-    if (this.run.spec.server === undefined) this.pages.payFor(effect);
+    for (const each of this.open) if (each.resource.effect === effect) this.decide(each);
+    if (this.run.spec.server === undefined) this.pages.payWithoutClient(effect);
   }
 
   private decide(open: Undecided): void {
@@ -82,7 +82,7 @@ export class Aftermath {
     this.run.record({ type: 'late', call: open.event, changes: open.decide() });
   }
 
-  private lasts(place: string | Thing): boolean {
+  private lasts(place: string | Resource): boolean {
     const { spec, phase } = this.run;
     const spell = this.spells.get(place);
     if (spell === undefined || phase === 'recover') return false;

@@ -4,11 +4,11 @@ import type { Socket } from 'node:net';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
 import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../io/values.ts';
 import { keyLifetimeAt } from '../effects-file/lifetimes.ts';
-import { isFirst, isRead, routeText, type Service } from '../effects-file/spec.ts';
-import { type Dialect, described, PLAIN } from './dialect.ts';
-import type { Ledger, Thing } from './ledger.ts';
+import { isCreating, isRead, routeText, type Service } from '../effects-file/spec.ts';
+import { type Dialect, PLAIN, replyFromTemplate } from './dialect.ts';
+import type { Ledger, Resource } from './ledger.ts';
 import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
-import { type Carried, Mock, type Twist } from './mock.ts';
+import { type CallResult, Mock, type MockFault } from './mock.ts';
 import { PRESETS } from './presets/index.ts';
 import {
   type Call,
@@ -22,7 +22,7 @@ import {
 } from './request.ts';
 import { forwarded, observed, unclearResponse } from './upstream.ts';
 
-export type Answered = Carried & { readonly isReplay: boolean };
+export type BackendResult = CallResult & { readonly isReplay: boolean };
 
 const payloadOf = ({ request }: Call): string =>
   JSON.stringify([request.method, request.path, leavesOf(request.fields).map(String).sort()]);
@@ -34,14 +34,17 @@ export class Backend {
   /** Of an upstream that the harness has started. */
   connect: (() => Promise<Socket>) | undefined;
   /** The effects that have a book. That would show a second effect, so a clear response to another try of a request is enough. */
-  booked: readonly string[] = [];
+  effectsWithBook: readonly string[] = [];
   /** By the payload of a request: the problem with its responses, or null once one of them was a success. */
   private readonly doubts = new Map<string, CouldNotRun | null>();
   private readonly ledger: Ledger;
   private readonly signal: AbortSignal;
-  private readonly stored = new Map<string, { readonly call: Call; readonly carried: Carried; readonly at: number }>();
+  private readonly stored = new Map<
+    string,
+    { readonly call: Call; readonly result: CallResult; readonly at: number }
+  >();
   /** What a refusal has left. An upstream does not know of it, so the mock answers for it. */
-  private readonly declined = new Set<Thing | undefined>();
+  private readonly declined = new Set<Resource | undefined>();
 
   constructor(service: Service, ledger: Ledger, signal: AbortSignal) {
     this.service = service;
@@ -68,7 +71,7 @@ export class Backend {
     );
   }
 
-  target(call: Call): Thing | undefined {
+  target(call: Call): Resource | undefined {
     return this.dialect.target(call, this.ledger);
   }
 
@@ -82,7 +85,7 @@ export class Backend {
   /** A sandbox knows all, and a file that writes the reply itself has said what happens. */
   whyUnmodelled(call: Call): string | undefined {
     const { preset, upstream } = this.service;
-    const what = (upstream ?? call.route.reply) === undefined ? this.dialect.lacks?.(call) : undefined;
+    const what = (upstream ?? call.route.reply) === undefined ? this.dialect.unsupportedFeature?.(call) : undefined;
     return (
       what &&
       `the preset ${preset} does not model ${what}: describe ${routeText(call.route)} in the file, with its "reply"`
@@ -91,37 +94,42 @@ export class Backend {
 
   canDecline(call: Call): boolean {
     return (
-      (isFirst(call.route.verb) || call.route.verb === 'commit') &&
+      (isCreating(call.route.verb) || call.route.verb === 'commit') &&
       this.dialect.mayDecline?.(call) !== false &&
       this.isNew(call)
     );
   }
 
   /** Successes and refusals are stored under their key. An upstream has its own memory, but not of answers made here. */
-  async carryOut(call: Call, twist?: Twist): Promise<Answered> {
+  async handle(call: Call, fault?: MockFault): Promise<BackendResult> {
     const key = this.keyOf(call);
     const known = this.stored.get(key ?? '');
-    if (known !== undefined && known.carried.reply.raw === undefined) {
+    if (known !== undefined && known.result.reply.raw === undefined) {
       if (this.dialect.ignoresPayload !== true && payloadOf(known.call) !== payloadOf(call))
         return { ...this.mock.fails('key_reused', call), isReplay: false };
-      const { thing, failure, caveat } = known.carried;
-      const isLatest = this.dialect.replaysLatest === true && failure === undefined && thing !== undefined;
+      const { resource, failure, caveat } = known.result;
+      const isLatest = this.dialect.replaysLatest === true && failure === undefined && resource !== undefined;
       const reply = isLatest
-        ? this.mock.success(this.dialect.ignoresPayload ? call : known.call, thing, true)
-        : known.carried.reply;
+        ? this.mock.success(this.dialect.ignoresPayload ? call : known.call, resource, true)
+        : known.result.reply;
       return { reply, failure, caveat, changes: [], isReplay: true };
     }
-    const upstream = this.upstreamFor(call, twist);
+    const upstream = this.upstreamFor(call, fault);
     /** For a mock, nothing is awaited until the key is stored. So of two requests that come at once, the second is a repeat. */
-    let carried = upstream === undefined ? this.askMock(call, twist) : await this.askUpstream(upstream, call);
-    const isSuccess = carried.reply.status < 300 && carried.failure === undefined;
-    const isBroken = isSuccess && twist === 'error-stored';
+    let result = upstream === undefined ? this.askMock(call, fault) : await this.askUpstream(upstream, call);
+    const isSuccess = result.reply.status < 300 && result.failure === undefined;
+    const isBroken = isSuccess && fault === 'error-stored';
     if (isBroken)
-      carried = { ...carried, ...this.mock.fails('internal', call), changes: carried.changes, thing: carried.thing };
-    const isRefusal = twist === 'refused' || (this.dialect.storesErrors === true && carried.failure === 'wrong_state');
-    if (key !== null && (isSuccess || isRefusal)) this.stored.set(key, { call, carried, at: this.ledger.now() });
-    if (twist === 'key-forgotten') this.stored.clear();
-    return { ...carried, isReplay: known !== undefined && isSuccess && carried.changes.length === 0 };
+      result = {
+        ...result,
+        ...this.mock.fails('internal', call),
+        changes: result.changes,
+        resource: result.resource,
+      };
+    const isRefusal = fault === 'refused' || (this.dialect.storesErrors === true && result.failure === 'wrong_state');
+    if (key !== null && (isSuccess || isRefusal)) this.stored.set(key, { call, result, at: this.ledger.now() });
+    if (fault === 'key-forgotten') this.stored.clear();
+    return { ...result, isReplay: known !== undefined && isSuccess && result.changes.length === 0 };
   }
 
   /** The route without an effect that the request is for. */
@@ -141,7 +149,7 @@ export class Backend {
       return {
         route,
         reply: () =>
-          described(
+          replyFromTemplate(
             replies[route],
             {
               status: 200,
@@ -155,12 +163,12 @@ export class Backend {
   }
 
   /** The answer to a request without an effect: the upstream's, or `otherwise`. */
-  async passed(raw: RawRequest, otherwise: Reply): Promise<Reply> {
+  async forwardOr(raw: RawRequest, otherwise: Reply): Promise<Reply> {
     return this.service.upstream === undefined ? otherwise : this.forward(this.service.upstream, raw);
   }
 
   /** An MCP message that calls no tool. A stream that the client opens by GET is not offered. */
-  async protocol(raw: RawRequest): Promise<RawReply> {
+  async handleMcpMessage(raw: RawRequest): Promise<RawReply> {
     const { upstream } = this.service;
     if (upstream === undefined || raw.method === 'GET') return protocolReply(this.service, raw);
     return forwarded(upstream, raw, this.signal, this.connect);
@@ -171,28 +179,28 @@ export class Backend {
   }
 
   /** Undefined if the mock answers: the service has no upstream, or the call is refused, or is about what a refusal has left. */
-  private upstreamFor(call: Call, twist: Twist): string | undefined {
+  private upstreamFor(call: Call, fault: MockFault): string | undefined {
     const { upstream } = this.service;
-    if (upstream === undefined || twist === 'refused') return undefined;
+    if (upstream === undefined || fault === 'refused') return undefined;
     const target = call.id === undefined ? undefined : this.target(call);
     return target !== undefined && this.declined.has(target) ? undefined : upstream;
   }
 
-  private async askUpstream(upstream: string, call: Call): Promise<Carried> {
+  private async askUpstream(upstream: string, call: Call): Promise<CallResult> {
     const reply = await this.forward(upstream, call.request.raw);
     this.noteClarity(call, reply);
     return { reply, ...observed(call, reply, this.ledger, this.dialect, this.service) };
   }
 
-  private askMock(call: Call, twist: Twist): Carried {
-    const carried = this.mock.carryOut(call, twist);
-    if (twist === 'refused' && call.id === undefined && isFirst(call.route.verb)) this.declined.add(carried.thing);
-    return carried;
+  private askMock(call: Call, fault: MockFault): CallResult {
+    const result = this.mock.handle(call, fault);
+    if (fault === 'refused' && call.id === undefined && isCreating(call.route.verb)) this.declined.add(result.resource);
+    return result;
   }
 
   private noteClarity(call: Call, reply: Reply): void {
     const unclear = unclearResponse(call, reply, this.service);
-    if (unclear !== undefined && !this.booked.includes(call.effect.name)) throw unclear;
+    if (unclear !== undefined && !this.effectsWithBook.includes(call.effect.name)) throw unclear;
     const payload = payloadOf(call);
     if (reply.status < 300) this.doubts.set(payload, null);
     else if (unclear !== undefined && !this.doubts.has(payload)) this.doubts.set(payload, unclear);

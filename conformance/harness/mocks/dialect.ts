@@ -1,63 +1,91 @@
-/** How a service speaks: what its objects and errors look like. The plain dialect is that of a service without a preset. */
+/**
+ * The harness mocks the outside services that a program calls, such as a payment provider. All mocks share one model
+ * (`mock.ts`). A `Dialect` holds what differs between providers: their JSON, their errors, and a few rules.
+ * `presets/` has the dialects of known providers such as Stripe. Any other service gets `PLAIN`, which is defined here
+ * and which the user adapts in the *effects file*, the configuration that describes the service's routes.
+ *
+ * A `Resource` is one object at the provider, such as a payment. A request's verb moves it from state to state:
+ *
+ *     created --prepare--> held --commit--> applied --undo--> reverted     (shortcuts: `do` to applied, `abort` to reverted)
+ *
+ * A *creating request* (`prepare` or `do`) creates a resource. A *key* is an idempotency key. A *sandbox* is a provider's
+ * real test server, which the user may put in the place of the mock.
+ */
 
 import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import type { Failure } from '../events/events.ts';
 import type { Money } from '../events/money.ts';
-import { type Ledger, moneyIn, type Thing } from './ledger.ts';
+import { type Ledger, moneyIn, type Resource, wordOf } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
 
-/** What a sandbox's answer says of a thing. What it does not say is taken from the request. */
-export interface Shown extends Money {
-  /** The state that the thing is in; for an undo, `gone` if it has succeeded. `draft`: nothing has happened yet. */
-  readonly state?: Thing['state'] | undefined;
-  /** The ids of what was made for it. */
+/** What we can read about a resource from a sandbox's response. For a missing field, the caller consults the request. */
+export interface Observed extends Money {
+  /** The resource's state. It is `reverted` after a successful undo, and `created` if nothing has taken effect yet. */
+  readonly state?: Resource['state'] | undefined;
+  /** The ids of other objects that the sandbox has created for the resource, such as the charge of a payment. */
   readonly aliases?: readonly string[];
 }
 
 export interface Dialect {
-  /** Whether a commit, abort or undo succeeds again once it is done. */
+  // How the provider treats repeated and declined requests.
+  /** If true, a commit, abort or undo that is already done succeeds again. If false, it fails with `wrong_state`. */
   readonly acceptsRepeats: boolean;
-  /** Whether a first request that is declined leaves an object, which can be read and tried again. */
+  /** If true, a declined creating request still creates a resource, which the program can read and try again. */
   readonly keepsDeclined: boolean;
-  /** A known key gets its stored answer also with another payload. */
+  /** If set, a reused key gets its stored response even if the payload differs. Otherwise it gets `key_reused`. */
   readonly ignoresPayload?: true;
-  /** A known key gets `wrong_state` again, also when the state has changed since. */
+  /** If set, a `wrong_state` error is stored under the key, and is replayed even after the state has changed. */
   readonly storesErrors?: true;
-  /** A known key gets the thing as it is at the repeat, and not as it was. */
+  /** If set, a replay shows the resource as it is now. Otherwise it shows the resource as it was in the first response. */
   readonly replaysLatest?: true;
+
+  // How the provider writes ids.
+  /** Returns the prefix for the id of a new resource, such as `pi` in `pi_123`. */
   idPrefix(call: Call): string;
-  /** An id of the ledger in the provider's own alphabet. */
-  spelled?(id: string): string;
-  /** What the request asks for that the mock does not model, if anything. */
-  lacks?(call: Call): string | undefined;
-  /** Moves the task of a thing on. False if the request then does nothing to its effect. */
-  progress?(call: Call, thing: Thing, fault: string | undefined): boolean;
-  target(call: Call, ledger: Ledger): Thing | undefined;
+  /** Rewrites an id that the ledger has generated into the provider's own format. */
+  formatId?(id: string): string;
+
+  // What a request means.
+  /** Names a feature that the request uses and the mock does not model, such as "several purchase units". */
+  unsupportedFeature?(call: Call): string | undefined;
+  /** Only for an agent: starts, polls or cancels the resource's task, before the request moves the resource. Returns false if the request must change nothing else. */
+  advanceTask?(call: Call, resource: Resource, fault: string | undefined): boolean;
+  /** Finds the existing resource that the request refers to. */
+  target(call: Call, ledger: Ledger): Resource | undefined;
+  /** Reads the amount and the currency from the request. */
   money(call: Call): Money;
-  /** The state that a first request with these fields leads to. */
-  begins(call: Call, fields: Thing['fields']): Thing['state'];
-  /** Whether it gets there only when the customer has been on a page of the provider. */
+  /** Returns the state into which a creating request with these fields puts its resource. */
+  initialState(call: Call, fields: Resource['fields']): Resource['state'];
+  /** Whether the resource reaches that state only after the customer has visited the provider's payment page. */
   awaitsCustomer(call: Call): boolean;
-  /** Whether the part of a hold that this commit does not take stays on hold. By default it is released. */
+  /** Whether a commit of a part of a hold leaves the rest on hold. By default the rest is released. */
   keepsRest?(call: Call): boolean;
-  /** Whether an undo releases this hold although its effect has an abort. */
-  isReleasedByUndo?(call: Call, thing: Thing): boolean;
-  /** Whether it can answer this first request or commit with a refusal; by default it can. */
+  /** Whether an undo can release this hold, although the service has an abort route for that purpose. */
+  isReleasedByUndo?(call: Call, resource: Resource): boolean;
+  /** Whether the provider is able to decline this creating request or commit. By default it is. */
   mayDecline?(call: Call): boolean;
-  /** Whether a rule of its own keeps this write from a thing, which gets `wrong_state`. */
-  forbids?(call: Call, thing: Thing): boolean;
-  /** The status of a success, where it is not that of the route. */
+  /** Whether a special rule of this provider forbids this write to the resource. The write then gets `wrong_state`. */
+  forbids?(call: Call, resource: Resource): boolean;
+
+  // What the responses look like.
+  /** Returns the HTTP status of a success, or undefined to use the status of the route. */
   successStatus?(call: Call, isReplay: boolean): number | undefined;
-  object(call: Call, thing: Thing): unknown;
+  /** Returns the JSON body that represents the resource. */
+  object(call: Call, resource: Resource): unknown;
+  /** Returns the response to a request that lists or searches resources. */
   list(call: Call, ledger: Ledger): Reply;
-  failure(kind: Failure, call: Call, thing?: Thing): Reply;
-  shown(call: Call, reply: Reply): Shown;
+  /** Returns the error response for this kind of failure. */
+  failure(kind: Failure, call: Call, resource?: Resource): Reply;
+  /** Reads a sandbox's response. This is the reverse of `object`. */
+  readResponse(call: Call, reply: Reply): Observed;
 }
 
-const STATES = { draft: 'draft', held: 'held', stands: 'done', gone: 'undone' } as const;
-const DETAILS = { pending: 'pending', action: 'requires_action', failed: 'failed' } as const;
-const STATUS: Readonly<Record<Failure, number>> = {
+/** The `status` texts of a response, unless the effects file has its own under `states`. */
+const DEFAULT_TEXT_OF_STATE = { created: 'draft', held: 'held', applied: 'done', reverted: 'undone' } as const;
+const DEFAULT_TEXT_OF_SUBSTATE = { pending: 'pending', action: 'requires_action', failed: 'failed' } as const;
+
+const HTTP_STATUS_OF_FAILURE: Readonly<Record<Failure, number>> = {
   declined: 402,
   not_found: 404,
   wrong_state: 409,
@@ -69,79 +97,114 @@ const STATUS: Readonly<Record<Failure, number>> = {
   internal: 500,
 };
 
-/** The placeholders of an answer. A field that the answered request lacks is from those that made the thing. */
+const REQUEST_PREFIX = 'request.';
+
+/**
+ * Returns the values for the placeholders in a response template: `{id}`, `{status}`, `{order}` and `{request.FIELD}`.
+ * FIELD is looked up in the current request first, and then in the requests that created the resource.
+ */
 export function valuesOf(
-  { id, subject, fields }: Pick<Thing, 'id' | 'subject' | 'fields'>,
+  { id, subject, fields }: Pick<Resource, 'id' | 'subject' | 'fields'>,
   status: string,
-  answered?: Call,
+  currentCall?: Call,
 ): Values {
-  const own = { id, status, order: subject };
-  const field = (name: string) => fieldOf(answered?.request.fields, name) ?? fieldOf(fields, name);
-  return (name) => (name.startsWith('request.') ? field(name.slice('request.'.length)) : fieldOf(own, name));
+  const ofResource = { id, status, order: subject };
+  return (placeholder) => {
+    if (!placeholder.startsWith(REQUEST_PREFIX)) return fieldOf(ofResource, placeholder);
+    const field = placeholder.slice(REQUEST_PREFIX.length);
+    return fieldOf(currentCall?.request.fields, field) ?? fieldOf(fields, field);
+  };
 }
 
-/** The members that the file adds to every answer about a thing. */
-export const answerOf = ({ effect }: Call, thing: Thing, status: string): object =>
-  filled(effect.answer ?? {}, valuesOf(thing, status)) as object;
+/** Returns the extra JSON fields that the effects file, under `answer`, adds to every response about a resource. */
+export const extraFieldsOf = ({ effect }: Call, resource: Resource, status: string): object =>
+  filled(effect.answer ?? {}, valuesOf(resource, status)) as object;
 
-export function statusOf({ effect: { states } }: Call, { state, detail }: Thing): string {
-  const open = detail === 'customer' ? 'action' : detail;
-  if (open !== undefined && open !== 'expired') return states?.[open] ?? DETAILS[open];
-  return (state === 'draft' ? undefined : states?.[state]) ?? STATES[state];
+/** Returns the `status` text of a resource. A substate such as `pending` takes precedence over the state. */
+export function statusOf({ effect: { states: customTexts } }: Call, resource: Resource): string {
+  // A wait on the payment page is shown like any other wait for the customer. An expiry has no text of its own.
+  const substate = resource.substate === 'customer' ? 'action' : resource.substate;
+  if (substate !== undefined && substate !== 'expired')
+    return customTexts?.[substate] ?? DEFAULT_TEXT_OF_SUBSTATE[substate];
+  // The effects file cannot rename `created`.
+  if (resource.state === 'created') return DEFAULT_TEXT_OF_STATE.created;
+  return customTexts?.[wordOf(resource.state)] ?? DEFAULT_TEXT_OF_STATE[resource.state];
 }
 
-/** A reply that the file describes. What the description leaves out is as in the `usual` one. */
-export function described(written: WrittenReply | number | undefined, usual: Reply, values: Values): Reply {
-  if (written === undefined) return usual;
-  const {
-    status = usual.status,
-    json,
-    text,
-    type,
-  } = typeof written === 'number' ? ({ status: written } as WrittenReply) : written;
-  const isXml = text?.trimStart().startsWith('<') === true;
-  const contentType = type ?? (text === undefined ? 'application/json' : isXml ? 'application/xml' : 'text/plain');
-  const headers = { 'content-type': contentType };
-  if (text === undefined) return { status, headers, json: json === undefined ? usual.json : filled(json, values) };
-  const escaped: Values = (name) => asText(values(name))?.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-  return { status, headers, json: undefined, text: filledText(text, isXml ? escaped : values) };
+const escapeXml = (text: string | undefined): string | undefined =>
+  text?.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+
+/**
+ * Builds a response from a template in the effects file. A bare number is a template that sets only the HTTP status.
+ * If the template has no status or no body, that of `defaultReply` is used.
+ */
+export function replyFromTemplate(
+  written: WrittenReply | number | undefined,
+  defaultReply: Reply,
+  values: Values,
+): Reply {
+  if (written === undefined) return defaultReply;
+  const template = typeof written === 'number' ? ({ status: written } as WrittenReply) : written;
+  const { status = defaultReply.status, json, text, type } = template;
+
+  if (text === undefined) {
+    const headers = { 'content-type': type ?? 'application/json' };
+    return { status, headers, json: json === undefined ? defaultReply.json : filled(json, values) };
+  }
+
+  const isXml = text.trimStart().startsWith('<');
+  const headers = { 'content-type': type ?? (isXml ? 'application/xml' : 'text/plain') };
+  const xmlValues: Values = (name) => escapeXml(asText(values(name)));
+  return { status, headers, json: undefined, text: filledText(text, isXml ? xmlValues : values) };
 }
 
-function object(call: Call, thing: Thing): object {
-  const status = statusOf(call, thing);
-  return { ...thing.fields, id: thing.id, status, ...answerOf(call, thing, status) };
+/** The plain dialect echoes the fields of the requests, and adds an id and a status. */
+function plainObject(call: Call, resource: Resource): object {
+  const status = statusOf(call, resource);
+  return { ...resource.fields, id: resource.id, status, ...extraFieldsOf(call, resource, status) };
 }
 
-/** Only the words of `states` say something. Once the file says where they are, any other word is no effect. */
-function shown({ effect }: Call, { json }: Reply): Shown {
-  const { at, ...words } = effect.states ?? {};
-  const word = asText(pointedAt(json, at ?? '/status'));
-  const meant = Object.entries(words).find(([, each]) => word !== undefined && each === word)?.[0];
-  const isOpen = meant !== undefined || (at !== undefined && word !== undefined);
-  const state = (['held', 'stands', 'gone'] as const).find((each) => each === meant) ?? (isOpen ? 'draft' : undefined);
-  return { ...moneyIn(json, effect), state };
+/**
+ * Reads a resource's state from a sandbox's response. With `states: { at: '/state', stands: 'paid' }` in the effects file,
+ * `{ "state": "paid" }` means `applied`, and `{ "state": "queued" }` means `created`. Undefined means that we cannot tell.
+ */
+function stateInResponse({ effect }: Call, json: unknown): Observed['state'] {
+  const { at: pointer, ...customTexts } = effect.states ?? {};
+  const text = asText(pointedAt(json, pointer ?? '/status'));
+  if (text === undefined) return undefined;
+
+  const meaning = Object.entries(customTexts).find(([, customText]) => customText === text)?.[0];
+  const state = (['held', 'applied', 'reverted'] as const).find((each) => wordOf(each) === meaning);
+  if (state !== undefined) return state;
+  // The other known texts are for `pending`, `action` and `failed`, in which nothing has taken effect.
+  if (meaning !== undefined) return 'created';
+  // An unknown text counts as "no effect" only if the user has confirmed, with `at`, that this field is the state.
+  return pointer === undefined ? undefined : 'created';
 }
 
+/** The dialect of a service that has no preset. */
 export const PLAIN: Dialect = {
   acceptsRepeats: true,
   keepsDeclined: false,
   idPrefix: ({ effect }) => effect.name,
   target: (call, ledger) => ledger.target(call),
   money: ({ fields, effect }) => moneyIn(fields, effect),
-  begins: ({ route }) => (route.verb === 'prepare' ? 'held' : 'stands'),
+  initialState: ({ route }) => (route.verb === 'prepare' ? 'held' : 'applied'),
   awaitsCustomer: ({ effect }) => effect.customer === true,
-  object,
+  object: plainObject,
   list(call, ledger) {
-    const items = ledger.matching(call).map((thing) => object(call, thing));
+    const items = ledger.matching(call).map((resource) => plainObject(call, resource));
+    // `route.each` points to the place of the items. For `/result/items`, the body is `{ result: { items: [...] } }`.
     const path = (call.route.each ?? '/data').split('/').slice(1);
-    return { status: 200, json: path.reduceRight<unknown>((inner, name) => ({ [name]: inner }), items) };
+    const body = path.reduceRight<unknown>((inner, name) => ({ [name]: inner }), items);
+    return { status: 200, json: body };
   },
-  failure: (kind, call, thing) => ({
-    status: STATUS[kind],
+  failure: (kind, call, resource) => ({
+    status: HTTP_STATUS_OF_FAILURE[kind],
     json: {
-      ...(thing === undefined ? {} : object(call, thing)),
+      ...(resource === undefined ? {} : plainObject(call, resource)),
       error: { code: kind, message: kind.replaceAll('_', ' ') },
     },
   }),
-  shown,
+  readResponse: (call, { json }) => ({ ...moneyIn(json, call.effect), state: stateInResponse(call, json) }),
 };

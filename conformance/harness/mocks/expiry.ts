@@ -1,18 +1,19 @@
 /** When a hold or a payment page expires at its provider, under a clock. */
 import { lifetimeOf } from '../effects-file/lifetimes.ts';
 import type { Service } from '../effects-file/spec.ts';
-import type { Thing } from './ledger.ts';
+import type { Resource } from './ledger.ts';
 
 /** In ms since 1970. Of Stripe's pages only a Checkout session ends, and a PaymentIntent can be paid for ever. */
-export function endOf(service: Service, { state, detail, created, call, pageEnd = Infinity }: Thing): number {
+export function endOf(service: Service, { state, substate, created, call, pageEnd = Infinity }: Resource): number {
   if (service.upstream !== undefined) return Infinity;
-  if (state === 'held' && detail === undefined) return 1000 * created + lifetimeOf(service, 'hold');
-  if (detail !== 'customer' || (service.preset === 'stripe' && !call.route.path.includes('/sessions'))) return Infinity;
+  if (state === 'held' && substate === undefined) return 1000 * created + lifetimeOf(service, 'hold');
+  if (substate !== 'customer' || (service.preset === 'stripe' && !call.route.path.includes('/sessions')))
+    return Infinity;
   return 1000 * pageEnd;
 }
 
 /** In seconds since 1970. */
-export function pageEndOf(service: Service, { created, fields }: Thing): number {
+export function pageEndOf(service: Service, { created, fields }: Resource): number {
   const asked = service.preset && (Number(fields.expires_at) || Date.parse(String(fields.expiresAt)) / 1000);
   return asked || created + lifetimeOf(service, 'page') / 1000;
 }

@@ -1,8 +1,8 @@
-/** The things that exist at the services in one run, such as payments and seats, and the money in each. */
+/** The resources that exist at the services in one run, such as payments and seats, and the money in each. */
 import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
 import { asText, fieldOf, leavesOf } from '../../io/values.ts';
-import { type Effect, isFirst } from '../effects-file/spec.ts';
+import { type Effect, isCreating } from '../effects-file/spec.ts';
 import type { Change, State } from '../events/events.ts';
 import { type Money, sumOf } from '../events/money.ts';
 import type { Call } from './request.ts';
@@ -14,7 +14,14 @@ export interface Refund extends Money {
   state: 'pending' | 'succeeded' | 'failed';
 }
 
-export interface Thing {
+export type ResourceState = 'created' | 'held' | 'applied' | 'reverted';
+
+const WORD_OF_STATE = { held: 'held', applied: 'stands', reverted: 'gone' } as const;
+
+/** Translates a state into the word that effects files and recorded events have for it. */
+export const wordOf = (state: Exclude<ResourceState, 'created'>): State => WORD_OF_STATE[state];
+
+export interface Resource {
   readonly effect: string;
   readonly id: string;
   readonly subject: string;
@@ -22,11 +29,11 @@ export interface Thing {
   readonly call: Call;
   /** Of the requests that made it. */
   fields: Readonly<Record<string, unknown>>;
-  /** `draft`: it has an id and no effect yet. */
-  state: State | 'draft';
+  /** `created`: it has an id and no effect yet. */
+  state: ResourceState;
   /** Why it is not in the state that its last request asked for. `customer`: it waits on a page of the provider. */
-  detail?: 'pending' | 'action' | 'customer' | 'failed' | 'expired' | undefined;
-  hasStood: boolean;
+  substate?: 'pending' | 'action' | 'customer' | 'failed' | 'expired' | undefined;
+  wasApplied: boolean;
   /** When its payment page closes, in seconds since 1970. */
   pageEnd?: number;
   /** At an agent: the work that has made it. */
@@ -39,9 +46,9 @@ export interface Thing {
   /** The ids of what a sandbox has made for it, such as its charge. */
   readonly aliases: string[];
   /** What a partial capture of it has left on hold. */
-  rest?: Thing | undefined;
+  rest?: Resource | undefined;
   /** Only of such a rest: the whole hold, and the capture that has left the rest. */
-  readonly restOf?: { readonly whole: Thing; readonly capture: Call };
+  readonly restOf?: { readonly whole: Resource; readonly capture: Call };
   /** Only of such a rest: that very capture has come again, and has taken of the rest. So it counts as a second effect. */
   isDuplicate?: boolean;
   /** A search that lags does not show it. */
@@ -50,31 +57,31 @@ export interface Thing {
   readonly created: number;
 }
 
-export const NEWS = ['held', 'done', 'committed', 'aborted', 'undone', 'failed', 'undo-failed'] as const;
+export const PLAIN_EVENT_KINDS = ['held', 'done', 'committed', 'aborted', 'undone', 'failed', 'undo-failed'] as const;
 
 /** What a provider tells by a webhook. */
-export interface News {
+export interface LedgerEvent {
   /** `rejected`: a request has failed, although its answer did not say so. `approved`: a draft may be carried out. */
-  readonly what: (typeof NEWS)[number] | 'rejected' | 'approved';
-  readonly thing: Thing;
+  readonly kind: (typeof PLAIN_EVENT_KINDS)[number] | 'rejected' | 'approved';
+  readonly resource: Resource;
   /** Of what is rejected, aborted or undone: the request. */
   readonly call?: Call;
   /** In seconds since 1970. */
   readonly at?: number;
 }
 
-export const refundedOf = ({ refunds }: Thing): number =>
+export const refundedOf = ({ refunds }: Resource): number =>
   sumOf(refunds.filter(({ state }) => state !== 'failed').map(({ amount }) => amount));
 
 /** What can still be captured or given back; undefined if its amount is not known. */
-export const leftOf = (thing: Thing): number | undefined =>
-  thing.taken === undefined ? undefined : sumOf([thing.taken, -refundedOf(thing)]);
+export const leftOf = (resource: Resource): number | undefined =>
+  resource.taken === undefined ? undefined : sumOf([resource.taken, -refundedOf(resource)]);
 
 /** The id of another object of the same payment, such as its charge. A sandbox has told its own ids. */
-export const aliasOf = ({ id, aliases }: Thing, prefix: string): string =>
+export const aliasOf = ({ id, aliases }: Resource, prefix: string): string =>
   [id, ...aliases].find((each) => each.startsWith(`${prefix}_`)) ?? id.replace(/^[a-z]+/, prefix);
 
-export const isLive = ({ state }: Thing): boolean => state === 'held' || state === 'stands';
+export const isLive = ({ state }: Resource): boolean => state === 'held' || state === 'applied';
 
 /** A credit may be written with a minus. */
 export function amountFrom(value: unknown): number | undefined {
@@ -90,15 +97,15 @@ export const moneyIn = (fields: unknown, { amount, currency }: Pick<Effect, 'amo
 export class Ledger {
   /** On the program's clock, in ms since 1970. */
   now = wallTime;
-  readonly things: Thing[] = [];
+  readonly resources: Resource[] = [];
   private ids = 0;
   private readonly nonce: string;
   /** What a request is for; undefined if it does not say. */
   readonly subjectOf: (call: Call) => string | undefined;
-  readonly tell: (news: News) => void;
+  readonly emit: (event: LedgerEvent) => void;
 
-  constructor(nonce: string, subjectOf: Ledger['subjectOf'], tell: Ledger['tell'] = () => {}) {
-    this.tell = tell;
+  constructor(nonce: string, subjectOf: Ledger['subjectOf'], tell: Ledger['emit'] = () => {}) {
+    this.emit = tell;
     this.nonce = nonce;
     this.subjectOf = subjectOf;
   }
@@ -109,79 +116,84 @@ export class Ledger {
   }
 
   /** Without the rests of holds. */
-  of({ effect }: Pick<Call, 'effect'>): readonly Thing[] {
-    return this.things.filter((thing) => thing.effect === effect.name && !isRest(thing));
+  of({ effect }: Pick<Call, 'effect'>): readonly Resource[] {
+    return this.resources.filter((resource) => resource.effect === effect.name && !isRest(resource));
   }
 
-  add(call: Call, id: string): Thing {
-    const thing: Thing = {
+  add(call: Call, id: string): Resource {
+    const resource: Resource = {
       effect: call.effect.name,
       id,
       subject: this.subjectOf(call) ?? '',
       call,
       fields: call.fields,
-      state: 'draft',
-      hasStood: false,
+      state: 'created',
+      wasApplied: false,
       money: {},
       refunds: [],
       aliases: [],
       created: Math.floor(this.now() / 1000),
     };
-    this.things.push(thing);
-    return thing;
+    this.resources.push(resource);
+    return resource;
   }
 
   /** A hold or a capture is for `amount`, by default all that there is. What is not captured is released. */
-  move(thing: Thing, to: Thing['state'], amount = leftOf(thing) ?? thing.money.amount): readonly Change[] {
-    const isEffect = to !== 'draft' && (isCounted(thing, to) || (to === 'gone' && isCounted(thing, thing.state)));
-    const what = to === 'held' ? to : to === 'gone' ? 'aborted' : thing.state === 'held' ? 'committed' : 'done';
-    thing.state = to;
-    thing.hasStood ||= to === 'stands';
-    if (isLive(thing)) {
-      thing.taken = amount;
-      thing.refunds.length = 0;
+  move(
+    resource: Resource,
+    to: Resource['state'],
+    amount = leftOf(resource) ?? resource.money.amount,
+  ): readonly Change[] {
+    const isEffect =
+      to !== 'created' && (isCounted(resource, to) || (to === 'reverted' && isCounted(resource, resource.state)));
+    const what = to === 'held' ? to : to === 'reverted' ? 'aborted' : resource.state === 'held' ? 'committed' : 'done';
+    resource.state = to;
+    resource.wasApplied ||= to === 'applied';
+    if (isLive(resource)) {
+      resource.taken = amount;
+      resource.refunds.length = 0;
     }
-    this.tell({ what: to === 'draft' ? 'approved' : what, thing });
-    return isEffect ? [changeOf(thing, { amount })] : [];
+    this.emit({ kind: to === 'created' ? 'approved' : what, resource });
+    return isEffect ? [changeOf(resource, { amount })] : [];
   }
 
-  /** Like `move` to `stands`. If the provider `keepsRest`, what is not captured stays on hold, as a thing of its own. */
-  capture(thing: Thing, call: Call, amount: number | undefined, keepsRest: boolean): readonly Change[] {
-    const restAmount = amount === undefined ? 0 : sumOf([leftOf(thing) ?? amount, -amount]);
-    thing.isDuplicate = isDeepStrictEqual(thing.restOf?.capture.fields, call.fields);
-    const changes = this.move(thing, 'stands', amount);
+  /** Like `move` to `applied`. If the provider `keepsRest`, what is not captured stays on hold, as a resource of its own. */
+  capture(resource: Resource, call: Call, amount: number | undefined, keepsRest: boolean): readonly Change[] {
+    const restAmount = amount === undefined ? 0 : sumOf([leftOf(resource) ?? amount, -amount]);
+    resource.isDuplicate = isDeepStrictEqual(resource.restOf?.capture.fields, call.fields);
+    const changes = this.move(resource, 'applied', amount);
     if (!keepsRest || restAmount <= 0) return changes;
-    const rest: Thing = {
-      ...thing,
-      id: `${thing.id}R`,
+    const rest: Resource = {
+      ...resource,
+      id: `${resource.id}R`,
       state: 'held',
-      hasStood: false,
+      wasApplied: false,
       taken: restAmount,
       refunds: [],
       aliases: [],
-      restOf: { whole: thing.restOf?.whole ?? thing, capture: call },
+      restOf: { whole: resource.restOf?.whole ?? resource, capture: call },
       isDuplicate: false,
     };
-    thing.rest = rest;
-    this.things.push(rest);
+    resource.rest = rest;
+    this.resources.push(rest);
     return isCounted(rest, 'held') ? [...changes, changeOf(rest, { amount: restAmount })] : changes;
   }
 
   /** Accepts an undo or an abort, by default for all that is left. It has no effect until it is paid out. */
-  accept(thing: Thing, id: string, call: Call, money: Money): Refund {
-    const amount = money.amount ?? (isLive(thing) ? leftOf(thing) : thing.taken);
+  acceptRefund(resource: Resource, id: string, call: Call, money: Money): Refund {
+    const amount = money.amount ?? (isLive(resource) ? leftOf(resource) : resource.taken);
     const refund: Refund = { id, call, amount, currency: money.currency, state: 'pending' };
-    thing.refunds.push(refund);
+    resource.refunds.push(refund);
     return refund;
   }
 
-  payOut(thing: Thing, refund: Refund): readonly Change[] {
-    const isEffect = thing.state === 'gone' || isCounted(thing, thing.state);
-    const isPart = isLive(thing) && (leftOf(thing) ?? 0) > 0;
+  payOut(resource: Resource, refund: Refund): readonly Change[] {
+    const isEffect = resource.state === 'reverted' || isCounted(resource, resource.state);
+    const isPart = isLive(resource) && (leftOf(resource) ?? 0) > 0;
     refund.state = 'succeeded';
-    if (!isPart) thing.state = 'gone';
-    this.tell({ what: thing.hasStood ? 'undone' : 'aborted', thing, call: refund.call });
-    return isEffect ? [{ ...changeOf(thing, refund), ...(isPart ? { isPart } : {}) }] : [];
+    if (!isPart) resource.state = 'reverted';
+    this.emit({ kind: resource.wasApplied ? 'undone' : 'aborted', resource, call: refund.call });
+    return isEffect ? [{ ...changeOf(resource, refund), ...(isPart ? { isPart } : {}) }] : [];
   }
 
   /** An undo that the service carries out although there is nothing to undo. */
@@ -189,8 +201,8 @@ export class Ledger {
     return [{ effect: call.effect.name, subject: this.subjectOf(call) ?? '', id: this.newId('nothing'), to: 'gone' }];
   }
 
-  /** The thing that a request is about: by the id in its path or in any field, else the latest of its order. */
-  target(call: Call): Thing | undefined {
+  /** The resource that a request is about: by the id in its path or in any field, else the latest of its order. */
+  target(call: Call): Resource | undefined {
     const all = this.of(call);
     if (call.id !== undefined) return all.find(({ id }) => id === call.id);
     const values = valuesIn(call.fields);
@@ -199,26 +211,27 @@ export class Ledger {
     const same = sameOf(call);
     const fitting = all
       .filter(
-        (thing) =>
-          call.effect.same === undefined || (same === undefined ? values : [same]).includes(sameIn(call, thing) ?? ''),
+        (resource) =>
+          call.effect.same === undefined ||
+          (same === undefined ? values : [same]).includes(sameIn(call, resource) ?? ''),
       )
-      .filter((thing) => isFirst(call.route.verb) || !namesAnother(call, thing));
-    return fitting.findLast(isLive) ?? fitting.findLast(({ state }) => state !== 'gone') ?? fitting.at(-1);
+      .filter((resource) => isCreating(call.route.verb) || !namesAnother(call, resource));
+    return fitting.findLast(isLive) ?? fitting.findLast(({ state }) => state !== 'reverted') ?? fitting.at(-1);
   }
 
   /** What a list can show. */
-  listable(call: Call): readonly Thing[] {
+  listable(call: Call): readonly Resource[] {
     return this.of(call).filter(({ isUnlisted }) => isUnlisted !== true || call.route.lags !== true);
   }
 
-  /** The things whose fields agree with all fields of the request that they have too. */
-  matching(call: Call): readonly Thing[] {
+  /** The resources whose fields agree with all fields of the request that they have too. */
+  matching(call: Call): readonly Resource[] {
     const same = sameOf(call);
     return this.listable(call).filter(
-      (thing) =>
-        (same === undefined || sameIn(call, thing) === same) &&
+      (resource) =>
+        (same === undefined || sameIn(call, resource) === same) &&
         leavesOf(call.fields).every(
-          ([name, value]) => (asText(fieldOf(thing.fields, name)) ?? String(value)) === String(value),
+          ([name, value]) => (asText(fieldOf(resource.fields, name)) ?? String(value)) === String(value),
         ),
     );
   }
@@ -228,42 +241,50 @@ export class Ledger {
     const values = valuesIn(fields);
     const drawn = this.of({ effect })
       .filter(
-        (thing) => isLive(thing) && (effect.same === undefined || values.includes(sameIn(thing.call, thing) ?? '')),
+        (resource) =>
+          isLive(resource) && (effect.same === undefined || values.includes(sameIn(resource.call, resource) ?? '')),
       )
-      .map((thing) => -(leftOf(thing) ?? 0));
+      .map((resource) => -(leftOf(resource) ?? 0));
     return sumOf([effect.balance?.start, ...drawn]);
   }
 }
 
 const valuesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([, value]) => String(value));
 
-const isCounted = ({ call }: Thing, state: Thing['state']): boolean =>
-  state === 'stands' || (state === 'held' && call.effect.harmlessHold !== true);
+const isCounted = ({ call }: Resource, state: Resource['state']): boolean =>
+  state === 'applied' || (state === 'held' && call.effect.harmlessHold !== true);
 
-const isRest = ({ restOf, isDuplicate }: Thing): boolean => restOf !== undefined && isDuplicate !== true;
+const isRest = ({ restOf, isDuplicate }: Resource): boolean => restOf !== undefined && isDuplicate !== true;
 
-function changeOf(thing: Thing, { amount, currency = thing.money.currency }: Money): Change {
-  const { effect, subject, id, state } = thing;
+function changeOf(resource: Resource, { amount, currency = resource.money.currency }: Money): Change {
+  const { effect, subject, id, state } = resource;
   const money = amount === undefined ? {} : { amount, currency };
-  return { effect, subject, id, to: state as State, ...money, ...(isRest(thing) && { isRest: true }) };
+  return {
+    effect,
+    subject,
+    id,
+    to: wordOf(state as Exclude<ResourceState, 'created'>),
+    ...money,
+    ...(isRest(resource) && { isRest: true }),
+  };
 }
 
 /**
- * Whether a field such as `payment_id`, named after the effect or its path, has a value that the thing does not know. A
+ * Whether a field such as `payment_id`, named after the effect or its path, has a value that the resource does not know. A
  * field that the first request had too is the caller's own, and may be new in each request.
  */
-function namesAnother({ effect, fields }: Call, thing: Thing): boolean {
+function namesAnother({ effect, fields }: Call, resource: Resource): boolean {
   const plain = (name: string) => name.toLowerCase().replace(/[^a-z\d]/g, '');
-  const nouns = [effect.name, thing.call.route.path.replace(/.*\/|s$/g, '')].map((noun) => `${plain(noun)}id`);
-  const known = [...valuesIn([thing.fields, effect.answer]), ...valuesIn(thing.call.request.raw.headers)];
-  const isKnown = (value: string) => known.includes(value) || value.includes(thing.id);
+  const nouns = [effect.name, resource.call.route.path.replace(/.*\/|s$/g, '')].map((noun) => `${plain(noun)}id`);
+  const known = [...valuesIn([resource.fields, effect.answer]), ...valuesIn(resource.call.request.raw.headers)];
+  const isKnown = (value: string) => known.includes(value) || value.includes(resource.id);
   const isFilled = valuesIn(effect.answer).some((value) => /\{(order|request\.)/.test(value));
   return (
     !isFilled &&
     leavesOf(fields).some(
       ([name, value]) =>
         nouns.includes(plain(name)) &&
-        fieldOf(thing.fields, name) === undefined &&
+        fieldOf(resource.fields, name) === undefined &&
         value !== '' &&
         !isKnown(String(value)),
     )
@@ -275,4 +296,4 @@ export function sameOf({ effect: { same }, fields }: Call): string | undefined {
   return same === undefined ? undefined : asText(fieldOf(fields, same) ?? fieldOf(fields, same.replace(/.*\./, '')));
 }
 
-export const sameIn = (call: Call, { fields }: Thing): string | undefined => sameOf({ ...call, fields });
+export const sameIn = (call: Call, { fields }: Resource): string | undefined => sameOf({ ...call, fields });

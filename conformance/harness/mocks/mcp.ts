@@ -2,7 +2,7 @@
 
 import { jsonText } from '../../io/exact-json.ts';
 import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../../io/values.ts';
-import { isFirst, type Service, TOOL } from '../effects-file/spec.ts';
+import { isCreating, type Service, TOOL } from '../effects-file/spec.ts';
 import { jsonReply, type RawReply, type RawRequest, type Reply, type Request } from './request.ts';
 
 export const MCP_VERSION = '2025-06-18';
@@ -84,7 +84,7 @@ function toolsOf({ effects, routes, replies, key }: Service): readonly object[] 
     ...effects.flatMap(({ name, same, routes: own }) =>
       own.map(({ verb, path, with: example }) => {
         const isRead = verb === 'read' || verb === 'list';
-        const about = isFirst(verb) || verb === 'list' ? (same === undefined ? [] : [same]) : ['id'];
+        const about = isCreating(verb) || verb === 'list' ? (same === undefined ? [] : [same]) : ['id'];
         const fields = [...about, ...leavesOf(example).map(([field]) => field), ...(isRead ? [] : keyField)];
         return tool(path, `${verb} ${name}`, fields, isRead);
       }),

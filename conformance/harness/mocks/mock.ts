@@ -3,24 +3,24 @@
 import type { Quirk } from '../../harness/search/faults.ts';
 import { fieldOf, isObject } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
-import { isFirst, isInverse, routeOf, type Service } from '../effects-file/spec.ts';
+import { isCreating, isReverting, routeOf, type Service } from '../effects-file/spec.ts';
 import type { CallEvent, Change, Failure } from '../events/events.ts';
 import { isOtherCurrency } from '../events/money.ts';
-import { type Dialect, described, statusOf, valuesOf } from './dialect.ts';
+import { type Dialect, replyFromTemplate, statusOf, valuesOf } from './dialect.ts';
 import { pageEndOf } from './expiry.ts';
-import { amountFrom, isLive, type Ledger, leftOf, sameIn, sameOf, type Thing } from './ledger.ts';
+import { amountFrom, isLive, type Ledger, leftOf, type Resource, sameIn, sameOf } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
 
-export interface Carried extends Pick<CallEvent, 'failure' | 'caveat'> {
+export interface CallResult extends Pick<CallEvent, 'failure' | 'caveat'> {
   readonly reply: Reply;
   readonly changes: readonly Change[];
-  readonly thing?: Thing | undefined;
+  readonly resource?: Resource | undefined;
   /** Decides what the request has left open. */
   readonly decide?: () => readonly Change[];
 }
 
 /** What a fault makes the provider decide. */
-export type Twist = Quirk | 'refused' | undefined;
+export type MockFault = Quirk | 'refused' | undefined;
 
 export class Mock {
   private readonly ledger: Ledger;
@@ -33,89 +33,98 @@ export class Mock {
     this.dialect = dialect;
   }
 
-  carryOut(call: Call, twist?: Twist): Carried {
+  handle(call: Call, fault?: MockFault): CallResult {
     const { ledger, dialect } = this;
     const { verb, status, unchecked } = call.route;
     if (verb === 'list') {
       const reply = dialect.list(call, ledger);
       return { reply: { ...reply, status: status ?? reply.status }, changes: [] };
     }
-    if (twist === 'refused') return this.decline(call);
+    if (fault === 'refused') return this.decline(call);
     const obstacle = this.obstacleTo(call);
-    if (obstacle?.failure === 'not_found' && isInverse(verb) && call.effect.fenced === true)
-      return this.ok(call, Object.assign(this.made(call), { state: 'gone' }));
+    if (obstacle?.failure === 'not_found' && isReverting(verb) && call.effect.fenced === true)
+      return this.ok(call, Object.assign(this.made(call), { state: 'reverted' }));
     if (obstacle !== undefined) return this.told(call, obstacle);
-    if (isFirst(verb)) return this.begin(call, twist);
-    const thing = dialect.target(call, ledger);
-    if (verb === 'undo' && unchecked === true) return this.credit(call, thing);
-    if (thing === undefined) return this.fails('not_found', call);
-    if (dialect.progress?.(call, thing, twist) === false) return this.ok(call, thing);
-    if (verb === 'read') return this.ok(call, call.route.updates === true ? this.update(call, thing) : thing);
-    if (twist === 'hold-expired') {
-      thing.detail = 'expired';
-      const changes = ledger.move(thing, 'gone');
-      return this.told(call, { ...this.fails('wrong_state', call, thing), changes });
+    if (isCreating(verb)) return this.begin(call, fault);
+    const resource = dialect.target(call, ledger);
+    if (verb === 'undo' && unchecked === true) return this.credit(call, resource);
+    if (resource === undefined) return this.fails('not_found', call);
+    if (dialect.advanceTask?.(call, resource, fault) === false) return this.ok(call, resource);
+    if (verb === 'read') return this.ok(call, call.route.updates === true ? this.update(call, resource) : resource);
+    if (fault === 'hold-expired') {
+      resource.substate = 'expired';
+      const changes = ledger.move(resource, 'reverted');
+      return this.told(call, { ...this.fails('wrong_state', call, resource), changes });
     }
-    if (verb !== 'commit') return this.reverse(call, thing, twist);
+    if (verb !== 'commit') return this.reverse(call, resource, fault);
     const keepsRest = dialect.keepsRest?.(call) === true;
-    return this.advance(call, thing, twist, () => ledger.capture(thing, call, dialect.money(call).amount, keepsRest));
+    return this.advance(call, resource, fault, () =>
+      ledger.capture(resource, call, dialect.money(call).amount, keepsRest),
+    );
   }
 
   /** The answer to a write that the state of the ledger keeps from doing anything; undefined if nothing does. */
-  obstacleTo(call: Call): Carried | undefined {
+  obstacleTo(call: Call): CallResult | undefined {
     const { verb, unchecked } = call.route;
     if (verb === 'read' || (verb === 'undo' && unchecked === true)) return undefined;
-    if (isFirst(verb)) return this.obstacleToBeginning(call);
-    const thing = this.dialect.target(call, this.ledger);
-    if (thing === undefined) return this.fails('not_found', call);
-    if (thing.detail === 'pending' || this.dialect.forbids?.(call, thing))
-      return this.fails('wrong_state', call, thing);
-    if (!appliesTo(call, this.dialect.isReleasedByUndo?.(call, thing)).includes(thing.state)) {
-      const isDone = thing.state === (verb === 'commit' ? 'stands' : 'gone') && !(verb === 'abort' && thing.hasStood);
-      return isDone ? this.repeated(call, thing) : this.fails('wrong_state', call, thing);
+    if (isCreating(verb)) return this.obstacleToBeginning(call);
+    const resource = this.dialect.target(call, this.ledger);
+    if (resource === undefined) return this.fails('not_found', call);
+    if (resource.substate === 'pending' || this.dialect.forbids?.(call, resource))
+      return this.fails('wrong_state', call, resource);
+    if (!appliesTo(call, this.dialect.isReleasedByUndo?.(call, resource)).includes(resource.state)) {
+      const isDone =
+        resource.state === (verb === 'commit' ? 'applied' : 'reverted') && !(verb === 'abort' && resource.wasApplied);
+      return isDone ? this.repeated(call, resource) : this.fails('wrong_state', call, resource);
     }
     const money = this.dialect.money(call);
-    const isTooMuch = (money.amount ?? 0) > (leftOf(thing) ?? Number.POSITIVE_INFINITY);
-    return isTooMuch || isOtherCurrency(money, thing.money) ? this.fails('wrong_amount', call, thing) : undefined;
+    const isTooMuch = (money.amount ?? 0) > (leftOf(resource) ?? Number.POSITIVE_INFINITY);
+    return isTooMuch || isOtherCurrency(money, resource.money) ? this.fails('wrong_amount', call, resource) : undefined;
   }
 
-  fails(kind: Failure, call: Call, thing?: Thing, written?: WrittenReply | number): Carried {
-    const usual = this.dialect.failure(kind, call, thing);
-    return { reply: this.written(written, usual, call, thing), changes: [], failure: kind, thing };
+  fails(kind: Failure, call: Call, resource?: Resource, written?: WrittenReply | number): CallResult {
+    const usual = this.dialect.failure(kind, call, resource);
+    return { reply: this.written(written, usual, call, resource), changes: [], failure: kind, resource };
   }
 
-  success(call: Call, thing: Thing, isReplay = false): Reply {
+  success(call: Call, resource: Resource, isReplay = false): Reply {
     const status = this.dialect.successStatus?.(call, isReplay) ?? call.route.status ?? 200;
-    const gist = thing.task && { gist: `"${thing.task.state}"` };
-    return this.written(call.route.reply, { status, json: this.dialect.object(call, thing), ...gist }, call, thing);
+    const gist = resource.task && { gist: `"${resource.task.state}"` };
+    return this.written(
+      call.route.reply,
+      { status, json: this.dialect.object(call, resource), ...gist },
+      call,
+      resource,
+    );
   }
 
   /** A provider that answers a failure like a success tells of it by a webhook. */
-  private told(call: Call, carried: Carried): Carried {
-    const { failure, reply, thing } = carried;
-    if (failure === undefined || reply.status > 299 || thing === undefined || isFirst(call.route.verb)) return carried;
-    if (reply.gist !== undefined) return carried;
-    this.ledger.tell({ what: 'rejected', thing, call });
-    return { ...carried, caveat: 'undecided' };
+  private told(call: Call, result: CallResult): CallResult {
+    const { failure, reply, resource } = result;
+    if (failure === undefined || reply.status > 299 || resource === undefined || isCreating(call.route.verb))
+      return result;
+    if (reply.gist !== undefined) return result;
+    this.ledger.emit({ kind: 'rejected', resource, call });
+    return { ...result, caveat: 'undecided' };
   }
 
-  private obstacleToBeginning(call: Call): Carried | undefined {
+  private obstacleToBeginning(call: Call): CallResult | undefined {
     const { ledger, dialect } = this;
     const { effect, route, fields } = call;
     const known = this.known(call);
     if (known !== undefined && dialect.forbids?.(call, known)) return this.fails('wrong_state', call, known);
-    if (known !== undefined && (isLive(known) || known.detail === 'pending')) return this.repeated(call, known);
-    if (call.id !== undefined && !dialect.acceptsRepeats && known?.state !== 'draft')
+    if (known !== undefined && (isLive(known) || known.substate === 'pending')) return this.repeated(call, known);
+    if (call.id !== undefined && !dialect.acceptsRepeats && known?.state !== 'created')
       return this.fails(known === undefined ? 'not_found' : 'wrong_state', call, known);
-    const isAlike = (thing: Thing) =>
+    const isAlike = (resource: Resource) =>
       effect.same === undefined
-        ? thing.subject === '' || thing.subject === (ledger.subjectOf(call) ?? thing.subject)
-        : sameIn(call, thing) === sameOf(call);
-    const isFence = (thing: Thing) =>
-      thing.state === 'gone' && (known ? thing === known : call.id === undefined && isAlike(thing));
+        ? resource.subject === '' || resource.subject === (ledger.subjectOf(call) ?? resource.subject)
+        : sameIn(call, resource) === sameOf(call);
+    const isFence = (resource: Resource) =>
+      resource.state === 'reverted' && (known ? resource === known : call.id === undefined && isAlike(resource));
     if (effect.fenced === true && ledger.of(call).some(isFence)) return this.fails('wrong_state', call);
-    const isTwin = (thing: Thing) =>
-      (isLive(thing) || thing.detail === 'pending') && sameIn(call, thing) === sameOf(call);
+    const isTwin = (resource: Resource) =>
+      (isLive(resource) || resource.substate === 'pending') && sameIn(call, resource) === sameOf(call);
     const twin = effect.unique === true ? ledger.of(call).find(isTwin) : undefined;
     if (twin !== undefined) return this.fails('already_exists', call, twin, route.repeat);
     if (effect.balance === undefined) return undefined;
@@ -126,129 +135,135 @@ export class Mock {
   }
 
   /** What a first request names, if it names anything. */
-  private known(call: Call): Thing | undefined {
+  private known(call: Call): Resource | undefined {
     return call.id === undefined ? undefined : this.dialect.target(call, this.ledger);
   }
 
-  private made(call: Call): Thing {
+  private made(call: Call): Resource {
     const { ledger, dialect } = this;
-    const newId = () => (dialect.spelled ?? String)(ledger.newId(dialect.idPrefix(call)));
+    const newId = () => (dialect.formatId ?? String)(ledger.newId(dialect.idPrefix(call)));
     return this.update(call, this.known(call) ?? ledger.add(call, call.id ?? newId()));
   }
 
-  private update(call: Call, thing: Thing): Thing {
-    const { amount = thing.money.amount, currency = thing.money.currency } = this.dialect.money(call);
+  private update(call: Call, resource: Resource): Resource {
+    const { amount = resource.money.amount, currency = resource.money.currency } = this.dialect.money(call);
     const merged = Object.entries(call.fields).map(([name, value]) => {
-      const old = thing.fields[name];
+      const old = resource.fields[name];
       return [name, isObject(old) && isObject(value) && !Array.isArray(value) ? { ...old, ...value } : value];
     });
-    thing.fields = { ...thing.fields, ...Object.fromEntries(merged) };
-    if (!isLive(thing)) thing.money = { amount, currency };
-    return thing;
+    resource.fields = { ...resource.fields, ...Object.fromEntries(merged) };
+    if (!isLive(resource)) resource.money = { amount, currency };
+    return resource;
   }
 
-  private begin(call: Call, twist: Twist): Carried {
-    const thing = this.made(call);
-    this.dialect.progress?.(call, thing, twist);
-    const move = () => this.ledger.move(thing, this.dialect.begins(call, thing.fields), thing.money.amount);
-    if (twist !== 'needs-action' && !this.dialect.awaitsCustomer(call)) return this.advance(call, thing, twist, move);
-    thing.detail = twist === 'needs-action' ? 'action' : 'customer';
-    thing.pageEnd = pageEndOf(this.service, thing);
-    const open: Carried = { ...this.ok(call, thing), caveat: 'undecided' };
-    if (twist === 'needs-action') return open;
+  private begin(call: Call, fault: MockFault): CallResult {
+    const resource = this.made(call);
+    this.dialect.advanceTask?.(call, resource, fault);
+    const move = () =>
+      this.ledger.move(resource, this.dialect.initialState(call, resource.fields), resource.money.amount);
+    if (fault !== 'needs-action' && !this.dialect.awaitsCustomer(call))
+      return this.advance(call, resource, fault, move);
+    resource.substate = fault === 'needs-action' ? 'action' : 'customer';
+    resource.pageEnd = pageEndOf(this.service, resource);
+    const open: CallResult = { ...this.ok(call, resource), caveat: 'undecided' };
+    if (fault === 'needs-action') return open;
     return {
       ...open,
-      decide: () => (thing.detail === 'customer' ? this.advance(call, thing, undefined, move).changes : []),
+      decide: () => (resource.substate === 'customer' ? this.advance(call, resource, undefined, move).changes : []),
     };
   }
 
-  private advance(call: Call, thing: Thing, twist: Twist, move: () => readonly Change[]): Carried {
-    const isPending = twist === 'pending' || twist === 'pending-fails';
-    thing.detail = isPending ? 'pending' : undefined;
-    if (!isPending) return this.ok(call, thing, move());
+  private advance(call: Call, resource: Resource, fault: MockFault, move: () => readonly Change[]): CallResult {
+    const isPending = fault === 'pending' || fault === 'pending-fails';
+    resource.substate = isPending ? 'pending' : undefined;
+    if (!isPending) return this.ok(call, resource, move());
     const decide = () => {
-      thing.detail = undefined;
-      return twist === 'pending' ? move() : this.turnDown(thing);
+      resource.substate = undefined;
+      return fault === 'pending' ? move() : this.turnDown(resource);
     };
-    return { ...this.ok(call, thing), caveat: 'undecided', decide };
+    return { ...this.ok(call, resource), caveat: 'undecided', decide };
   }
 
-  private turnDown(thing: Thing): readonly Change[] {
-    thing.detail = 'failed';
-    this.ledger.tell({ what: 'failed', thing });
+  private turnDown(resource: Resource): readonly Change[] {
+    resource.substate = 'failed';
+    this.ledger.emit({ kind: 'failed', resource });
     return [];
   }
 
-  private decline(call: Call): Carried {
-    const isFirstKept = isFirst(call.route.verb) && this.dialect.keepsDeclined;
-    const thing = isFirstKept
+  private decline(call: Call): CallResult {
+    const isFirstKept = isCreating(call.route.verb) && this.dialect.keepsDeclined;
+    const resource = isFirstKept
       ? this.made(call)
       : this.dialect.keepsDeclined
         ? this.dialect.target(call, this.ledger)
         : undefined;
-    if (isFirstKept && thing !== undefined) this.turnDown(thing);
-    return this.fails('declined', call, thing, call.effect.refusal);
+    if (isFirstKept && resource !== undefined) this.turnDown(resource);
+    return this.fails('declined', call, resource, call.effect.refusal);
   }
 
-  private reverse(call: Call, thing: Thing, twist: Twist): Carried {
+  private reverse(call: Call, resource: Resource, fault: MockFault): CallResult {
     const { ledger } = this;
-    const refund = ledger.accept(thing, this.refundId(thing), call, this.dialect.money(call));
-    thing.detail = twist === 'refund-fails' ? 'pending' : undefined;
-    if (twist !== 'refund-fails') return this.ok(call, thing, ledger.payOut(thing, refund));
+    const refund = ledger.acceptRefund(resource, this.refundId(resource), call, this.dialect.money(call));
+    resource.substate = fault === 'refund-fails' ? 'pending' : undefined;
+    if (fault !== 'refund-fails') return this.ok(call, resource, ledger.payOut(resource, refund));
     const decide = () => {
       refund.state = 'failed';
-      thing.detail = undefined;
-      ledger.tell({ what: 'undo-failed', thing, call });
+      resource.substate = undefined;
+      ledger.emit({ kind: 'undo-failed', resource, call });
       return [];
     };
-    return { ...this.ok(call, thing), caveat: 'undecided', decide };
+    return { ...this.ok(call, resource), caveat: 'undecided', decide };
   }
 
   /** An undo that checks nothing. */
-  private credit(call: Call, thing: Thing | undefined): Carried {
+  private credit(call: Call, resource: Resource | undefined): CallResult {
     const { ledger } = this;
     const changes =
-      thing === undefined
+      resource === undefined
         ? ledger.phantom(call)
-        : ledger.payOut(thing, ledger.accept(thing, this.refundId(thing), call, this.dialect.money(call)));
+        : ledger.payOut(
+            resource,
+            ledger.acceptRefund(resource, this.refundId(resource), call, this.dialect.money(call)),
+          );
     const id = ledger.newId('undo');
     const usual = { status: call.route.status ?? 200, json: { ...call.fields, id, status: 'done' } };
-    const values = valuesOf({ id, subject: thing?.subject ?? '', fields: call.fields }, 'done');
-    return { reply: described(call.route.reply, usual, values), changes, thing };
+    const values = valuesOf({ id, subject: resource?.subject ?? '', fields: call.fields }, 'done');
+    return { reply: replyFromTemplate(call.route.reply, usual, values), changes, resource };
   }
 
-  private refundId({ id, refunds }: Thing): string {
-    return (this.dialect.spelled ?? String)(`re_${id.replace(/^[a-z]+_/, '')}_${refunds.length + 1}`);
+  private refundId({ id, refunds }: Resource): string {
+    return (this.dialect.formatId ?? String)(`re_${id.replace(/^[a-z]+_/, '')}_${refunds.length + 1}`);
   }
 
-  private repeated(call: Call, thing: Thing): Carried {
+  private repeated(call: Call, resource: Resource): CallResult {
     const { repeat } = call.route;
     const isAccepted = repeat?.status === undefined ? this.dialect.acceptsRepeats : repeat.status < 300;
-    if (!isAccepted) return this.fails('wrong_state', call, thing, repeat);
-    const carried = this.ok(call, thing);
-    return { ...carried, reply: this.written(repeat, carried.reply, call, thing) };
+    if (!isAccepted) return this.fails('wrong_state', call, resource, repeat);
+    const result = this.ok(call, resource);
+    return { ...result, reply: this.written(repeat, result.reply, call, resource) };
   }
 
-  private ok(call: Call, thing: Thing, changes: readonly Change[] = []): Carried {
-    return { reply: this.success(call, thing), changes, thing };
+  private ok(call: Call, resource: Resource, changes: readonly Change[] = []): CallResult {
+    return { reply: this.success(call, resource), changes, resource };
   }
 
-  /** A refusal is about no thing, and may still have an id. */
-  private written(written: WrittenReply | number | undefined, usual: Reply, call: Call, thing?: Thing): Reply {
+  /** A refusal is about no resource, and may still have an id. */
+  private written(written: WrittenReply | number | undefined, usual: Reply, call: Call, resource?: Resource): Reply {
     if (written === undefined) return usual;
-    if (thing !== undefined) return described(written, usual, valuesOf(thing, statusOf(call, thing), call));
+    if (resource !== undefined)
+      return replyFromTemplate(written, usual, valuesOf(resource, statusOf(call, resource), call));
     const about = {
       id: this.ledger.newId('declined'),
       subject: this.ledger.subjectOf(call) ?? '',
       fields: call.fields,
     };
-    return described(written, usual, valuesOf(about, call.effect.states?.failed ?? 'failed'));
+    return replyFromTemplate(written, usual, valuesOf(about, call.effect.states?.failed ?? 'failed'));
   }
 }
 
 /** An undo also releases a hold if the effect has no abort. */
-function appliesTo({ route, effect }: Call, isReleased = false): readonly Thing['state'][] {
+function appliesTo({ route, effect }: Call, isReleased = false): readonly Resource['state'][] {
   if (route.verb === 'commit') return ['held'];
-  if (route.verb === 'abort') return ['held', 'draft'];
-  return isReleased || routeOf(effect, 'abort') === undefined ? ['stands', 'held'] : ['stands'];
+  if (route.verb === 'abort') return ['held', 'created'];
+  return isReleased || routeOf(effect, 'abort') === undefined ? ['applied', 'held'] : ['applied'];
 }

@@ -2,12 +2,12 @@
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';
 import { type CallEvent, type Change, CLIENT, callsIn, type Event, NO_REPLY } from '../events/events.ts';
-import { isLive, type Thing } from './ledger.ts';
+import { isLive, type Resource } from './ledger.ts';
 
 /** A call that has left its outcome for later. */
 export interface Undecided {
   readonly event: CallEvent;
-  readonly thing: Thing;
+  readonly resource: Resource;
   readonly decide: () => readonly Change[];
 }
 
@@ -27,13 +27,13 @@ export interface PagesRun {
 const isClear = ({ outcome, shown }: CallEvent): boolean => outcome === 'ok' || shown !== undefined;
 
 /** The secret and the address of a page contain its id. */
-const isNamedBy = ({ thing: { id } }: Page, { shown = '' }: CallEvent): boolean =>
+const isNamedBy = ({ resource: { id } }: Page, { shown = '' }: CallEvent): boolean =>
   shown
     .split(id)
     .slice(1)
     .some((rest) => !/^\d/.test(rest));
 
-const isOpen = ({ thing }: Page): boolean => thing.detail === 'customer';
+const isOpen = ({ resource }: Page): boolean => resource.substate === 'customer';
 
 export class Pages {
   private readonly run: PagesRun;
@@ -63,7 +63,7 @@ export class Pages {
   }
 
   get hasUnpaid(): boolean {
-    return this.pages.some(({ isPutOff, thing }) => isPutOff && thing.detail === 'customer');
+    return this.pages.some(({ isPutOff, resource }) => isPutOff && resource.substate === 'customer');
   }
 
   payLate(): void {
@@ -77,9 +77,9 @@ export class Pages {
   }
 
   /** The page of a step is paid by the time that an action which makes its effect asks for it. */
-  lookedUp(thing: Thing | undefined): void {
+  payOnRead(resource: Resource | undefined): void {
     const isAwaited = ({ event }: Page) => this.askersOf(event).some((each) => this.isMaker(each, event));
-    this.pay((page) => page.thing === thing && this.isOfStep(page) && isAwaited(page));
+    this.pay((page) => page.resource === resource && this.isOfStep(page) && isAwaited(page));
   }
 
   get isUnpaidAfterStep(): boolean {
@@ -87,20 +87,20 @@ export class Pages {
   }
 
   /** The payments that customers have made on a page, and that are still there. */
-  get paid(): readonly Thing[] {
-    return this.pages.map(({ thing }) => thing).filter(isLive);
+  get paid(): readonly Resource[] {
+    return this.pages.map(({ resource }) => resource).filter(isLive);
   }
 
   get warnings(): readonly Remark[] {
     return this.pages.flatMap((page) => {
-      const { effect } = page.thing;
-      if (this.isOfStep(page) && isLive(page.thing))
+      const { effect } = page.resource;
+      if (this.isOfStep(page) && isLive(page.resource))
         return remark(
           'path-not-reached',
           `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`,
         );
       const isShown = isOpen(page) && this.isAnswered(page) && !this.isPassedOver(page);
-      return isShown && this.pagesLike(page).some(({ thing }) => isLive(thing))
+      return isShown && this.pagesLike(page).some(({ resource }) => isLive(resource))
         ? remark(
             'second-payment-page',
             `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`,
@@ -111,8 +111,8 @@ export class Pages {
   }
 
   /** A program without a client shows its pages itself. */
-  payFor(effect: string): void {
-    this.pay(({ thing }) => thing.effect === effect);
+  payWithoutClient(effect: string): void {
+    this.pay(({ resource }) => resource.effect === effect);
   }
 
   /** A customer gets to a page only by an answer to the request that has made it, or to a repeat of that. */
@@ -140,8 +140,8 @@ export class Pages {
     return state === 'stands' || state === 'held';
   }
 
-  private pagesLike({ thing: { effect, subject } }: Page): readonly Page[] {
-    return this.pages.filter(({ thing }) => thing.effect === effect && thing.subject === subject);
+  private pagesLike({ resource: { effect, subject } }: Page): readonly Page[] {
+    return this.pages.filter(({ resource }) => resource.effect === effect && resource.subject === subject);
   }
 
   private requestsFor({ subject }: CallEvent): readonly CallEvent[] {
@@ -159,8 +159,8 @@ export class Pages {
   /** The customer pays once for an order, on the latest page that is still open. */
   private pay(isShown: (page: Page) => boolean): void {
     for (const page of this.pages.toReversed()) {
-      if (page.thing.detail !== 'customer' || !isShown(page)) continue;
-      if (!this.pagesLike(page).some(({ thing }) => isLive(thing) || thing.hasStood))
+      if (page.resource.substate !== 'customer' || !isShown(page)) continue;
+      if (!this.pagesLike(page).some(({ resource }) => isLive(resource) || resource.wasApplied))
         this.run.record({ type: 'late', call: page.event, changes: page.decide() });
     }
   }

@@ -1,6 +1,6 @@
 /** The faults that only some providers have: at which calls each of them is tried. */
 import { type FaultName, QUIRKS, type Quirk } from '../../harness/search/faults.ts';
-import { allowed, isFirst, type Spec } from '../effects-file/spec.ts';
+import { allowed, isCreating, type Spec } from '../effects-file/spec.ts';
 import type { Backend } from './backend.ts';
 import { returnsAtOnce } from './presets/a2a.ts';
 import { PRESETS } from './presets/index.ts';
@@ -17,9 +17,11 @@ interface Place {
 const hasKey: Place['fits'] = (call, backend) => backend.keyOf(call) !== null;
 
 const takesEffect: Place['fits'] = (call, backend) =>
-  isFirst(call.route.verb) &&
-  backend.dialect.begins(call, { ...(call.id === undefined ? {} : backend.target(call)?.fields), ...call.fields }) !==
-    'draft';
+  isCreating(call.route.verb) &&
+  backend.dialect.initialState(call, {
+    ...(call.id === undefined ? {} : backend.target(call)?.fields),
+    ...call.fields,
+  }) !== 'created';
 
 const isHarmless = ({ route, effect }: Call): boolean => route.verb === 'prepare' && effect.harmlessHold === true;
 
@@ -32,7 +34,7 @@ const PLACES: Readonly<Record<Quirk, Place>> = {
   'key-busy': { sharpens: 'reply-lost', isAtKeys: true, fits: hasKey },
   'search-lags': {
     sharpens: 'kill-after',
-    fits: ({ route, effect }) => isFirst(route.verb) && effect.routes.some(({ lags }) => lags),
+    fits: ({ route, effect }) => isCreating(route.verb) && effect.routes.some(({ lags }) => lags),
   },
   'key-forgotten': { fits: hasKey },
   pending: { fits: canWait },
@@ -50,7 +52,7 @@ export const isQuirk = (fault: FaultName | null): fault is Quirk => fault !== nu
 /** Those that the file asks for, and those that the preset or a lagging list brings with it. */
 export function quirksAt(call: Call, backend: Backend, spec: Spec): readonly Quirk[] {
   const [{ service }, { effect }] = [backend, call];
-  const implied = [...(service.preset === undefined ? [] : PRESETS[service.preset].has), 'search-lags'];
+  const implied = [...(service.preset === undefined ? [] : PRESETS[service.preset].quirks), 'search-lags'];
   const isImplied = (name: Quirk) => {
     const { sharpens = name } = PLACES[name];
     return implied.includes(name) && (spec.isSelected === true || allowed([sharpens], spec, effect).length > 0);

@@ -4,11 +4,11 @@ import { request as secure } from 'node:https';
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { asText, pointedAt } from '../../io/values.ts';
-import { isFirst, isInverse, isRead, routeText, type Service } from '../effects-file/spec.ts';
+import { isCreating, isRead, isReverting, routeText, type Service } from '../effects-file/spec.ts';
 import type { Dialect } from './dialect.ts';
 import { isHopByHop, MAX_BODY_BYTES, noAnswerFrom, refuseIfLive, tooLarge } from './forwarding.ts';
-import type { Ledger, Thing } from './ledger.ts';
-import type { Carried } from './mock.ts';
+import type { Ledger, Resource } from './ledger.ts';
+import type { CallResult } from './mock.ts';
 import type { Call, RawReply, RawRequest, Reply } from './request.ts';
 
 /** The ledger must be able to read the whole body, so the body is neither compressed nor followed by trailers. */
@@ -59,7 +59,7 @@ function idIn({ route }: Call, { json, text = '' }: Reply): string | undefined {
   return asText(pointedAt(json, route.id ?? '/id'));
 }
 
-type Observed = Omit<Carried, 'reply'>;
+type Recorded = Omit<CallResult, 'reply'>;
 
 /** The problem with a response that does not say whether the request took effect; undefined for any other. */
 export function unclearResponse({ route }: Call, { status }: Reply, { run }: Service): CouldNotRun | undefined {
@@ -73,33 +73,41 @@ export function unclearResponse({ route }: Call, { status }: Reply, { run }: Ser
 }
 
 /** What an answer of the sandbox says has changed. An id that is known means that the sandbox has deduplicated. */
-export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dialect, service: Service): Observed {
+export function observed(call: Call, reply: Reply, ledger: Ledger, dialect: Dialect, service: Service): Recorded {
   const { verb, unchecked } = call.route;
   if (verb === 'list' || reply.status < 200 || reply.status > 299) return { changes: [] };
-  const [id, shown, asked] = [idIn(call, reply), dialect.shown(call, reply), dialect.money(call)];
+  const [id, shown, asked] = [idIn(call, reply), dialect.readResponse(call, reply), dialect.money(call)];
   const money = { amount: shown.amount ?? asked.amount, currency: shown.currency ?? asked.currency };
-  const thing = isFirst(verb)
+  const resource = isCreating(verb)
     ? madeBy(call, id ?? madeUpId(call, service, ledger), ledger, dialect)
     : dialect.target(call, ledger);
-  if (thing === undefined) return { changes: unchecked === true ? ledger.phantom(call) : [] };
-  thing.aliases.push(...(shown.aliases ?? []));
-  if (thing.state === 'draft')
-    thing.money = { amount: money.amount ?? thing.money.amount, currency: money.currency ?? thing.money.currency };
-  const undecided: Observed = { changes: [], thing, caveat: isRead(verb) ? undefined : 'undecided' };
-  if (isInverse(verb)) {
-    const earlier = id === undefined || id === thing.id ? undefined : thing.refunds.find((each) => each.id === id);
+  if (resource === undefined) return { changes: unchecked === true ? ledger.phantom(call) : [] };
+  resource.aliases.push(...(shown.aliases ?? []));
+  if (resource.state === 'created')
+    resource.money = {
+      amount: money.amount ?? resource.money.amount,
+      currency: money.currency ?? resource.money.currency,
+    };
+  const undecided: Recorded = { changes: [], resource, caveat: isRead(verb) ? undefined : 'undecided' };
+  if (isReverting(verb)) {
+    const earlier =
+      id === undefined || id === resource.id ? undefined : resource.refunds.find((each) => each.id === id);
     const isRepeat =
       earlier !== undefined ||
-      (thing.state === 'gone' && (unchecked !== true || thing.refunds.some((each) => each.id === id)));
-    if (shown.state === 'draft' || (verb === 'abort' && shown.state === 'stands')) return undecided;
-    return { thing, changes: isRepeat ? [] : ledger.payOut(thing, ledger.accept(thing, id ?? '', call, money)) };
+      (resource.state === 'reverted' && (unchecked !== true || resource.refunds.some((each) => each.id === id)));
+    if (shown.state === 'created' || (verb === 'abort' && shown.state === 'applied')) return undecided;
+    return {
+      resource,
+      changes: isRepeat ? [] : ledger.payOut(resource, ledger.acceptRefund(resource, id ?? '', call, money)),
+    };
   }
   const to =
-    shown.state ?? (verb === 'read' ? 'draft' : verb === 'commit' ? 'stands' : dialect.begins(call, thing.fields));
-  if (to === 'draft') return undecided;
-  /** An answer that the sandbox has stored under a key is old, so a thing only moves forward. */
-  const isForward = thing.state === 'draft' || (thing.state === 'held' && to !== 'held');
-  return { thing, changes: isForward ? ledger.move(thing, to, money.amount) : [] };
+    shown.state ??
+    (verb === 'read' ? 'created' : verb === 'commit' ? 'applied' : dialect.initialState(call, resource.fields));
+  if (to === 'created') return undecided;
+  /** An answer that the sandbox has stored under a key is old, so a resource only moves forward. */
+  const isForward = resource.state === 'created' || (resource.state === 'held' && to !== 'held');
+  return { resource, changes: isForward ? ledger.move(resource, to, money.amount) : [] };
 }
 
 /** Where no request is a repeat of another, and none names an earlier one, an effect needs no id of the sandbox's. */
@@ -108,7 +116,7 @@ function madeUpId({ effect, route }: Call, { key }: Service, ledger: Ledger): st
   return isNeeded ? undefined : ledger.newId(effect.name);
 }
 
-function madeBy(call: Call, answered: string | undefined, ledger: Ledger, dialect: Dialect): Thing {
+function madeBy(call: Call, answered: string | undefined, ledger: Ledger, dialect: Dialect): Resource {
   const id = call.id ?? answered;
   const { idPattern, id: pointer = '/id' } = call.route;
   const lacks =

@@ -4,28 +4,29 @@ import { filled } from '../../io/values.ts';
 import type { Signing } from '../effects-file/provider-schema.ts';
 import type { Service, Spec } from '../effects-file/spec.ts';
 import { PLAIN, statusOf, valuesOf } from './dialect.ts';
-import { NEWS, type News } from './ledger.ts';
+import { type LedgerEvent, PLAIN_EVENT_KINDS } from './ledger.ts';
 import { PRESETS } from './presets/index.ts';
 import type { WebhookEvent } from './presets/preset.ts';
 import { PLAIN_HMAC, type Scheme, type Signed, STANDARD, secretOf, variableOf } from './signatures.ts';
 
 export const eventTypesOf = ({ preset, effects }: Service): readonly string[] =>
   preset === undefined
-    ? effects.flatMap(({ name }) => NEWS.map((what) => `${name}.${what}`))
+    ? effects.flatMap(({ name }) => PLAIN_EVENT_KINDS.map((kind) => `${name}.${kind}`))
     : PRESETS[preset].webhooks.types;
 
-function plainEvents({ webhook }: Service, { thing, what }: News, id: string): readonly WebhookEvent[] {
-  const type = `${thing.effect}.${what}`;
-  const ofThing = valuesOf(thing, statusOf(thing.call, thing));
-  const json = filled(webhook?.body, (name) => (name === 'event' ? id : name === 'type' ? type : ofThing(name)));
-  return [{ type, json: json ?? { id, type, data: PLAIN.object(thing.call, thing) } }];
+function plainEvents({ webhook }: Service, { resource, kind }: LedgerEvent, id: string): readonly WebhookEvent[] {
+  const type = `${resource.effect}.${kind}`;
+  const ofResource = valuesOf(resource, statusOf(resource.call, resource));
+  const json = filled(webhook?.body, (name) => (name === 'event' ? id : name === 'type' ? type : ofResource(name)));
+  return [{ type, json: json ?? { id, type, data: PLAIN.object(resource.call, resource) } }];
 }
 
-/** Those that the program has subscribed to. Each shows the thing as it is now, however late it arrives. */
-export function eventsOf(service: Service, news: News, newId: () => string): readonly WebhookEvent[] {
+/** Those that the program has subscribed to. Each shows the resource as it is now, however late it arrives. */
+export function eventsOf(service: Service, event: LedgerEvent, newId: () => string): readonly WebhookEvent[] {
   const { preset, webhook } = service;
   if (webhook === undefined) return [];
-  const all = preset === undefined ? plainEvents(service, news, newId()) : PRESETS[preset].webhooks.events(news, newId);
+  const all =
+    preset === undefined ? plainEvents(service, event, newId()) : PRESETS[preset].webhooks.events(event, newId);
   const { onlyIfListed = [] } = preset === undefined ? {} : PRESETS[preset].webhooks;
   return all.filter(({ type }) => webhook.events?.includes(type) ?? !onlyIfListed.includes(type));
 }

@@ -22,7 +22,14 @@
 import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../model/input.ts';
 import { decoded } from '../../../model/lenient.ts';
 import { isForOneOrder } from '../../harness/effects-file/items.ts';
-import { type Effect, isFirst, type Route, routeOf, type Spec, variableOf } from '../../harness/effects-file/spec.ts';
+import {
+  type Effect,
+  isCreating,
+  type Route,
+  routeOf,
+  type Spec,
+  variableOf,
+} from '../../harness/effects-file/spec.ts';
 import { cloneInOurRealm } from '../../io/realms.ts';
 import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../io/values.ts';
 import {
@@ -103,11 +110,11 @@ class Binder {
     const [, keyPlace, keyName = ''] = (route.method === 'GET' ? null : /^(\w+):(.*)/.exec(key)) ?? [];
     const part = route.form === undefined ? 'body' : 'form';
     const written = route[part] ?? {};
-    if (!isObject(written) || (Array.isArray(written) && isFirst(route.verb)))
+    if (!isObject(written) || (Array.isArray(written) && isCreating(route.verb)))
       this.refuse(route, `/${part}`, 'As hooks its body must be an object.', 'Write one, or write hooks of your own.');
     const isKeyInBody = keyPlace !== undefined && keyPlace !== 'header';
     const template = isKeyInBody ? withField(written, keyName.split('.'), '{key}') : written;
-    const rule = isFirst(route.verb) ? this.ruleOfFirstRoute(Object(written)) : this.ruleOfLaterRoute(route);
+    const rule = isCreating(route.verb) ? this.ruleOfFirstRoute(Object(written)) : this.ruleOfLaterRoute(route);
     const body = route.method === 'GET' ? undefined : this.term(route, [part], template, rule);
     const headers = Object.entries({
       ...this.spec.server?.headers,
@@ -319,7 +326,7 @@ export function bind(
   verbs: readonly BoundRoute['verb'][],
 ): Parsed<Bound> {
   const binder = new Binder(spec, effect);
-  const [first, list] = [effect.routes.find(({ verb }) => isFirst(verb)), routeOf(effect, 'list')] as [Route, Route];
+  const [first, list] = [effect.routes.find(({ verb }) => isCreating(verb)), routeOf(effect, 'list')] as [Route, Route];
   /** A later route without a body is sent as a form if the first one is. */
   const withFormOfFirst = (route: Route): Route =>
     first.form && route.body === undefined ? { form: {}, ...route } : route;

@@ -86,7 +86,7 @@ export class Mocks implements Books {
       const call = callOf(backend.service, request);
       if (call !== undefined) {
         const fault = declines && backend.canDecline(call) ? 'refused' : (quirk ?? null);
-        const { reply } = await this.aftermath.carryOut(backend, call, eventOf(backend, call, fault));
+        const { reply } = await this.aftermath.handle(backend, call, eventOf(backend, call, fault));
         return httpReply(reply);
       }
       /** The file may give a fixed reply for a route without an effect, such as a login. */

@@ -4,7 +4,7 @@
  * fault.
  */
 import type { Service, Spec } from '../../harness/effects-file/spec.ts';
-import type { News } from '../../harness/mocks/ledger.ts';
+import type { LedgerEvent } from '../../harness/mocks/ledger.ts';
 import type { WebhookEvent } from '../../harness/mocks/presets/preset.ts';
 import { eventsOf, signed, signingOf } from '../../harness/mocks/webhooks.ts';
 import { afterWaiting, timeoutSignal } from '../../io/clock.ts';
@@ -57,8 +57,8 @@ export class Webhooks {
    * Queues the events for a change at the mock. `news.thing` is the hold or payment that has changed, and its effect names the provider in
    * `at`.
    */
-  post(news: News): void {
-    const service = this.spec.services.find(({ name }) => name === news.thing.call.effect.at);
+  post(news: LedgerEvent): void {
+    const service = this.spec.services.find(({ name }) => name === news.resource.call.effect.at);
     if (service?.webhook === undefined || this.receiver === undefined) return;
     const stamped = { ...news, at: Math.floor(this.receiver.now() / 1000) };
     for (const event of eventsOf(service, stamped, () => `evt_${this.nonce}_${++this.count}`)) {

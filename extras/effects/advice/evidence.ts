@@ -3,7 +3,7 @@
  * between them. The `why-*.ts` files ask it questions such as "was there a lookup between these two calls?".
  */
 
-import { isFirst, isInverse, isRead } from '../../../conformance/harness/effects-file/spec.ts';
+import { isCreating, isRead, isReverting } from '../../../conformance/harness/effects-file/spec.ts';
 import {
   type CallEvent,
   CLIENT,
@@ -139,9 +139,9 @@ const isNoteOfHarness = (event: Event): boolean =>
   event.type === 'note' && event.party !== PROGRAM && event.passedMs === undefined && event.isEndOfWait !== true;
 
 /** The call is an `abort` or an `undo`. */
-export const undoes = ({ verb }: CallEvent): boolean => isInverse(verb);
+export const undoes = ({ verb }: CallEvent): boolean => isReverting(verb);
 /** The call is a `do` or a `prepare`. */
-export const begins = ({ verb }: CallEvent): boolean => isFirst(verb);
+export const begins = ({ verb }: CallEvent): boolean => isCreating(verb);
 
 export const requestText = (request: CallEvent | undefined): string =>
   request === undefined || request.verb === 'do' ? 'the request' : `the ${request.verb}`;

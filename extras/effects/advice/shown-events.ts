@@ -4,7 +4,7 @@
  */
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
-import { formOf, isFirst, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { formOf, isCreating, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import {
   type CallEvent,
   CLIENT,
@@ -84,7 +84,7 @@ function sinceFlowWithFault(events: readonly Event[]): readonly Event[] {
   const requestAtFault = isInjectedByClient
     ? requests.find((request) => events.indexOf(request) > faultIndex)
     : requests.findLast((request) => fault === undefined || events.indexOf(request) < faultIndex);
-  const firstOfFlow = requests.find(({ subject, verb }) => subject === requestAtFault?.subject && isFirst(verb));
+  const firstOfFlow = requests.find(({ subject, verb }) => subject === requestAtFault?.subject && isCreating(verb));
   if (firstOfFlow === undefined) return events;
   const flowStart = events.indexOf(firstOfFlow);
   return events.slice(fault === undefined ? flowStart : Math.min(flowStart, faultIndex));

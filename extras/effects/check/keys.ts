@@ -1,5 +1,5 @@
 /** What the rules about idempotency keys share. */
-import { formOf, isFirst, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { formOf, isCreating, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, requestsFor } from '../../../conformance/harness/events/events.ts';
 import type { History, Operation, Order } from '../history/history.ts';
 import { namesOf } from './counting.ts';
@@ -17,7 +17,9 @@ export function keyedOperationsIn(history: History): readonly KeyedOperation[] {
     const requests = requestsFor(operation.order, history.events).filter(
       ({ effect, verb, key }) => effect === operation.name && verb === operation.verb && key !== null,
     );
-    return isFirst(operation.verb) && requests.length > 0 ? [{ name: operation.name, operation, order, requests }] : [];
+    return isCreating(operation.verb) && requests.length > 0
+      ? [{ name: operation.name, operation, order, requests }]
+      : [];
   });
 }
 

@@ -6,7 +6,13 @@
  * so that the monitors of `properties/saga` can check the way there.
  */
 
-import { hasWorker, isFirst, isInverse, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  hasWorker,
+  isCreating,
+  isRead,
+  isReverting,
+  type Spec,
+} from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { History } from '../history/history.ts';
@@ -42,7 +48,7 @@ export function luckIn(account: Account, spec: Spec, history: History): readonly
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
 
   /** A fallback to another route rightly has another key. */
-  const beginningCalls = callsIn(events).filter(({ verb }) => isFirst(verb));
+  const beginningCalls = callsIn(events).filter(({ verb }) => isCreating(verb));
   const hasFallback = new Set(beginningCalls.map(({ label }) => label)).size > 1;
   const warned = PROPERTIES.filter((id) => violated.includes(id) && !(id === 'SAGA-KEY' && hasFallback));
   return warned.map((id) => {
@@ -78,12 +84,12 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
     const { verb, news } = event;
     if (news?.isOfHold === true) return resolvedBy(event, BEGIN);
     if (news !== undefined || isRead(verb)) return [...resolvedBy(event, BEGIN), ...resolvedBy(event, COMMIT)];
-    if (isInverse(verb))
+    if (isReverting(verb))
       return [[{ type: 'inverse.called', key: `undo-${verb}` }, BEGIN], ...resolvedBy(event, COMMIT)];
 
     const step = verb === 'commit' ? COMMIT : BEGIN;
     /** If a call should have a key, each try without one counts as having a new key. Otherwise all tries count as having the same. */
-    const shouldHaveKey = takesKeys && isFirst(verb);
+    const shouldHaveKey = takesKeys && isCreating(verb);
     const key = event.key ?? (shouldHaveKey ? `none-${index}` : `${verb}`);
     return [[{ type: 'step.called', key }, step], ...created, ...responseTo(event, step)];
   });

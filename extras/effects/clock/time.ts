@@ -10,7 +10,7 @@ import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon
 import { FEW_STOPS, type Grain, JUMPS, msOf, STOPS } from '../../../conformance/harness/effects-file/lengths.ts';
 import {
   longestDowntimeOf,
-  longestHoldOf,
+  longestMessageDelayOf,
   retryWindowOf,
 } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
@@ -81,7 +81,7 @@ export class Time {
     this.run = run;
     this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
     this.isWritten = run.spec.clock !== undefined;
-    this.length = run.spec.clock === undefined ? longestHoldOf(run.spec) : msOf(run.spec.clock);
+    this.length = run.spec.clock === undefined ? longestMessageDelayOf(run.spec) : msOf(run.spec.clock);
   }
 
   get isPassing(): boolean {
@@ -121,7 +121,7 @@ export class Time {
 
   /** Holds a call during the jump, or until its caller `isGone`. */
   hold(what: string, isGone?: () => boolean, most = Infinity): Promise<void> {
-    const holdMs = Math.min(most, longestHoldOf(this.run.spec));
+    const holdMs = Math.min(most, longestMessageDelayOf(this.run.spec));
     return this.run.scheduler.holding((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
   }
 

@@ -7,9 +7,9 @@
  */
 
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Action, allowed, isFirst, isRefusedLater } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, allowed, isCreating, isRefusedLater } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, changesIn, type State } from '../../../conformance/harness/events/events.ts';
-import type { Thing } from '../../../conformance/harness/mocks/ledger.ts';
+import { type Resource, wordOf } from '../../../conformance/harness/mocks/ledger.ts';
 import type { Call, Request } from '../../../conformance/harness/mocks/request.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { gapBefore } from '../history/gaps.ts';
@@ -66,7 +66,7 @@ export class ClientPool {
   /** What `subjectOf` has said for each call, so that it says the same when it is asked again. */
   private readonly subjects = new WeakMap<Request, string>();
   /** The payments whose buyer has had the chance to come back to the return page. */
-  private readonly paymentsWithReturnDecided = new Set<Thing>();
+  private readonly paymentsWithReturnDecided = new Set<Resource>();
 
   constructor(session: Session, records: RecordReader) {
     this.context = session.context;
@@ -117,7 +117,7 @@ export class ClientPool {
     const sent = this.attempts.filter(({ began }) => began !== undefined);
     const senders = isOfWorker ? sent.map(({ customer }) => customer) : [];
     const candidates = named.length === 1 ? named : [...this.acting, ...senders];
-    if (isFirst(route.verb) && new Set(candidates).size > 1) this.isAmbiguous = true;
+    if (isCreating(route.verb) && new Set(candidates).size > 1) this.isAmbiguous = true;
     const { name } = candidates[0] ?? this.first;
     this.subjects.set(request, name);
     return name;
@@ -324,16 +324,17 @@ export class ClientPool {
     return this.newPayments.some((payment) => this.returnAfter(payment) !== undefined);
   }
 
-  private get newPayments(): readonly Thing[] {
+  private get newPayments(): readonly Resource[] {
     return this.context.provider.pages.paid.filter((payment) => !this.paymentsWithReturnDecided.has(payment));
   }
 
   /** Undefined if a webhook tells the program of the payment, or if its buyer has no return page to send. */
-  private returnAfter({ effect, subject, state, call }: Thing): { buyer: Customer; page: Action } | undefined {
+  private returnAfter({ effect, subject, state, call }: Resource): { buyer: Customer; page: Action } | undefined {
     const { services } = this.context.spec;
     const buyer = this.customers.find(({ name }) => name === subject);
     const hasWebhook = services.some(({ name, webhook }) => name === call.effect.at && webhook !== undefined);
-    const page = buyer === undefined || hasWebhook ? undefined : this.returnPageFor(buyer, effect, state);
+    const needsNoPage = buyer === undefined || hasWebhook || state === 'created';
+    const page = needsNoPage ? undefined : this.returnPageFor(buyer, effect, wordOf(state));
     return buyer && page && { buyer, page };
   }
 

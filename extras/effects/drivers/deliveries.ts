@@ -16,7 +16,7 @@ import {
   outcomeOfStatus,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import type { News } from '../../../conformance/harness/mocks/ledger.ts';
+import type { LedgerEvent } from '../../../conformance/harness/mocks/ledger.ts';
 import type { WebhookEvent } from '../../../conformance/harness/mocks/presets/preset.ts';
 import { eventsOf, signed, signingOf } from '../../../conformance/harness/mocks/webhooks.ts';
 import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../conformance/harness/search/faults.ts';
@@ -80,15 +80,15 @@ export class Deliveries implements Outbox {
   }
 
   /** `isInCall`: the call that has caused the change has no response yet. Only then can a webhook come early. */
-  post(news: News, isInCall: boolean): void {
+  post(news: LedgerEvent, isInCall: boolean): void {
     const { context } = this;
-    const { call, subject, effect } = news.thing;
+    const { call, subject, effect } = news.resource;
     const service = context.spec.services.find(({ name }) => name === call.effect.at);
     if (service === undefined || this.eventCount > MAX_DELIVERIES) return;
     const faults = allowed(DELIVERY_FAULT_NAMES, context.spec, call.effect).filter(
       (name) => isInCall || name !== 'webhook-early',
     );
-    const told = { effect, isOfHold: news.what === 'held' };
+    const told = { effect, isOfHold: news.kind === 'held' };
     for (const event of eventsOf(service, news, () => `evt_${context.nonce}_${++this.eventCount}`)) {
       const place = `${service.name} ${event.type}`;
       const wait = context.time?.at(place, ['a slow delivery', 'a late repeat'], call.effect);

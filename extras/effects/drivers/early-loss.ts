@@ -2,7 +2,7 @@
  * A run that confirms a failure follows each sleep of the program, in case more time mends the failure. That takes thousands of steps.
  * It stops following once all that it would report has failed for good.
  */
-import { isInverse } from '../../../conformance/harness/effects-file/spec.ts';
+import { isReverting } from '../../../conformance/harness/effects-file/spec.ts';
 import { changesIn } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Violation } from '../check/check.ts';
@@ -15,7 +15,7 @@ import type { RunContext } from './run-context.ts';
 const isLastingDouble = ({ rule, account }: Violation): boolean =>
   rule === 'SAGA-DOUBLE' &&
   account?.isAtProvider === true &&
-  !account.effect.routes.some(({ verb }) => isInverse(verb));
+  !account.effect.routes.some(({ verb }) => isReverting(verb));
 
 /** `isFinal` says which violations of the reading no wait can mend. */
 export function stopFollowingIfLost(

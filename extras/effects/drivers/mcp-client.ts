@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { nearestOf, type Path } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   type Effect,
-  isFirst,
+  isCreating,
   type Route,
   type ServerSpec,
   TOOL,
@@ -105,7 +105,7 @@ function argumentsOf(effect: Effect, route: Route, keyPlace = ''): readonly { na
     path: ['effects', effect.name, route.verb, 'with', name],
   }));
   const keyName = /^(?:argument|body):([^.]+)/.exec(keyPlace)?.[1];
-  return keyName !== undefined && isFirst(route.verb) ? [...given, { name: keyName, path: ['key'] }] : given;
+  return keyName !== undefined && isCreating(route.verb) ? [...given, { name: keyName, path: ['key'] }] : given;
 }
 
 /** Warns of each argument in the file that the tool does not declare, since the server may silently ignore it. */

@@ -7,7 +7,7 @@ import type { Meanings } from '../../../conformance/harness/effects-file/answer-
 import { nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   type Effect,
-  isFirst,
+  isCreating,
   needsId,
   ownServiceAt,
   type Route,
@@ -72,7 +72,7 @@ export class ResponseReader {
     const { route, values } = this.requests.message(order, verb);
     const meaning = meaningOf(reply, this.meaningsOf(route), values);
     const outcome = meaning === undefined ? this.outcomeByStatus(order.effect, verb, reply) : OUTCOME_OF[meaning];
-    const id = isFirst(verb) ? asText(pointedAt(reply.json, route.id ?? '/id')) : undefined;
+    const id = isCreating(verb) ? asText(pointedAt(reply.json, route.id ?? '/id')) : undefined;
     const [isSuccess, isPending] = [outcome === 'ok', meaning === 'pending'];
     Object.assign(request, {
       outcome,
@@ -84,7 +84,7 @@ export class ResponseReader {
     if (isSuccess) {
       Object.assign(request, { text: reply.text, id });
       if (meaning === undefined) this.noteUnmatchedSuccess(request, route, reply);
-      if (isFirst(verb) && order.customer === undefined) this.lookUpId(order.effect, route, reply.json);
+      if (isCreating(verb) && order.customer === undefined) this.lookUpId(order.effect, route, reply.json);
     }
     if (!isSuccess && !isPending) return false;
     request.shown = `${reply.text} ${reply.location ?? ''}`;
@@ -104,7 +104,7 @@ export class ResponseReader {
      * After a try with an unknown outcome, an error may only mean "done already", as when a second capture gets a 400. Such an
      * error settles nothing. The exception is a `do` or `prepare` over HTTP with a key, which must repeat its first response.
      */
-    const mustRepeatFirstResponse = !this.isMcp && isFirst(verb) && key !== null;
+    const mustRepeatFirstResponse = !this.isMcp && isCreating(verb) && key !== null;
     const mayMeanDoneAlready = known === 'unknown' && (outcome === 'busy' || !mustRepeatFirstResponse);
     const isSettled = known === 'ok' || known === 'refused';
     if (outcome === 'ok' || (!isSettled && !mayMeanDoneAlready)) order.outcomes[verb] = outcome;

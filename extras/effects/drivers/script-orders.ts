@@ -5,14 +5,14 @@
  *
  * Such a value may contain the run's random name. Its *stable name* has that scrubbed out, and is the same in every run.
  */
-import { isFirst } from '../../../conformance/harness/effects-file/spec.ts';
+import { isCreating } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
 import type { Order } from '../history/history.ts';
 import type { RunContext } from './run-context.ts';
 
 /** For each effect, the stable names of the orders for which this run has sent a `do` or a `prepare`. */
 export function askedOrders({ spec, events, scrubbed }: RunContext): Record<string, string[]> {
-  const beginnings = callsIn(events).filter(({ verb }) => isFirst(verb));
+  const beginnings = callsIn(events).filter(({ verb }) => isCreating(verb));
   const ordersOf = (name: string) =>
     beginnings.filter(({ effect }) => effect === name).map(({ subject }) => scrubbed(subject));
   return Object.fromEntries(spec.effects.map(({ name }) => [name, [...new Set(ordersOf(name))].sort()]));

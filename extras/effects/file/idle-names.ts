@@ -6,8 +6,8 @@ import { PROVIDER_EFFECT, PROVIDER_ROUTE } from '../../../conformance/harness/ef
 import {
   type Effect,
   flowPartsOf,
+  isCreating,
   isDatabase,
-  isFirst,
   isQuotedCode,
   keptNamesOf,
   providersOf,
@@ -109,7 +109,7 @@ function checkMembers(effect: Effect, spec: Spec, lookups: Lookups): void {
   for (const route of effect.routes) {
     for (const member of idleIn(route, isOwn)) if (route[member] !== undefined) idle([route.verb, member], where);
     if (route.unchecked !== undefined && route.verb !== 'undo') idle([route.verb, 'unchecked'], 'outside an undo');
-    if (isOwn && route.id !== undefined && !isFirst(route.verb)) idle([route.verb, 'id'], 'after the first request');
+    if (isOwn && route.id !== undefined && !isCreating(route.verb)) idle([route.verb, 'id'], 'after the first request');
   }
   const isJudged = spec.effects.some((own) => own.at === undefined && providersOf(own, spec).includes(effect));
   if (!isOwn && spec.server !== undefined && spec.actions.length === 0 && !isJudged)

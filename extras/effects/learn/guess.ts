@@ -40,11 +40,11 @@ function templateOf({ method, path }: Request, order: string): string {
 function presetFor(at: string, request: Request): PresetName | undefined {
   const fits = (name: PresetName) => {
     const {
-      kinds: [{ routes, further = [] }],
+      kinds: [{ routes, optionalRoutes = [] }],
       replies = {},
     } = PRESETS[name];
     const fixed = Object.keys(replies).map((call) => routeFrom('read', call));
-    return [...routes, ...further, ...fixed].some((route) => parametersOf(route, request) !== undefined);
+    return [...routes, ...optionalRoutes, ...fixed].some((route) => parametersOf(route, request) !== undefined);
   };
   return presetAt(request.path) ?? PAYMENT_PRESETS.find((name) => at.includes(name) && fits(name));
 }

@@ -4,14 +4,14 @@
  */
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { sameIn, type Thing } from '../../../conformance/harness/mocks/ledger.ts';
+import { type Resource, sameIn } from '../../../conformance/harness/mocks/ledger.ts';
 
 /** `things` are those at the end of a run without faults. */
-export function reportBatches(spec: Spec, things: readonly Thing[], lookups: Lookups): void {
+export function reportBatches(spec: Spec, things: readonly Resource[], lookups: Lookups): void {
   if (spec.server === undefined) return;
   for (const { name, same, atLeastOnce } of spec.effects) {
     if (same === undefined || atLeastOnce === true) continue;
-    const applied = things.filter(({ effect, state }) => effect === name && state === 'stands');
+    const applied = things.filter(({ effect, state }) => effect === name && state === 'applied');
     const parts = applied.map(({ subject }) => partsOf(subject, applied)).find(({ length }) => length > 1);
     if (parts === undefined) continue;
     const seen = `without a fault, ${name} was made ${parts.length} times for one order, with "${same}" as ${parts.slice(0, 3).join(', ')}`;
@@ -25,7 +25,7 @@ export function reportBatches(spec: Spec, things: readonly Thing[], lookups: Loo
 }
 
 /** The values of `same`, if each names the order and no two are equal. Otherwise the copies are plain duplicates, and there are none. */
-function partsOf(order: string, applied: readonly Thing[]): readonly string[] {
+function partsOf(order: string, applied: readonly Resource[]): readonly string[] {
   const values = applied.filter(({ subject }) => subject === order).map((thing) => sameIn(thing.call, thing) ?? '');
   const allNameTheOrder = order !== '' && values.every((value) => value.includes(order));
   const areDistinct = new Set(values).size === values.length;

@@ -1,7 +1,7 @@
 /** Looks up, in the program's requests, the fields and headers that the file names. */
 
 import { isPartOf, type Lookups, meantName, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
-import { isFirst, routeText, type Service } from '../../../conformance/harness/effects-file/spec.ts';
+import { isCreating, routeText, type Service } from '../../../conformance/harness/effects-file/spec.ts';
 import { sameOf } from '../../../conformance/harness/mocks/ledger.ts';
 import { type Call, keyOf, parametersOf, type Request } from '../../../conformance/harness/mocks/request.ts';
 import { asText, fieldOf, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
@@ -38,16 +38,16 @@ export function lookUpFields(service: Service, call: Call, isBatch: boolean, loo
   const lacks = (name: string) => `no request for ${effect.name} had "${name}"`;
   const needed = [
     [[route.verb, 'by'], route.by],
-    [['balance', 'expected'], isFirst(route.verb) ? effect.balance?.expected : undefined],
-    [['amount'], isFirst(route.verb) ? effect.amount : undefined],
-    [['currency'], isFirst(route.verb) ? effect.currency : undefined],
+    [['balance', 'expected'], isCreating(route.verb) ? effect.balance?.expected : undefined],
+    [['amount'], isCreating(route.verb) ? effect.amount : undefined],
+    [['currency'], isCreating(route.verb) ? effect.currency : undefined],
   ] as const;
   for (const [path, name] of service.preset === undefined ? needed : []) {
     if (name === undefined) continue;
     if (fieldOf(fields, name) !== undefined) lookups.find([...here, ...path]);
     else lookups.miss([...here, ...path], `${lacks(name)}${nearestOf(name, namesIn(fields))}`, true);
   }
-  if (!isFirst(route.verb)) return;
+  if (!isCreating(route.verb)) return;
   if (effect.same !== undefined) {
     const text = `${lacks(effect.same)}, the field of "same"${nearestOf(effect.same, namesIn(fields))}`;
     if (sameOf(call) !== undefined) lookups.find([...here, 'same']);

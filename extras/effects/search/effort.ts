@@ -4,7 +4,7 @@
  */
 
 import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
-import { longestHoldOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
+import { longestMessageDelayOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { databasesOf, hasRedis, hasReplicas } from '../../../conformance/harness/effects-file/spec.ts';
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
@@ -18,7 +18,7 @@ export const effortOf = (spec: Spec): Effort => ({
 /** Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. */
 function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
   const { limits, clock } = spec;
-  const ofDefaultWait = spec.isSystem ? { holdMs: longestHoldOf(spec) } : {};
+  const ofDefaultWait = spec.isSystem ? { holdMs: longestMessageDelayOf(spec) } : {};
   const holdMs = clock === undefined ? ofDefaultWait : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
   const { atLeast, atMost } = boundLimits<Record<string, number>>(
     { ...limits, ...holdMs },

@@ -1,7 +1,7 @@
 /** The part of a plan that follows from the effects file alone: the cases that it has, and what a pass says nothing about. */
 
 import { lengthText, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
-import { longestHoldOf, retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
+import { longestMessageDelayOf, retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { PROGRAM_KINDS } from '../../../conformance/harness/effects-file/reader/program-kinds.ts';
 import {
   databasesOf,
@@ -173,7 +173,7 @@ function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
 
 function limitsOfClock(spec: Spec): readonly Unseen[] {
   const { clock } = spec;
-  const wait = lengthText(longestHoldOf(spec));
+  const wait = lengthText(longestMessageDelayOf(spec));
   if (clock === undefined && spec.isSystem) return [unseen('default-wait', { wait }), unseen('no-wait')];
   if (clock === undefined) return [unseen(hasWorker(spec) || jobsOf(spec).length > 0 ? 'timers' : 'timeouts')];
   const repeat = lengthText(Math.min(retryWindowOf(spec), msOf(clock)));

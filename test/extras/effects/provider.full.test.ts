@@ -30,7 +30,7 @@ const MUTANTS: readonly (readonly [mutant: string, faults: FaultName[], rule: st
 describe('a till on the Stripe preset', () => {
   it('has a mutant for every such fault of payments', () => {
     expect(MUTANTS.map(([, [fault]]) => fault)).toEqual(
-      expect.arrayContaining(QUIRKS.filter((each) => !PRESETS.a2a.has.includes(each))),
+      expect.arrayContaining(QUIRKS.filter((each) => !PRESETS.a2a.quirks.includes(each))),
     );
   });
 

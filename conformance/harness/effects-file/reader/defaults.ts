@@ -7,7 +7,7 @@ import {
   type CoreFile,
   type Effect,
   EVENTS_PATH,
-  isFirst,
+  isCreating,
   LIMITS,
   type Route,
   routeFrom,
@@ -21,7 +21,7 @@ import type { SystemFile } from '../system-schema.ts';
 import { translated } from './services.ts';
 
 const firstPaths = (routes: readonly Route[]): readonly string[] =>
-  routes.filter(({ verb }) => isFirst(verb)).map(({ path }) => path);
+  routes.filter(({ verb }) => isCreating(verb)).map(({ path }) => path);
 
 const impliedBy = (routes: readonly Route[]): PresetName | undefined =>
   firstPaths(routes)
@@ -61,14 +61,14 @@ function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effec
   const taken = firstPaths(others.flatMap((each) => routesIn(each, file.version)));
   const offered = [
     ...kind.routes.filter(({ verb, path }) => verb !== 'undo' || !taken.includes(path)),
-    ...(kind.further ?? []).filter((each) => !named.includes(shapeOf(routeText(each)))),
+    ...(kind.optionalRoutes ?? []).filter((each) => !named.includes(shapeOf(routeText(each)))),
   ];
   const twinOf = (route: Route, among: readonly Route[]) => among.find((each) => routeText(each) === routeText(route));
   const routes = [
     ...own.map((route) => ({ ...twinOf(route, kind.routes), ...route })),
     ...offered.filter((route) => twinOf(route, own) === undefined),
   ];
-  return { ...kind.members, ...written, name, routes };
+  return { ...kind.defaults, ...written, name, routes };
 }
 
 export function specOf(asWritten: EffectsFile | SystemFile): Spec {

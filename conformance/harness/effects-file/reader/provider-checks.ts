@@ -31,7 +31,7 @@ export function checkProvider(service: Service, spec: Spec, problem: Problem): v
       key === undefined && ['error-stored', 'key-busy', 'key-forgotten'].includes(fault),
       'give the service a "key"',
     );
-    const isOfAgents = PRESETS.a2a.has.includes(fault);
+    const isOfAgents = PRESETS.a2a.quirks.includes(fault);
     lacks(isOfAgents && service.preset !== 'a2a', 'write "preset": "a2a"');
     lacks(!isOfAgents && service.preset === 'a2a', 'describe the agent without a preset');
     lacks(fault === 'search-lags' && !routes.some(({ lags }) => lags === true), 'give a "list" "lags": true');

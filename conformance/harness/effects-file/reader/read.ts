@@ -13,7 +13,7 @@ import {
   type Effect,
   flowPartsOf,
   hasCheck,
-  isFirst,
+  isCreating,
   isLocal,
   providersOf,
   routeOf,
@@ -303,7 +303,12 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
     problem(!isProbe, here, 'Nothing says where this effect happens.', 'Add "at", or give only "list": { "run": … }.');
     return;
   }
-  problem(!routes.some(({ verb }) => isFirst(verb)), here, 'No request begins this effect.', 'Add "do" or "prepare".');
+  problem(
+    !routes.some(({ verb }) => isCreating(verb)),
+    here,
+    'No request begins this effect.',
+    'Add "do" or "prepare".',
+  );
   if (service?.preset === undefined) {
     problem(isThere('do') && isThere('prepare'), here, 'It has both "do" and "prepare".', 'Make them two effects.');
     problem(isThere('prepare') && !isThere('commit'), here, 'A hold needs a "commit".', 'Add it, or write "do".');

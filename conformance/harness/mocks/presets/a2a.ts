@@ -6,8 +6,8 @@
 import { cardFor03, meantBy03, responseIn03 } from '../../../harness/process/wire/a2a-0-3.ts';
 import { asText, fieldOf } from '../../../io/values.ts';
 import { routeFrom, type Verb } from '../../effects-file/spec.ts';
-import { answerOf, type Dialect, PLAIN } from '../dialect.ts';
-import type { Thing } from '../ledger.ts';
+import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
+import type { Resource } from '../ledger.ts';
 import type { Call, RawRequest } from '../request.ts';
 import { PLAIN_HMAC } from '../signatures.ts';
 import type { Preset } from './preset.ts';
@@ -38,19 +38,19 @@ export const returnsAtOnce = ({ fields }: Call): boolean =>
   fieldOf(fields, 'params.configuration.returnImmediately') === true ||
   fieldOf(fields, 'params.configuration.blocking') === false;
 
-const contextOf = ({ fields, id }: Thing): string =>
+const contextOf = ({ fields, id }: Resource): string =>
   asText(fieldOf(fields, 'params.message.contextId')) || `context-${id}`;
 
-const stateOf = ({ task }: Thing): string => `TASK_STATE_${(task?.state ?? 'rejected').toUpperCase()}`;
+const stateOf = ({ task }: Resource): string => `TASK_STATE_${(task?.state ?? 'rejected').toUpperCase()}`;
 
-function taskOf(thing: Thing): object {
-  const [state, history] = [stateOf(thing), [fieldOf(thing.fields, 'params.message') ?? []].flat()];
+function taskOf(resource: Resource): object {
+  const [state, history] = [stateOf(resource), [fieldOf(resource.fields, 'params.message') ?? []].flat()];
   return {
-    id: thing.id,
-    contextId: contextOf(thing),
+    id: resource.id,
+    contextId: contextOf(resource),
     status: { state },
     history,
-    ...answerOf(thing.call, thing, state),
+    ...extraFieldsOf(resource.call, resource, state),
   };
 }
 
@@ -59,15 +59,19 @@ function response({ fields: { id = null, method } }: Call, body: object): object
   return meantBy03(method) === undefined ? whole : responseIn03(whole);
 }
 
-const object = (call: Call, thing: Thing): object =>
-  response(call, { result: call.route.verb === 'do' ? { task: taskOf(thing) } : taskOf(thing) });
+const object = (call: Call, resource: Resource): object =>
+  response(call, { result: call.route.verb === 'do' ? { task: taskOf(resource) } : taskOf(resource) });
 
 /** The first look shows a task at work, and the next its end. */
-function progress(call: Call, thing: Thing, fault?: string): boolean {
+function advanceTask(call: Call, resource: Resource, fault?: string): boolean {
   const { verb } = call.route;
   if (verb === 'do')
-    thing.task = { state: returnsAtOnce(call) ? 'working' : 'completed', looks: 0, isStalled: fault === 'task-stalls' };
-  const { task } = thing;
+    resource.task = {
+      state: returnsAtOnce(call) ? 'working' : 'completed',
+      looks: 0,
+      isStalled: fault === 'task-stalls',
+    };
+  const { task } = resource;
   if (verb === 'do' || task?.state !== 'working') return verb === 'do';
   if (verb === 'undo') task.state = 'canceled';
   else if (task.looks++ > 0 && !task.isStalled) task.state = 'completed';
@@ -80,22 +84,23 @@ const DIALECT: Dialect = {
   ignoresPayload: true,
   replaysLatest: true,
   idPrefix: () => 'task',
-  lacks: ({ fields }) => (fieldOf(fields, 'params.message.taskId') ? 'a further message to a task' : undefined),
+  unsupportedFeature: ({ fields }) =>
+    fieldOf(fields, 'params.message.taskId') ? 'a further message to a task' : undefined,
   forbids: (_, { task }) => task?.state === 'completed',
-  progress,
+  advanceTask,
   object,
   list(call, ledger) {
     const context = fieldOf(call.fields, 'params.contextId');
-    const things = ledger.of(call).filter((thing) => !context || contextOf(thing) === context);
-    for (const thing of things) progress(call, thing);
+    const resources = ledger.of(call).filter((resource) => !context || contextOf(resource) === context);
+    for (const resource of resources) advanceTask(call, resource);
     const wanted = /^TASK_STATE_(?!UNSPECIFIED).+/.exec(String(fieldOf(call.fields, 'params.status')))?.[0];
-    const tasks = things.filter((thing) => !wanted || stateOf(thing) === wanted).map(taskOf);
+    const tasks = resources.filter((resource) => !wanted || stateOf(resource) === wanted).map(taskOf);
     const result = { tasks: tasks.toReversed(), nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
     return { status: 200, json: response(call, { result }) };
   },
-  failure(kind, call, thing) {
-    if (kind === 'declined' && thing !== undefined)
-      return { status: 200, json: object(call, thing), gist: '"rejected"' };
+  failure(kind, call, resource) {
+    if (kind === 'declined' && resource !== undefined)
+      return { status: 200, json: object(call, resource), gist: '"rejected"' };
     const [code, message] =
       kind === 'not_found'
         ? [-32001, 'Task not found']
@@ -112,7 +117,7 @@ const methods = (verb: Verb, names: readonly string[], by?: string) =>
 
 export const A2A: Preset = {
   dialect: DIALECT,
-  has: ['task-stalls', 'falls-silent', 'cancel-leaves'],
+  quirks: ['task-stalls', 'falls-silent', 'cancel-leaves'],
   kinds: [
     {
       name: 'task',

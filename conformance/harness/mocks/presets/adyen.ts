@@ -5,10 +5,10 @@
  */
 import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf, leavesOf, withField } from '../../../io/values.ts';
-import { isFirst, routeFrom, routeOf, type Verb } from '../../effects-file/spec.ts';
+import { isCreating, routeFrom, routeOf, type Verb } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
-import { answerOf, type Dialect, PLAIN } from '../dialect.ts';
-import { aliasOf, moneyIn, type News, type Thing } from '../ledger.ts';
+import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
+import { aliasOf, type LedgerEvent, moneyIn, type Resource } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
 import { hmac } from '../signatures.ts';
 import type { Preset } from './preset.ts';
@@ -19,31 +19,31 @@ const MONEY = { amount: 'amount.value', currency: 'amount.currency' };
 
 const isSession = ({ route }: Call): boolean => route.path === SESSIONS;
 const isReversal = ({ route }: Call): boolean => route.path.endsWith('/reversals');
-const amountOf = ({ money }: Thing, value = money.amount ?? 0) => ({ currency: money.currency, value });
+const amountOf = ({ money }: Resource, value = money.amount ?? 0) => ({ currency: money.currency, value });
 
 /** Only a card has a brand. The customer of a session pays by card. */
-function methodOf({ fields }: Thing): { readonly type: string; readonly brand?: string } {
+function methodOf({ fields }: Resource): { readonly type: string; readonly brand?: string } {
   const type = asText(fieldOf(fields, 'paymentMethod.type')) ?? 'scheme';
   return type === 'scheme' ? { type, brand: asText(fieldOf(fields, 'paymentMethod.brand')) ?? 'visa' } : { type };
 }
 
 /** The reference of a modification. One that is rejected has changed nothing that could be numbered. */
-const referenceOf = (verb: Verb, thing: Thing, isRejected: boolean): string =>
+const referenceOf = (verb: Verb, resource: Resource, isRejected: boolean): string =>
   isRejected
-    ? aliasOf(thing, `rejected${verb}`)
+    ? aliasOf(resource, `rejected${verb}`)
     : verb === 'commit'
-      ? aliasOf(thing, 'capture')
-      : (thing.refunds.at(-1)?.id ?? '');
+      ? aliasOf(resource, 'capture')
+      : (resource.refunds.at(-1)?.id ?? '');
 
-function object(call: Call, thing: Thing, isRejected = false): object {
+function object(call: Call, resource: Resource, isRejected = false): object {
   const { verb } = call.route;
-  const { merchantAccount, reference, amount = amountOf(thing), returnUrl } = call.fields;
+  const { merchantAccount, reference, amount = amountOf(resource), returnUrl } = call.fields;
   if (isSession(call)) {
-    const expiresAt = isoTime(thing.pageEnd ?? thing.created);
+    const expiresAt = isoTime(resource.pageEnd ?? resource.created);
     const { mode = 'embedded' } = call.fields;
-    const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${thing.id}` };
+    const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${resource.id}` };
     return {
-      id: thing.id,
+      id: resource.id,
       sessionData: 'made-up',
       mode,
       ...page,
@@ -54,31 +54,32 @@ function object(call: Call, thing: Thing, isRejected = false): object {
       returnUrl,
     };
   }
-  if (!isFirst(verb)) {
-    const pspReference = referenceOf(verb, thing, isRejected);
+  if (!isCreating(verb)) {
+    const pspReference = referenceOf(verb, resource, isRejected);
     return { pspReference, paymentPspReference: call.id, status: 'received', amount, merchantAccount, reference };
   }
-  if (thing.detail === 'action')
+  if (resource.substate === 'action')
     return {
       resultCode: 'RedirectShopper',
-      action: { type: 'redirect', method: 'GET', url: `https://adyen.test/${thing.id}` },
+      action: { type: 'redirect', method: 'GET', url: `https://adyen.test/${resource.id}` },
     };
-  const resultCode = thing.detail === 'failed' ? 'Refused' : thing.detail === 'pending' ? 'Received' : 'Authorised';
-  const refusal = thing.detail === 'failed' ? { refusalReason: 'Refused', refusalReasonCode: '2' } : {};
+  const resultCode =
+    resource.substate === 'failed' ? 'Refused' : resource.substate === 'pending' ? 'Received' : 'Authorised';
+  const refusal = resource.substate === 'failed' ? { refusalReason: 'Refused', refusalReasonCode: '2' } : {};
   return {
-    pspReference: thing.id,
+    pspReference: resource.id,
     resultCode,
     ...refusal,
-    ...(resultCode === 'Authorised' && { paymentMethod: methodOf(thing) }),
+    ...(resultCode === 'Authorised' && { paymentMethod: methodOf(resource) }),
     amount,
     merchantReference: reference,
-    ...answerOf(call, thing, resultCode),
+    ...extraFieldsOf(call, resource, resultCode),
   };
 }
 
-function failure(kind: Failure, call: Call, thing?: Thing): Reply {
-  if (thing !== undefined && kind !== 'already_exists')
-    return { status: kind === 'declined' ? 200 : 201, json: object(call, thing, true) };
+function failure(kind: Failure, call: Call, resource?: Resource): Reply {
+  if (resource !== undefined && kind !== 'already_exists')
+    return { status: kind === 'declined' ? 200 : 201, json: object(call, resource, true) };
   const [status, errorCode, message] =
     kind === 'key_in_use'
       ? [409, '704', 'request already processed or in progress']
@@ -89,10 +90,10 @@ function failure(kind: Failure, call: Call, thing?: Thing): Reply {
   return { status, json, headers: status === 409 ? { 'transient-error': 'true' } : {} };
 }
 
-const begins: Dialect['begins'] = ({ effect }, fields) =>
+const initialState: Dialect['initialState'] = ({ effect }, fields) =>
   routeOf(effect, 'prepare') !== undefined || asText(fieldOf(fields, 'additionalData.manualCapture')) === 'true'
     ? 'held'
-    : 'stands';
+    : 'applied';
 
 const DIALECT: Dialect = {
   ...PLAIN,
@@ -100,64 +101,66 @@ const DIALECT: Dialect = {
   keepsDeclined: true,
   ignoresPayload: true,
   idPrefix: (call) => (isSession(call) ? 'cs' : 'psp'),
-  target: (call, ledger) => ledger.of(call).find((thing) => [thing.id, aliasOf(thing, 'psp')].includes(call.id ?? '')),
+  target: (call, ledger) =>
+    ledger.of(call).find((resource) => [resource.id, aliasOf(resource, 'psp')].includes(call.id ?? '')),
   money: ({ fields }) => moneyIn(fields, MONEY),
-  begins,
-  mayDecline: (call) => isFirst(call.route.verb) && !isSession(call),
+  initialState,
+  mayDecline: (call) => isCreating(call.route.verb) && !isSession(call),
   awaitsCustomer: isSession,
-  lacks: ({ fields }) => (Number(fields.captureDelayHours) > 0 ? 'a capture after captureDelayHours' : undefined),
+  unsupportedFeature: ({ fields }) =>
+    Number(fields.captureDelayHours) > 0 ? 'a capture after captureDelayHours' : undefined,
   isReleasedByUndo: isReversal,
-  forbids: (_, { state, detail }) => state === 'draft' && detail === 'failed',
+  forbids: (_, { state, substate }) => state === 'created' && substate === 'failed',
   object,
   failure,
-  shown: (call, { json }) => ({
+  readResponse: (call, { json }) => ({
     ...moneyIn(json, MONEY),
-    state: isFirst(call.route.verb) && fieldOf(json, 'resultCode') !== 'Authorised' ? 'draft' : undefined,
+    state: isCreating(call.route.verb) && fieldOf(json, 'resultCode') !== 'Authorised' ? 'created' : undefined,
   }),
 };
 
 const CODES = { commit: 'CAPTURE', abort: 'CANCELLATION', undo: 'REFUND' } as const;
 
 /** The modification that an event is about; undefined if it is about the payment. */
-function modificationIn({ what, thing, call }: News): keyof typeof CODES | undefined {
-  if (what === 'rejected') return call?.route.verb as keyof typeof CODES;
-  if (what === 'committed' || (what === 'failed' && thing.state === 'held')) return 'commit';
-  return what === 'aborted' ? 'abort' : what === 'undone' || what === 'undo-failed' ? 'undo' : undefined;
+function modificationIn({ kind, resource, call }: LedgerEvent): keyof typeof CODES | undefined {
+  if (kind === 'rejected') return call?.route.verb as keyof typeof CODES;
+  if (kind === 'committed' || (kind === 'failed' && resource.state === 'held')) return 'commit';
+  return kind === 'aborted' ? 'abort' : kind === 'undone' || kind === 'undo-failed' ? 'undo' : undefined;
 }
 
 /** By these a handler finds its session or its order, and learns what a reversal has done. */
-function additionalDataOf({ thing, call }: News): object {
+function additionalDataOf({ resource, call }: LedgerEvent): object {
   return {
-    ...Object.fromEntries(leavesOf(thing.fields.metadata, 'metadata')),
-    ...(isSession(thing.call) ? { checkoutSessionId: thing.id } : {}),
-    ...(call && isReversal(call) ? { 'modification.action': thing.hasStood ? 'refund' : 'cancel' } : {}),
+    ...Object.fromEntries(leavesOf(resource.fields.metadata, 'metadata')),
+    ...(isSession(resource.call) ? { checkoutSessionId: resource.id } : {}),
+    ...(call && isReversal(call) ? { 'modification.action': resource.wasApplied ? 'refund' : 'cancel' } : {}),
   };
 }
 
-const events: Preset['webhooks']['events'] = (news) => {
-  const { what, thing, call } = news;
-  const [verb, payment] = [modificationIn(news), aliasOf(thing, 'psp')];
+const events: Preset['webhooks']['events'] = (event) => {
+  const { kind, resource, call } = event;
+  const [verb, payment] = [modificationIn(event), aliasOf(resource, 'psp')];
   const type =
-    thing.detail === 'expired' && what === 'aborted'
+    resource.substate === 'expired' && kind === 'aborted'
       ? 'EXPIRE'
       : call && isReversal(call)
         ? 'CANCEL_OR_REFUND'
         : verb === undefined
           ? 'AUTHORISATION'
           : CODES[verb];
-  const moved = verb === 'commit' ? thing.taken : thing.refunds.at(-1)?.amount;
+  const moved = verb === 'commit' ? resource.taken : resource.refunds.at(-1)?.amount;
   const item = {
-    additionalData: additionalDataOf(news),
-    amount: amountOf(thing, what === 'rejected' ? moneyIn(call?.fields, MONEY).amount : moved),
+    additionalData: additionalDataOf(event),
+    amount: amountOf(resource, kind === 'rejected' ? moneyIn(call?.fields, MONEY).amount : moved),
     eventCode: type,
-    eventDate: isoTime(news.at ?? news.thing.created),
-    merchantAccountCode: thing.fields.merchantAccount,
-    merchantReference: thing.fields.reference,
-    paymentMethod: methodOf(thing).brand ?? methodOf(thing).type,
+    eventDate: isoTime(event.at ?? event.resource.created),
+    merchantAccountCode: resource.fields.merchantAccount,
+    merchantReference: resource.fields.reference,
+    paymentMethod: methodOf(resource).brand ?? methodOf(resource).type,
     ...(verb === undefined
       ? { pspReference: payment }
-      : { pspReference: referenceOf(verb, thing, what === 'rejected') || payment, originalReference: payment }),
-    success: String(!['failed', 'undo-failed', 'rejected'].includes(what)),
+      : { pspReference: referenceOf(verb, resource, kind === 'rejected') || payment, originalReference: payment }),
+    success: String(!['failed', 'undo-failed', 'rejected'].includes(kind)),
   };
   return [{ type, json: { live: 'false', notificationItems: [{ NotificationRequestItem: item }] } }];
 };
@@ -193,12 +196,12 @@ const modification = (verb: Verb, end: string) =>
 export const ADYEN: Preset = {
   key: 'header:Idempotency-Key',
   dialect: DIALECT,
-  has: ['key-busy'],
+  quirks: ['key-busy'],
   kinds: [
     {
       name: 'pay',
       path: PAYMENTS,
-      members: MONEY,
+      defaults: MONEY,
       routes: [
         routeFrom('do', { call: `POST ${PAYMENTS}`, id: '/pspReference' }),
         routeFrom('do', { call: `POST ${SESSIONS}`, status: 201 }),

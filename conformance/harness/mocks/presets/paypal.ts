@@ -6,11 +6,11 @@
  */
 import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf } from '../../../io/values.ts';
-import { isInverse, routeFrom } from '../../effects-file/spec.ts';
+import { isReverting, routeFrom } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
 import { isOtherCurrency, type Money } from '../../events/money.ts';
-import { answerOf, type Dialect, PLAIN, type Shown } from '../dialect.ts';
-import { type Ledger, moneyIn, type News, type Refund, refundedOf, type Thing } from '../ledger.ts';
+import { type Dialect, extraFieldsOf, type Observed, PLAIN } from '../dialect.ts';
+import { type Ledger, type LedgerEvent, moneyIn, type Refund, type Resource, refundedOf } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
 import { digestOf, hmac } from '../signatures.ts';
 import type { Preset } from './preset.ts';
@@ -26,58 +26,65 @@ const unitOf = (value: unknown): unknown => fieldOf(value, 'purchase_units.0');
 const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY);
 
 /** The ids of one payment differ in one word. */
-const aliasOf = ({ id }: Thing, kind: 'auth' | 'capture'): string =>
+const aliasOf = ({ id }: Resource, kind: 'auth' | 'capture'): string =>
   id.replace('ORDER', kind === 'auth' ? 'AUTH' : 'CAPT');
 
-const wholeOf = (thing: Thing): Thing => thing.restOf?.whole ?? thing;
+const wholeOf = (resource: Resource): Resource => resource.restOf?.whole ?? resource;
 /** A payment, and what each of its partial captures has left. */
-const partsOf = (thing: Thing): readonly Thing[] =>
-  thing.rest === undefined ? [thing] : [thing, ...partsOf(thing.rest)];
+const partsOf = (resource: Resource): readonly Resource[] =>
+  resource.rest === undefined ? [resource] : [resource, ...partsOf(resource.rest)];
 
 /** What the objects under an order have in common. An amount has as many decimals as the order's. */
-function part(thing: Thing, id: string, status: string, amount = thing.money.amount ?? 0): object {
-  const member = (name: string) => asText(fieldOf(unitOf(thing.fields), name));
+function part(resource: Resource, id: string, status: string, amount = resource.money.amount ?? 0): object {
+  const member = (name: string) => asText(fieldOf(unitOf(resource.fields), name));
   const value = amount.toFixed(member(MONEY.amount)?.split('.')[1]?.slice(0, 8).length ?? 0);
   const own = { custom_id: member('custom_id'), invoice_id: member('invoice_id') };
-  const time = isoTime(thing.created);
+  const time = isoTime(resource.created);
   const related = {
     create_time: time,
     update_time: time,
-    supplementary_data: { related_ids: { order_id: wholeOf(thing).id } },
+    supplementary_data: { related_ids: { order_id: wholeOf(resource).id } },
   };
-  return { id, status, amount: { currency_code: thing.money.currency, value }, ...own, ...related };
+  return { id, status, amount: { currency_code: resource.money.currency, value }, ...own, ...related };
 }
 
-const isAuthorized = ({ fields }: Thing): boolean => fields.intent === 'AUTHORIZE';
+const isAuthorized = ({ fields }: Resource): boolean => fields.intent === 'AUTHORIZE';
 /** Its buyer did not approve it in time. */
-const hasLapsed = (thing: Thing): boolean => thing.detail === 'expired' && !isAuthorized(thing);
-const isTried = (thing: Thing): boolean =>
-  (thing.state !== 'draft' && !hasLapsed(thing)) || thing.detail === 'pending' || thing.detail === 'failed';
+const hasLapsed = (resource: Resource): boolean => resource.substate === 'expired' && !isAuthorized(resource);
+const isTried = (resource: Resource): boolean =>
+  (resource.state !== 'created' && !hasLapsed(resource)) ||
+  resource.substate === 'pending' ||
+  resource.substate === 'failed';
 
-function authorization(thing: Thing): object {
-  const whole = wholeOf(thing);
-  const { state, detail, hasStood, restOf } = partsOf(whole).at(-1) ?? whole;
+function authorization(resource: Resource): object {
+  const whole = wholeOf(resource);
+  const { state, substate, wasApplied, restOf } = partsOf(whole).at(-1) ?? whole;
   const held = restOf === undefined ? 'CREATED' : 'PARTIALLY_CAPTURED';
-  const open = state === 'held' ? held : state === 'gone' ? 'VOIDED' : detail === 'failed' ? 'DENIED' : 'PENDING';
-  return part(whole, aliasOf(whole, 'auth'), hasStood ? 'CAPTURED' : open);
+  const open = state === 'held' ? held : state === 'reverted' ? 'VOIDED' : substate === 'failed' ? 'DENIED' : 'PENDING';
+  return part(whole, aliasOf(whole, 'auth'), wasApplied ? 'CAPTURED' : open);
 }
 
-function capture(thing: Thing): object {
-  const { state, detail, hasStood, taken } = thing;
-  const paid = state === 'gone' ? 'REFUNDED' : refundedOf(thing) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
-  return part(thing, aliasOf(thing, 'capture'), hasStood ? paid : detail === 'failed' ? 'DECLINED' : 'PENDING', taken);
+function capture(resource: Resource): object {
+  const { state, substate, wasApplied, taken } = resource;
+  const paid = state === 'reverted' ? 'REFUNDED' : refundedOf(resource) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
+  return part(
+    resource,
+    aliasOf(resource, 'capture'),
+    wasApplied ? paid : substate === 'failed' ? 'DECLINED' : 'PENDING',
+    taken,
+  );
 }
 
 const REFUND_STATES = { pending: 'PENDING', succeeded: 'COMPLETED', failed: 'FAILED' } as const;
 
 /** A refund does not name its order. Only a link leads to its capture. */
-function refund(thing: Thing, made = thing.refunds.at(-1) as Refund): object {
+function refund(resource: Resource, made = resource.refunds.at(-1) as Refund): object {
   const own = Object.entries(made.call.fields).filter(([name]) => name === 'custom_id' || name === 'invoice_id');
   return {
-    ...part(thing, made.id, REFUND_STATES[made.state], made.amount),
+    ...part(resource, made.id, REFUND_STATES[made.state], made.amount),
     ...Object.fromEntries(own),
     supplementary_data: undefined,
-    links: [{ rel: 'up', method: 'GET', href: `https://api.paypal.test${CAPTURES}/${aliasOf(thing, 'capture')}` }],
+    links: [{ rel: 'up', method: 'GET', href: `https://api.paypal.test${CAPTURES}/${aliasOf(resource, 'capture')}` }],
   };
 }
 
@@ -88,74 +95,74 @@ const BUYER = {
 };
 const BUYER_ID = 'MADEUPBUYER23';
 
-function order(call: Call, thing: Thing, isApproved = call.id !== undefined): object {
-  const hasWallet = fieldOf(thing.fields, 'payment_source.paypal') !== undefined;
+function order(call: Call, resource: Resource, isApproved = call.id !== undefined): object {
+  const hasWallet = fieldOf(resource.fields, 'payment_source.paypal') !== undefined;
   const open =
-    thing.detail === 'action' || (hasWallet && !isApproved)
+    resource.substate === 'action' || (hasWallet && !isApproved)
       ? 'PAYER_ACTION_REQUIRED'
       : isApproved
         ? 'APPROVED'
         : 'CREATED';
   const buyer = {
     payer: { ...BUYER, payer_id: BUYER_ID },
-    ...((hasWallet || thing.fields.payment_source === undefined) && {
+    ...((hasWallet || resource.fields.payment_source === undefined) && {
       payment_source: { paypal: { ...BUYER, account_id: BUYER_ID } },
     }),
   };
-  const status = isTried(thing) ? 'COMPLETED' : hasLapsed(thing) ? 'VOIDED' : open;
+  const status = isTried(resource) ? 'COMPLETED' : hasLapsed(resource) ? 'VOIDED' : open;
   const payments = {
-    ...(isAuthorized(thing) ? { authorizations: [authorization(thing)] } : {}),
-    ...(thing.hasStood || !isAuthorized(thing)
+    ...(isAuthorized(resource) ? { authorizations: [authorization(resource)] } : {}),
+    ...(resource.wasApplied || !isAuthorized(resource)
       ? {
-          captures: partsOf(thing)
-            .filter((each) => each === thing || each.hasStood)
+          captures: partsOf(resource)
+            .filter((each) => each === resource || each.wasApplied)
             .map(capture),
         }
       : {}),
   };
   const unit = {
     reference_id: 'default',
-    ...(unitOf(thing.fields) as object),
-    ...(isTried(thing) ? { payments } : {}),
+    ...(unitOf(resource.fields) as object),
+    ...(isTried(resource) ? { payments } : {}),
   };
   const links = [
     {
       rel: hasWallet ? 'payer-action' : 'approve',
       method: 'GET',
-      href: `https://www.paypal.test/checkoutnow?token=${thing.id}`,
+      href: `https://www.paypal.test/checkoutnow?token=${resource.id}`,
     },
   ];
   return {
-    id: thing.id,
-    intent: thing.fields.intent,
+    id: resource.id,
+    intent: resource.fields.intent,
     status,
     ...(isApproved && buyer),
     purchase_units: [unit],
-    create_time: isoTime(thing.created),
+    create_time: isoTime(resource.created),
     links,
-    ...answerOf(call, thing, status),
+    ...extraFieldsOf(call, resource, status),
   };
 }
 
-function object(call: Call, thing: Thing): object {
+function object(call: Call, resource: Resource): object {
   const { verb } = call.route;
-  if (isAt(call, ORDERS)) return order(call, thing);
+  if (isAt(call, ORDERS)) return order(call, resource);
   if (verb === 'undo' || isAt(call, REFUNDS))
     return refund(
-      thing,
-      thing.refunds.find((made) => made.id === call.id || made.call === call),
+      resource,
+      resource.refunds.find((made) => made.id === call.id || made.call === call),
     );
-  return verb === 'commit' || isAt(call, CAPTURES) ? capture(thing) : authorization(thing);
+  return verb === 'commit' || isAt(call, CAPTURES) ? capture(resource) : authorization(resource);
 }
 
-function idsAt(call: Call, thing: Thing): readonly string[] {
-  if (isAt(call, ORDERS)) return [thing.id];
-  if (isAt(call, REFUNDS)) return thing.refunds.map(({ id }) => id);
-  return isTried(thing) ? [aliasOf(thing, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...thing.aliases] : [];
+function idsAt(call: Call, resource: Resource): readonly string[] {
+  if (isAt(call, ORDERS)) return [resource.id];
+  if (isAt(call, REFUNDS)) return resource.refunds.map(({ id }) => id);
+  return isTried(resource) ? [aliasOf(resource, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...resource.aliases] : [];
 }
 
-function target(call: Call, ledger: Ledger): Thing | undefined {
-  const isNamed = (thing: Thing) => idsAt(call, thing).includes(call.id ?? '');
+function target(call: Call, ledger: Ledger): Resource | undefined {
+  const isNamed = (resource: Resource) => idsAt(call, resource).includes(call.id ?? '');
   const payments = ledger.of(call);
   if (!isAt(call, AUTHORIZATIONS)) return payments.flatMap(partsOf).find(isNamed);
   const whole = payments.find(isNamed);
@@ -163,34 +170,37 @@ function target(call: Call, ledger: Ledger): Thing | undefined {
 }
 
 /** An order that comes with a card or a stored token needs no buyer, and is carried out at once. */
-function begins(call: Call, fields: Thing['fields']): Thing['state'] {
-  if (call.route.path !== ORDERS) return call.route.path.endsWith('/authorize') ? 'held' : 'stands';
+function initialState(call: Call, fields: Resource['fields']): Resource['state'] {
+  if (call.route.path !== ORDERS) return call.route.path.endsWith('/authorize') ? 'held' : 'applied';
   const isDirect = ['card.number', 'card.vault_id', 'paypal.vault_id', 'token'].some((name) =>
     fieldOf(fields.payment_source, name),
   );
-  return !isDirect ? 'draft' : fields.intent === 'AUTHORIZE' ? 'held' : 'stands';
+  return !isDirect ? 'created' : fields.intent === 'AUTHORIZE' ? 'held' : 'applied';
 }
 
-const isAgainstIntent = ({ route }: Call, thing: Thing): boolean =>
-  route.path === `${ORDERS}/:id/${isAuthorized(thing) ? 'capture' : 'authorize'}`;
+const isAgainstIntent = ({ route }: Call, resource: Resource): boolean =>
+  route.path === `${ORDERS}/:id/${isAuthorized(resource) ? 'capture' : 'authorize'}`;
 
-function stateIssue(call: Call, thing: Thing | undefined): string {
+function stateIssue(call: Call, resource: Resource | undefined): string {
   const { verb } = call.route;
-  if (thing !== undefined && isAgainstIntent(call, thing)) return 'ACTION_DOES_NOT_MATCH_INTENT';
-  if (verb === 'undo') return thing?.hasStood === true ? 'CAPTURE_FULLY_REFUNDED' : 'PENDING_CAPTURE';
-  if (verb === 'abort') return thing?.hasStood === true ? 'PREVIOUSLY_CAPTURED' : 'PREVIOUSLY_VOIDED';
-  if (verb !== 'commit') return thing && isAuthorized(thing) ? 'ORDER_ALREADY_AUTHORIZED' : 'ORDER_ALREADY_CAPTURED';
-  if (thing?.detail === 'expired') return 'AUTHORIZATION_EXPIRED';
-  if (thing?.state === 'draft' && thing.detail === 'failed') return 'AUTHORIZATION_DENIED';
-  return thing?.state === 'gone' && !thing.hasStood ? 'AUTHORIZATION_VOIDED' : 'AUTHORIZATION_ALREADY_CAPTURED';
+  if (resource !== undefined && isAgainstIntent(call, resource)) return 'ACTION_DOES_NOT_MATCH_INTENT';
+  if (verb === 'undo') return resource?.wasApplied === true ? 'CAPTURE_FULLY_REFUNDED' : 'PENDING_CAPTURE';
+  if (verb === 'abort') return resource?.wasApplied === true ? 'PREVIOUSLY_CAPTURED' : 'PREVIOUSLY_VOIDED';
+  if (verb !== 'commit')
+    return resource && isAuthorized(resource) ? 'ORDER_ALREADY_AUTHORIZED' : 'ORDER_ALREADY_CAPTURED';
+  if (resource?.substate === 'expired') return 'AUTHORIZATION_EXPIRED';
+  if (resource?.state === 'created' && resource.substate === 'failed') return 'AUTHORIZATION_DENIED';
+  return resource?.state === 'reverted' && !resource.wasApplied
+    ? 'AUTHORIZATION_VOIDED'
+    : 'AUTHORIZATION_ALREADY_CAPTURED';
 }
 
-function issueOf(kind: Failure, call: Call, thing: Thing | undefined): string {
+function issueOf(kind: Failure, call: Call, resource: Resource | undefined): string {
   const { verb, path } = call.route;
-  if (kind === 'wrong_state') return stateIssue(call, thing);
+  if (kind === 'wrong_state') return stateIssue(call, resource);
   if (kind === 'declined')
     return verb === 'commit' || path.endsWith('/authorize') ? 'TRANSACTION_REFUSED' : 'INSTRUMENT_DECLINED';
-  if (isOtherCurrency(moneyOf(call.fields), thing?.money ?? {}))
+  if (isOtherCurrency(moneyOf(call.fields), resource?.money ?? {}))
     return verb === 'undo' ? 'REFUND_CAPTURE_CURRENCY_MISMATCH' : 'AUTH_CAPTURE_CURRENCY_MISMATCH';
   return verb === 'undo' ? 'REFUND_AMOUNT_EXCEEDED' : 'MAX_CAPTURE_AMOUNT_EXCEEDED';
 }
@@ -203,20 +213,20 @@ const ERRORS: Readonly<Partial<Record<Failure, readonly [issue: string, status?:
   internal: ['INTERNAL_SERVICE_ERROR', 500, 'INTERNAL_SERVER_ERROR'],
 };
 
-function failure(kind: Failure, call: Call, thing?: Thing): Reply {
-  const [issue, status = 422, name = 'UNPROCESSABLE_ENTITY'] = ERRORS[kind] ?? [issueOf(kind, call, thing)];
+function failure(kind: Failure, call: Call, resource?: Resource): Reply {
+  const [issue, status = 422, name = 'UNPROCESSABLE_ENTITY'] = ERRORS[kind] ?? [issueOf(kind, call, resource)];
   const message = issue.toLowerCase().replaceAll('_', ' ');
   return { status, json: { name, message, debug_id: '0', details: [{ issue, description: message }] } };
 }
 
-function shown(call: Call, { json }: Reply): Shown {
+function readResponse(call: Call, { json }: Reply): Observed {
   const payments = ['captures', 'authorizations'].map((name) => fieldOf(unitOf(json), `payments.${name}.0`));
   const paid = isAt(call, ORDERS) ? (payments[0] ?? payments[1]) : json;
   const status = asText(fieldOf(paid, 'status')) ?? '';
   const told = { ...moneyOf(paid), aliases: [...payments, paid].flatMap((each) => asText(fieldOf(each, 'id')) ?? []) };
-  if (isInverse(call.route.verb) || isAt(call, REFUNDS))
-    return { ...told, aliases: [], state: /^(FAILED|CANCELLED)$/.test(status) ? 'draft' : undefined };
-  return { ...told, state: status === 'COMPLETED' ? 'stands' : status === 'CREATED' ? 'held' : 'draft' };
+  if (isReverting(call.route.verb) || isAt(call, REFUNDS))
+    return { ...told, aliases: [], state: /^(FAILED|CANCELLED)$/.test(status) ? 'created' : undefined };
+  return { ...told, state: status === 'COMPLETED' ? 'applied' : status === 'CREATED' ? 'held' : 'created' };
 }
 
 function successStatus(call: Call, isReplay: boolean): number | undefined {
@@ -230,28 +240,31 @@ const DIALECT: Dialect = {
   acceptsRepeats: false,
   replaysLatest: true,
   idPrefix: () => 'order',
-  spelled: (id) =>
+  formatId: (id) =>
     id
       .replace(/^order_(.*)_/, '$1order')
       .replace(/^re_(.*)ORDER(\d+)_/, '$1back$2n')
       .toUpperCase(),
-  lacks: ({ fields }) => (fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units'),
+  unsupportedFeature: ({ fields }) =>
+    fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units',
   target,
   keepsRest: ({ fields }) => fields.final_capture !== true,
   money: ({ fields }) => moneyOf(fields),
-  begins,
-  mayDecline: (call) => begins(call, call.fields) !== 'draft',
+  initialState,
+  mayDecline: (call) => initialState(call, call.fields) !== 'created',
   forbids: isAgainstIntent,
   successStatus,
   object,
   failure,
-  shown,
+  readResponse,
 };
 
 const APPROVED = 'CHECKOUT.ORDER.APPROVED';
 
-const EVENTS: Readonly<Partial<Record<News['what'], readonly [type: string, resource: (thing: Thing) => object]>>> = {
-  approved: [APPROVED, (thing) => order(thing.call, thing, true)],
+const EVENTS: Readonly<
+  Partial<Record<LedgerEvent['kind'], readonly [type: string, render: (resource: Resource) => object]>>
+> = {
+  approved: [APPROVED, (resource) => order(resource.call, resource, true)],
   held: ['PAYMENT.AUTHORIZATION.CREATED', authorization],
   aborted: ['PAYMENT.AUTHORIZATION.VOIDED', authorization],
   done: ['PAYMENT.CAPTURE.COMPLETED', capture],
@@ -267,12 +280,12 @@ const signatureOf = (secret: unknown, time: unknown, event: unknown): string =>
 export const PAYPAL: Preset = {
   key: 'header:PayPal-Request-Id',
   dialect: DIALECT,
-  has: ['key-busy'],
+  quirks: ['key-busy'],
   kinds: [
     {
       name: 'pay',
       path: ORDERS,
-      members: MONEY,
+      defaults: MONEY,
       routes: [
         ...['', '/:id/capture', '/:id/authorize'].map((end) =>
           routeFrom('prepare', { call: `POST ${ORDERS}${end}`, status: 201 }),
@@ -300,18 +313,18 @@ export const PAYPAL: Preset = {
     variable: 'PAYPAL_WEBHOOK_ID',
     types: Object.values(EVENTS).map(([type]) => type),
     onlyIfListed: [APPROVED],
-    events({ what, thing, at = thing.created }, newId) {
-      const [type, resource] = EVENTS[what] ?? [];
+    events({ kind, resource, at = resource.created }, newId) {
+      const [type, render] = EVENTS[kind] ?? [];
       if (type === undefined) return [];
       const resource_type =
-        type === APPROVED ? 'checkout-order' : resource === refund ? 'refund' : type.split('.')[1]?.toLowerCase();
+        type === APPROVED ? 'checkout-order' : render === refund ? 'refund' : type.split('.')[1]?.toLowerCase();
       const about = {
         create_time: isoTime(at),
         event_type: type,
         resource_type,
         resource_version: '2.0',
       };
-      return [{ type, json: { id: newId(), ...about, resource: resource?.(thing) } }];
+      return [{ type, json: { id: newId(), ...about, resource: render?.(resource) } }];
     },
     scheme: {
       madeUp: 'MADEUPWEBHOOKID',

@@ -2,7 +2,7 @@
 import type { Quirk } from '../../../harness/search/faults.ts';
 import type { Effect, Route } from '../../effects-file/spec.ts';
 import type { Dialect } from '../dialect.ts';
-import type { News } from '../ledger.ts';
+import type { LedgerEvent } from '../ledger.ts';
 import type { RawRequest } from '../request.ts';
 import type { Scheme } from '../signatures.ts';
 
@@ -11,7 +11,7 @@ export interface Preset {
   readonly key?: string;
   readonly dialect: Dialect;
   /** The faults that it has whatever the file says. */
-  readonly has: readonly Quirk[];
+  readonly quirks: readonly Quirk[];
   /**
    * The routes of each kind of effect. An effect that begins at the `path` of one gets its routes, and one that names no
    * first request is of the first kind. `learn` gives an effect the `name` of the first kind.
@@ -41,7 +41,7 @@ export interface Webhooks {
   readonly types: readonly string[];
   /** Those of the types that are sent only if the file lists them, because a handler that gets them may move money. */
   readonly onlyIfListed?: readonly string[];
-  events(news: News, newId: () => string): readonly WebhookEvent[];
+  events(event: LedgerEvent, newId: () => string): readonly WebhookEvent[];
   readonly scheme: Scheme;
 }
 
@@ -50,7 +50,7 @@ export interface Kind {
   readonly path: string;
   readonly routes: readonly Route[];
   /** Routes that it gets only if the file gives them no other meaning. */
-  readonly further?: readonly Route[];
+  readonly optionalRoutes?: readonly Route[];
   /** Defaults for its effect. */
-  readonly members?: Pick<Effect, 'amount' | 'currency'>;
+  readonly defaults?: Pick<Effect, 'amount' | 'currency'>;
 }

@@ -1,5 +1,5 @@
 /** Stripe's webhooks about a payment, and their signature. */
-import type { News } from '../ledger.ts';
+import type { LedgerEvent } from '../ledger.ts';
 import { hmac, MADE_UP } from '../signatures.ts';
 import type { Webhooks } from './preset.ts';
 import {
@@ -14,7 +14,7 @@ import {
   session,
 } from './stripe-objects.ts';
 
-type Row = readonly [what: News['what'], type: string];
+type Row = readonly [kind: LedgerEvent['kind'], type: string];
 
 const ROWS: readonly Row[] = [
   ['held', 'charge.succeeded'],
@@ -35,17 +35,19 @@ const ROWS: readonly Row[] = [
 ];
 
 /** Undefined if the payment has no object of the event's kind. */
-function objectOf(type: string, { thing }: News): StripeObject | undefined {
-  const last = thing.refunds.at(-1);
-  if (!thing.call.effect.routes.some(({ path }) => path === INTENTS)) return undefined;
-  if (type.startsWith('charge.')) return charge(thing);
-  if (type.startsWith('refund.')) return last && refund(thing, last);
-  if (type.startsWith('payment_intent.')) return hasIntent(thing) ? intent(thing) : undefined;
-  return isMadeAt(thing, SESSIONS) && type.endsWith('.completed') === hasIntent(thing) ? session(thing) : undefined;
+function objectOf(type: string, { resource }: LedgerEvent): StripeObject | undefined {
+  const last = resource.refunds.at(-1);
+  if (!resource.call.effect.routes.some(({ path }) => path === INTENTS)) return undefined;
+  if (type.startsWith('charge.')) return charge(resource);
+  if (type.startsWith('refund.')) return last && refund(resource, last);
+  if (type.startsWith('payment_intent.')) return hasIntent(resource) ? intent(resource) : undefined;
+  return isMadeAt(resource, SESSIONS) && type.endsWith('.completed') === hasIntent(resource)
+    ? session(resource)
+    : undefined;
 }
 
 /** Typed SDKs refuse an event of another version than their own, which they name in each request. */
-function envelopeOf({ thing, call = thing.call }: News): object {
+function envelopeOf({ resource, call = resource.call }: LedgerEvent): object {
   const api_version = call.request.raw.headers['stripe-version'] ?? '2026-12-16.endive';
   return { api_version, pending_webhooks: 1, request: { id: null, idempotency_key: null } };
 }
@@ -53,10 +55,10 @@ function envelopeOf({ thing, call = thing.call }: News): object {
 export const STRIPE_WEBHOOKS: Webhooks = {
   variable: 'STRIPE_WEBHOOK_SECRET',
   types: ROWS.map(([, type]) => type),
-  events: (news, newId) =>
-    ROWS.flatMap(([what, type]) => {
-      const object = what === news.what ? objectOf(type, news) : undefined;
-      const created = news.at ?? news.thing.created;
+  events: (event, newId) =>
+    ROWS.flatMap(([kind, type]) => {
+      const object = kind === event.kind ? objectOf(type, event) : undefined;
+      const created = event.at ?? event.resource.created;
       return object === undefined
         ? []
         : [
@@ -66,7 +68,7 @@ export const STRIPE_WEBHOOKS: Webhooks = {
                 id: newId(),
                 object: 'event',
                 type,
-                ...envelopeOf(news),
+                ...envelopeOf(event),
                 created,
                 livemode: false,
                 data: { object },

@@ -3,8 +3,8 @@
  * refunds and perhaps a Checkout session, whose ids differ in their prefix.
  */
 import { asText, fieldOf, isObject } from '../../../io/values.ts';
-import { answerOf } from '../dialect.ts';
-import { aliasOf, isLive, leftOf, type Refund, refundedOf, type Thing } from '../ledger.ts';
+import { extraFieldsOf } from '../dialect.ts';
+import { aliasOf, isLive, leftOf, type Refund, type Resource, refundedOf } from '../ledger.ts';
 import type { Call } from '../request.ts';
 
 export const INTENTS = '/v1/payment_intents';
@@ -16,18 +16,18 @@ export type StripeObject = Readonly<Record<string, unknown>>;
 
 export const isTrue = (value: unknown): boolean => asText(value)?.toLowerCase() === 'true';
 export const itemsOf = (value: unknown): readonly unknown[] => (isObject(value) ? Object.values(value) : []);
-export const isMadeAt = ({ call }: Thing, path: string): boolean => call.route.path === path;
+export const isMadeAt = ({ call }: Resource, path: string): boolean => call.route.path === path;
 
-const hasTried = (thing: Thing): boolean =>
-  thing.hasStood ||
-  thing.taken !== undefined ||
-  isLive(thing) ||
-  thing.detail === 'failed' ||
-  thing.detail === 'pending';
+const hasTried = (resource: Resource): boolean =>
+  resource.wasApplied ||
+  resource.taken !== undefined ||
+  isLive(resource) ||
+  resource.substate === 'failed' ||
+  resource.substate === 'pending';
 
 /** A session has an intent only once the customer has tried to pay, and a bare charge has none. */
-export const hasIntent = (thing: Thing): boolean =>
-  isMadeAt(thing, SESSIONS) ? hasTried(thing) : !isMadeAt(thing, CHARGES);
+export const hasIntent = (resource: Resource): boolean =>
+  isMadeAt(resource, SESSIONS) ? hasTried(resource) : !isMadeAt(resource, CHARGES);
 export const hasCharge = hasTried;
 
 const DECLINE = {
@@ -55,131 +55,131 @@ function typed(value: unknown, name = ''): unknown {
 }
 
 /** What every object repeats of the requests. A session passes on only its `payment_intent_data`. */
-function common(thing: Thing, isSession = false): StripeObject {
-  const own = isMadeAt(thing, SESSIONS) && !isSession ? thing.fields.payment_intent_data : thing.fields;
+function common(resource: Resource, isSession = false): StripeObject {
+  const own = isMadeAt(resource, SESSIONS) && !isSession ? resource.fields.payment_intent_data : resource.fields;
   const { confirm: _, expand: __, payment_intent_data: ___, ...fields } = isObject(own) ? own : {};
-  const { customer = null } = thing.fields;
-  const currency = thing.money.currency?.toLowerCase();
-  return { metadata: {}, ...(typed(fields) as object), customer, currency, created: thing.created, livemode: false };
+  const { customer = null } = resource.fields;
+  const currency = resource.money.currency?.toLowerCase();
+  return { metadata: {}, ...(typed(fields) as object), customer, currency, created: resource.created, livemode: false };
 }
 
 /** An intent that was refunded has still succeeded. */
-function statusOf({ state, hasStood, detail }: Thing): string {
-  if (hasStood) return 'succeeded';
-  if (state === 'gone') return 'canceled';
-  if (detail === 'pending') return 'processing';
+function statusOf({ state, wasApplied, substate }: Resource): string {
+  if (wasApplied) return 'succeeded';
+  if (state === 'reverted') return 'canceled';
+  if (substate === 'pending') return 'processing';
   if (state === 'held') return 'requires_capture';
-  if (detail === 'action') return 'requires_action';
-  return detail === undefined ? 'requires_confirmation' : 'requires_payment_method';
+  if (substate === 'action') return 'requires_action';
+  return substate === undefined ? 'requires_confirmation' : 'requires_payment_method';
 }
 
-export function intent(thing: Thing): StripeObject {
-  const [status, id] = [statusOf(thing), aliasOf(thing, 'pi')];
+export function intent(resource: Resource): StripeObject {
+  const [status, id] = [statusOf(resource), aliasOf(resource, 'pi')];
   return {
     capture_method: 'automatic',
-    ...common(thing),
+    ...common(resource),
     id,
     object: 'payment_intent',
     status,
-    amount: thing.money.amount ?? 0,
-    amount_capturable: thing.state === 'held' ? (leftOf(thing) ?? 0) : 0,
-    amount_received: thing.hasStood ? (thing.taken ?? 0) : 0,
-    cancellation_reason: thing.detail === 'expired' ? 'expired' : null,
+    amount: resource.money.amount ?? 0,
+    amount_capturable: resource.state === 'held' ? (leftOf(resource) ?? 0) : 0,
+    amount_received: resource.wasApplied ? (resource.taken ?? 0) : 0,
+    cancellation_reason: resource.substate === 'expired' ? 'expired' : null,
     client_secret: `${id}_secret`,
-    last_payment_error: thing.detail === 'failed' ? DECLINE : null,
-    latest_charge: hasCharge(thing) ? aliasOf(thing, 'ch') : null,
+    last_payment_error: resource.substate === 'failed' ? DECLINE : null,
+    latest_charge: hasCharge(resource) ? aliasOf(resource, 'ch') : null,
     next_action: status === 'requires_action' ? { type: 'use_stripe_sdk', use_stripe_sdk: {} } : null,
-    ...answerOf(thing.call, thing, status),
+    ...extraFieldsOf(resource.call, resource, status),
   };
 }
 
 /** A hold that is canceled or has expired is not refunded. */
-export function charge(thing: Thing): StripeObject {
-  const isRefundable = thing.hasStood || (isMadeAt(thing, CHARGES) && thing.detail !== 'expired');
-  const status = thing.state !== 'draft' ? 'succeeded' : thing.detail === 'failed' ? 'failed' : 'pending';
+export function charge(resource: Resource): StripeObject {
+  const isRefundable = resource.wasApplied || (isMadeAt(resource, CHARGES) && resource.substate !== 'expired');
+  const status = resource.state !== 'created' ? 'succeeded' : resource.substate === 'failed' ? 'failed' : 'pending';
   return {
-    ...common(thing),
-    id: aliasOf(thing, 'ch'),
+    ...common(resource),
+    id: aliasOf(resource, 'ch'),
     object: 'charge',
     status,
-    amount: thing.money.amount ?? 0,
-    amount_captured: thing.hasStood ? (thing.taken ?? 0) : 0,
-    amount_refunded: isRefundable ? refundedOf(thing) : 0,
-    captured: thing.hasStood,
+    amount: resource.money.amount ?? 0,
+    amount_captured: resource.wasApplied ? (resource.taken ?? 0) : 0,
+    amount_refunded: isRefundable ? refundedOf(resource) : 0,
+    captured: resource.wasApplied,
     failure_code: status === 'failed' ? DECLINE.code : null,
     paid: status === 'succeeded',
-    payment_intent: hasIntent(thing) ? aliasOf(thing, 'pi') : null,
-    refunded: isRefundable && thing.state === 'gone',
+    payment_intent: hasIntent(resource) ? aliasOf(resource, 'pi') : null,
+    refunded: isRefundable && resource.state === 'reverted',
   };
 }
 
-export function refund(thing: Thing, { id, amount = 0, state, call: { fields } }: Refund): StripeObject {
+export function refund(resource: Resource, { id, amount = 0, state, call: { fields } }: Refund): StripeObject {
   return {
     id,
     object: 'refund',
     status: state,
     amount,
-    charge: aliasOf(thing, 'ch'),
-    created: thing.created,
-    currency: thing.money.currency?.toLowerCase(),
+    charge: aliasOf(resource, 'ch'),
+    created: resource.created,
+    currency: resource.money.currency?.toLowerCase(),
     metadata: typed(fields.metadata, 'metadata'),
-    payment_intent: hasIntent(thing) ? aliasOf(thing, 'pi') : null,
+    payment_intent: hasIntent(resource) ? aliasOf(resource, 'pi') : null,
     reason: fields.reason ?? null,
   };
 }
 
 /** The release of a hold is no refund that a list shows. */
-export const refundsOf = (thing: Thing): readonly StripeObject[] =>
-  thing.hasStood ? thing.refunds.map((each) => refund(thing, each)) : [];
+export const refundsOf = (resource: Resource): readonly StripeObject[] =>
+  resource.wasApplied ? resource.refunds.map((each) => refund(resource, each)) : [];
 
 /** Stripe has these once the customer has filled in its page. */
-function customerDetails({ fields }: Thing): StripeObject {
+function customerDetails({ fields }: Resource): StripeObject {
   const address = { city: null, country: 'US', line1: null, line2: null, postal_code: '12345', state: null };
   const email = fields.customer_email ?? 'customer@example.test';
   return { address, email, name: 'A Customer', phone: null, tax_exempt: 'none', tax_ids: [] };
 }
 
-export function session(thing: Thing): StripeObject {
-  const id = aliasOf(thing, 'cs');
-  const status = hasTried(thing) ? 'complete' : thing.state === 'gone' ? 'expired' : 'open';
+export function session(resource: Resource): StripeObject {
+  const id = aliasOf(resource, 'cs');
+  const status = hasTried(resource) ? 'complete' : resource.state === 'reverted' ? 'expired' : 'open';
   return {
     mode: 'payment',
     client_reference_id: null,
-    expires_at: thing.pageEnd,
-    ...common(thing, true),
+    expires_at: resource.pageEnd,
+    ...common(resource, true),
     id,
     object: 'checkout.session',
     status,
-    amount_subtotal: thing.money.amount ?? null,
-    amount_total: thing.money.amount ?? null,
-    customer_details: status === 'complete' ? customerDetails(thing) : null,
-    payment_intent: hasIntent(thing) ? aliasOf(thing, 'pi') : null,
-    payment_status: thing.hasStood ? 'paid' : 'unpaid',
+    amount_subtotal: resource.money.amount ?? null,
+    amount_total: resource.money.amount ?? null,
+    customer_details: status === 'complete' ? customerDetails(resource) : null,
+    payment_intent: hasIntent(resource) ? aliasOf(resource, 'pi') : null,
+    payment_status: resource.wasApplied ? 'paid' : 'unpaid',
     url: status === 'open' ? `https://checkout.stripe.test/c/pay/${id}` : null,
   };
 }
 
 /** What the file makes an effect of its own, such as a refund or a transfer. */
-export function other({ effect }: Call, thing: Thing): StripeObject {
-  const { state, detail, fields } = thing;
-  const open = detail === 'action' ? 'requires_action' : detail;
-  const status = state === 'gone' ? 'canceled' : (open ?? 'succeeded');
+export function other({ effect }: Call, resource: Resource): StripeObject {
+  const { state, substate, fields } = resource;
+  const open = substate === 'action' ? 'requires_action' : substate;
+  const status = state === 'reverted' ? 'canceled' : (open ?? 'succeeded');
   return {
     ...(typed(fields) as object),
-    id: thing.id,
+    id: resource.id,
     ...(effect.routes.some(({ path }) => path === REFUNDS) ? { object: 'refund' } : {}),
     status,
-    ...answerOf(thing.call, thing, status),
+    ...extraFieldsOf(resource.call, resource, status),
   };
 }
 
 const listOf = (data: readonly StripeObject[]): StripeObject => ({ object: 'list', has_more: false, data });
 
 /** The mock has no catalog, so an item that names only a price id costs nothing. */
-export function lineItems(thing: Thing): StripeObject {
-  const currency = thing.money.currency?.toLowerCase() ?? 'usd';
-  const items = itemsOf(thing.fields.line_items).map((item, index) => {
-    const idOf = (prefix: string) => `${aliasOf(thing, prefix)}_${index + 1}`;
+export function lineItems(resource: Resource): StripeObject {
+  const currency = resource.money.currency?.toLowerCase() ?? 'usd';
+  const items = itemsOf(resource.fields.line_items).map((item, index) => {
+    const idOf = (prefix: string) => `${aliasOf(resource, prefix)}_${index + 1}`;
     const unit_amount = Number(fieldOf(item, 'price_data.unit_amount') ?? 0);
     const quantity = Number(fieldOf(item, 'quantity') ?? 1);
     const [id, product] = [
@@ -206,21 +206,21 @@ export function lineItems(thing: Thing): StripeObject {
 /** The members that an object has only if they are expanded, and the kind of that object. */
 const INCLUDED_IN: Readonly<Record<string, string>> = { refunds: 'charge', line_items: 'checkout.session' };
 
-const EXPANDABLE = new Map<string, (thing: Thing) => StripeObject>([
+const EXPANDABLE = new Map<string, (resource: Resource) => StripeObject>([
   ['latest_charge', charge],
   ['charge', charge],
   ['payment_intent', intent],
-  ['refunds', (thing) => listOf(refundsOf(thing))],
+  ['refunds', (resource) => listOf(refundsOf(resource))],
   ['line_items', lineItems],
 ]);
 
 /** `paths`: such as `latest_charge.refunds`. A member that the mock does not model stays an id. */
-export function expanded(object: StripeObject, thing: Thing, paths: readonly string[]): StripeObject {
+export function expanded(object: StripeObject, resource: Resource, paths: readonly string[]): StripeObject {
   const members = [...EXPANDABLE].flatMap(([name, whole]) => {
     const own = paths.filter((path) => path === name || path.startsWith(`${name}.`));
     const isThere = object.object === INCLUDED_IN[name] || typeof fieldOf(object, name) === 'string';
     const inner = own.map((path) => path.slice(name.length + 1));
-    return own.length > 0 && isThere ? [[name, expanded(whole(thing), thing, inner)]] : [];
+    return own.length > 0 && isThere ? [[name, expanded(whole(resource), resource, inner)]] : [];
   });
   return { ...object, ...Object.fromEntries(members) };
 }

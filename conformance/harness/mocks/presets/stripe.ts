@@ -4,11 +4,11 @@
  */
 
 import { asText, fieldOf } from '../../../io/values.ts';
-import { isInverse, type Route, routeFrom } from '../../effects-file/spec.ts';
+import { isReverting, type Route, routeFrom } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
 import { type Money, sumOf } from '../../events/money.ts';
-import type { Dialect, Shown } from '../dialect.ts';
-import { aliasOf, amountFrom, type Ledger, type Thing } from '../ledger.ts';
+import type { Dialect, Observed } from '../dialect.ts';
+import { aliasOf, amountFrom, type Ledger, type Resource } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
 import type { Preset } from './preset.ts';
 import { STRIPE_WEBHOOKS } from './stripe-events.ts';
@@ -67,15 +67,15 @@ const isAbout = ({ effect }: Call, path: string): boolean => effect.routes.some(
 const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(path);
 
 /** What a payment is at one of the API's paths: no object, one, or several refunds. */
-function objectsAt(path: string, thing: Thing): readonly StripeObject[] {
-  if (path.startsWith(REFUNDS)) return refundsOf(thing);
-  if (path.startsWith(CHARGES)) return hasCharge(thing) ? [charge(thing)] : [];
-  if (path.startsWith(SESSIONS)) return isMadeAt(thing, SESSIONS) ? [session(thing)] : [];
-  return hasIntent(thing) ? [intent(thing)] : [];
+function objectsAt(path: string, resource: Resource): readonly StripeObject[] {
+  if (path.startsWith(REFUNDS)) return refundsOf(resource);
+  if (path.startsWith(CHARGES)) return hasCharge(resource) ? [charge(resource)] : [];
+  if (path.startsWith(SESSIONS)) return isMadeAt(resource, SESSIONS) ? [session(resource)] : [];
+  return hasIntent(resource) ? [intent(resource)] : [];
 }
 
 /** An id of one kind is not found among the objects of another. */
-function target(call: Call, ledger: Ledger): Thing | undefined {
+function target(call: Call, ledger: Ledger): Resource | undefined {
   const { id, route, fields } = call;
   const isRefund = route.verb === 'undo' && route.path === REFUNDS;
   if (!isAbout(call, INTENTS) || (id === undefined && !isRefund)) return ledger.target(call);
@@ -87,9 +87,9 @@ function target(call: Call, ledger: Ledger): Thing | undefined {
   return ledger
     .of(call)
     .find(
-      (thing) =>
-        (thing.id === named && path.startsWith(thing.call.route.path)) ||
-        objectsAt(path, thing).some((object) => object.id === named),
+      (resource) =>
+        (resource.id === named && path.startsWith(resource.call.route.path)) ||
+        objectsAt(path, resource).some((object) => object.id === named),
     );
 }
 
@@ -105,26 +105,26 @@ function money(call: Call): Money {
   return { amount: total || undefined, currency: asText(fields.currency ?? fieldOf(items[0], 'price_data.currency')) };
 }
 
-function begins(call: Call, fields: Thing['fields']): Thing['state'] {
-  if (!isAbout(call, INTENTS)) return call.route.verb === 'prepare' ? 'held' : 'stands';
-  if (isAt(call, CHARGES)) return isTrue(fields.capture ?? true) ? 'stands' : 'held';
+function initialState(call: Call, fields: Resource['fields']): Resource['state'] {
+  if (!isAbout(call, INTENTS)) return call.route.verb === 'prepare' ? 'held' : 'applied';
+  if (isAt(call, CHARGES)) return isTrue(fields.capture ?? true) ? 'applied' : 'held';
   const isConfirmed =
     call.id !== undefined || isTrue(fields.confirm) || isAt(call, SESSIONS) || call.effect.customer === true;
-  if (!isConfirmed) return 'draft';
+  if (!isConfirmed) return 'created';
   return (fields.capture_method ?? fieldOf(fields, 'payment_intent_data.capture_method')) === 'manual'
     ? 'held'
-    : 'stands';
+    : 'applied';
 }
 
-function object(call: Call, thing: Thing): StripeObject {
-  if (!isAbout(call, INTENTS)) return other(call, thing);
-  if (call.route.path.endsWith('/line_items')) return lineItems(thing);
-  const made = thing.refunds.find(({ id }) => id === call.id) ?? thing.refunds.at(-1);
+function object(call: Call, resource: Resource): StripeObject {
+  if (!isAbout(call, INTENTS)) return other(call, resource);
+  if (call.route.path.endsWith('/line_items')) return lineItems(resource);
+  const made = resource.refunds.find(({ id }) => id === call.id) ?? resource.refunds.at(-1);
   const whole =
     isAt(call, REFUNDS) && made !== undefined
-      ? refund(thing, made)
-      : (objectsAt(call.route.path, thing)[0] ?? charge(thing));
-  return expanded(whole, thing, itemsOf(call.fields.expand).map(String));
+      ? refund(resource, made)
+      : (objectsAt(call.route.path, resource)[0] ?? charge(resource));
+  return expanded(whole, resource, itemsOf(call.fields.expand).map(String));
 }
 
 const errorOf = (status: number, type: string, code: string, about: object = {}): Reply => ({
@@ -141,16 +141,16 @@ function list(call: Call, ledger: Ledger): Reply {
   if (test === undefined) return errorOf(400, 'invalid_request_error', 'parameter_invalid', { param: 'query' });
   const all = ledger
     .listable(call)
-    .flatMap((thing) =>
-      (isAbout(call, INTENTS) ? objectsAt(route.path, thing) : [other(call, thing)]).map((each) => ({
+    .flatMap((resource) =>
+      (isAbout(call, INTENTS) ? objectsAt(route.path, resource) : [other(call, resource)]).map((each) => ({
         object: each,
-        thing,
+        resource,
       })),
     )
     .filter((item) => test(item.object));
   const [page, hasMore] = pageOf(all.toReversed(), call);
   const paths = itemsOf(fields.expand).map((path) => String(path).replace(/^data\./, ''));
-  const data = page.map((item) => (isAbout(call, INTENTS) ? expanded(item.object, item.thing, paths) : item.object));
+  const data = page.map((item) => (isAbout(call, INTENTS) ? expanded(item.object, item.resource, paths) : item.object));
   const kind = isSearch ? { object: 'search_result', next_page: hasMore ? data.at(-1)?.id : null } : { object: 'list' };
   return { status: 200, json: { ...kind, url: route.path, has_more: hasMore, data } };
 }
@@ -167,37 +167,37 @@ const ERRORS: Readonly<Record<Failure, readonly [status: number, type: string, c
   internal: [500, 'api_error', 'internal_error'],
 };
 
-function stateCode(call: Call, { state, hasStood, detail }: Thing): string | undefined {
-  if (call.route.verb === 'undo') return hasStood && state === 'gone' ? 'charge_already_refunded' : undefined;
+function stateCode(call: Call, { state, wasApplied, substate }: Resource): string | undefined {
+  if (call.route.verb === 'undo') return wasApplied && state === 'reverted' ? 'charge_already_refunded' : undefined;
   if (!isAt(call, CHARGES)) return undefined;
-  return detail === 'expired'
+  return substate === 'expired'
     ? 'charge_expired_for_capture'
-    : hasStood
+    : wasApplied
       ? 'charge_already_captured'
       : 'charge_already_refunded';
 }
 
-function failure(kind: Failure, call: Call, thing?: Thing): Reply {
+function failure(kind: Failure, call: Call, resource?: Resource): Reply {
   const [status, type, usual] = ERRORS[kind];
   if (kind === 'internal') return { ...errorOf(status, type, usual), headers: { 'stripe-should-retry': 'false' } };
   const decline = kind === 'declined' ? { decline_code: 'generic_decline' } : {};
-  if (thing === undefined || !isAbout(call, INTENTS)) return errorOf(status, type, usual, decline);
-  return errorOf(status, type, (kind === 'wrong_state' ? stateCode(call, thing) : undefined) ?? usual, {
+  if (resource === undefined || !isAbout(call, INTENTS)) return errorOf(status, type, usual, decline);
+  return errorOf(status, type, (kind === 'wrong_state' ? stateCode(call, resource) : undefined) ?? usual, {
     ...decline,
-    ...(kind === 'declined' ? { charge: aliasOf(thing, 'ch') } : {}),
-    ...(hasIntent(thing) ? { payment_intent: intent(thing) } : {}),
+    ...(kind === 'declined' ? { charge: aliasOf(resource, 'ch') } : {}),
+    ...(hasIntent(resource) ? { payment_intent: intent(resource) } : {}),
   });
 }
 
-const SHOWN = new Map<unknown, Thing['state']>([
-  ['succeeded', 'stands'],
+const SHOWN = new Map<unknown, Resource['state']>([
+  ['succeeded', 'applied'],
   ['requires_capture', 'held'],
-  ['canceled', 'gone'],
-  ['expired', 'gone'],
+  ['canceled', 'reverted'],
+  ['expired', 'reverted'],
 ]);
 
 /** A refund that is pending counts as made, since the sandbox does not tell the harness of its end. */
-function shown(call: Call, { json }: Reply): Shown {
+function readResponse(call: Call, { json }: Reply): Observed {
   const member = (name: string) => fieldOf(json, name);
   const amount =
     Number(member('amount_received') || member('amount_captured') || member('amount') || member('amount_total')) ||
@@ -205,14 +205,17 @@ function shown(call: Call, { json }: Reply): Shown {
   const ids = ['latest_charge', 'payment_intent'].flatMap((name) => asText(member(`${name}.id`) ?? member(name)) ?? []);
   const [told, status] = [{ amount, currency: asText(member('currency')), aliases: ids }, member('status')];
   if (member('object') === 'refund' || isAt(call, REFUNDS))
-    return { ...told, state: ['failed', 'canceled', 'requires_action'].includes(String(status)) ? 'draft' : undefined };
-  if (status === undefined || isInverse(call.route.verb) || !isAbout(call, INTENTS)) return told;
-  if (member('payment_status') === 'paid') return { ...told, state: 'stands' };
-  const state = SHOWN.get(status) ?? 'draft';
-  return { ...told, state: state === 'stands' && member('captured') === false ? 'held' : state };
+    return {
+      ...told,
+      state: ['failed', 'canceled', 'requires_action'].includes(String(status)) ? 'created' : undefined,
+    };
+  if (status === undefined || isReverting(call.route.verb) || !isAbout(call, INTENTS)) return told;
+  if (member('payment_status') === 'paid') return { ...told, state: 'applied' };
+  const state = SHOWN.get(status) ?? 'created';
+  return { ...told, state: state === 'applied' && member('captured') === false ? 'held' : state };
 }
 
-function lacks({ route, fields }: Call): string | undefined {
+function unsupportedFeature({ route, fields }: Call): string | undefined {
   if (route.path === SESSIONS && (fields.mode === 'subscription' || fields.mode === 'setup'))
     return `a Checkout session for a ${fields.mode}`;
   return isTrue(fields.final_capture ?? true) ? undefined : 'several captures of one payment';
@@ -227,19 +230,19 @@ const DIALECT: Dialect = {
     return isAt(call, CHARGES) ? 'ch' : isAt(call, SESSIONS) ? 'cs' : 'pi';
   },
   target,
-  lacks,
+  unsupportedFeature,
   money,
-  begins,
+  initialState,
   awaitsCustomer: (call) =>
     isAbout(call, INTENTS) &&
     (isAt(call, SESSIONS) ||
       (call.effect.customer === true && call.route.path === INTENTS && !isTrue(call.fields.confirm))),
-  isReleasedByUndo: (_, thing) => isMadeAt(thing, CHARGES),
-  forbids: (call, thing) => isAt(call, SESSIONS) && hasIntent(thing),
+  isReleasedByUndo: (_, resource) => isMadeAt(resource, CHARGES),
+  forbids: (call, resource) => isAt(call, SESSIONS) && hasIntent(resource),
   object,
   list,
   failure,
-  shown,
+  readResponse,
 };
 
 const MONEY = { amount: 'amount', currency: 'currency' };
@@ -248,10 +251,10 @@ export const STRIPE: Preset = {
   key: 'header:Idempotency-Key',
   dialect: DIALECT,
   webhooks: STRIPE_WEBHOOKS,
-  has: ['error-stored', 'key-busy'],
+  quirks: ['error-stored', 'key-busy'],
   kinds: [
-    { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, further: FURTHER_ROUTES, members: MONEY },
-    { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES, members: MONEY },
+    { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, optionalRoutes: FURTHER_ROUTES, defaults: MONEY },
+    { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES, defaults: MONEY },
   ],
   words: { failed: {}, pending: { '/status': ['pending', 'processing', 'requires_action'] } },
   liveKey: /\b[sr]k_(org_)?live_/,

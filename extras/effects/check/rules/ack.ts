@@ -3,7 +3,7 @@
  * a book or a list instead of at a provider. The lost write may also be an undo, in which case the effect is left over.
  */
 
-import { isInverse } from '../../../../conformance/harness/effects-file/spec.ts';
+import { isReverting } from '../../../../conformance/harness/effects-file/spec.ts';
 import { isCrash } from '../../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../../conformance/harness/search/faults.ts';
 import { type History, hasSucceeded, operationsFor } from '../../history/history.ts';
@@ -30,7 +30,7 @@ export const ACK: Rule = {
 /** An acknowledged `abort` or `undo` counts as a lost write only if a kill or a concurrent request can have wiped it out. */
 function mayHaveLostUndo({ order }: Account, history: History): boolean {
   const { events, clientFault } = history;
-  const isUndoAcknowledged = operationsFor(order, history).some((each) => isInverse(each.verb) && hasSucceeded(each));
+  const isUndoAcknowledged = operationsFor(order, history).some((each) => isReverting(each.verb) && hasSucceeded(each));
   const hadConcurrentRequests = clientFault !== null && faultNamed(clientFault).isConcurrent === true;
   /** A late duplicate makes the effect anew, and loses nothing. */
   const mayBeRemade = clientFault === 'repeat-late';

@@ -1,6 +1,6 @@
 /** SAGA-PHANTOM: the program has undone something that never happened. Only an `unchecked` undo lets a provider accept that. */
 
-import { isFirst, routeOf } from '../../../../conformance/harness/effects-file/spec.ts';
+import { isCreating, routeOf } from '../../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../../conformance/harness/events/events.ts';
 import { property } from '../../../../properties/registry.ts';
 import type { Account } from '../accounts.ts';
@@ -12,7 +12,7 @@ import type { Rule } from '../rule.ts';
 function mayTemptToUndo({ events, changes }: Account): boolean {
   return (
     changes.length === 0 ||
-    callsIn(events).some((call) => isFirst(call.verb) && call.changes.length === 0 && !call.isReplay)
+    callsIn(events).some((call) => isCreating(call.verb) && call.changes.length === 0 && !call.isReplay)
   );
 }
 

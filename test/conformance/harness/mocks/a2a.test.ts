@@ -1,17 +1,17 @@
 /** The agent that the preset a2a plays. */
 import { expect, it } from 'vitest';
-import type { Twist } from '../../../../conformance/harness/mocks/mock.ts';
+import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { mock } from './mock.ts';
 
 function agent() {
   const ask = mock({}, { preset: 'a2a' });
-  return (method: string, params: object, fault?: Twist) =>
+  return (method: string, params: object, fault?: MockFault) =>
     ask('POST /a2a', { id: method, method, params }, undefined, fault);
 }
 const ORDER = { message: { contextId: 'c' }, configuration: { returnImmediately: true } };
 const TASK = { id: 'task_n_1' };
 
-it.each<[Twist, Twist, string]>([
+it.each<[MockFault, MockFault, string]>([
   [undefined, undefined, 'gone'],
   ['task-stalls', undefined, ''],
   [undefined, 'cancel-leaves', ''],

@@ -3,7 +3,7 @@
 import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
 import { Backend } from '../../../../conformance/harness/mocks/backend.ts';
 import { Ledger, sameOf } from '../../../../conformance/harness/mocks/ledger.ts';
-import type { Twist } from '../../../../conformance/harness/mocks/mock.ts';
+import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { callOf, httpReply, httpRequest } from '../../../../conformance/harness/mocks/request.ts';
 import { jsonIn } from '../../../../conformance/io/values.ts';
 import type { EffectsFile } from '../../../../runs/roles.ts';
@@ -15,7 +15,7 @@ type Told = readonly [status: number, moved: string, body: unknown];
 export function mock(
   effect: Omit<EffectsFile['effects'][string], 'at'>,
   service: object = { key: 'header:Idempotency-Key' },
-  tell?: Ledger['tell'],
+  tell?: Ledger['emit'],
   decidesAtOnce = false,
 ) {
   const file = { services: { it: service }, effects: { pay: { ...effect, at: 'it' } } };
@@ -23,7 +23,7 @@ export function mock(
   if (spec === undefined) throw new Error('no service');
   const ledger = new Ledger('n', (call) => sameOf(call) ?? Object(call.fields).buyer, tell);
   const backend = new Backend(spec, ledger, new AbortController().signal);
-  const ask = async (route: string, sent: string | object = '', key?: string, twist?: Twist): Promise<Told> => {
+  const ask = async (route: string, sent: string | object = '', key?: string, twist?: MockFault): Promise<Told> => {
     const [method = '', url = ''] = route.split(' ');
     const headers = key === undefined ? {} : { [String(spec.key).slice('header:'.length).toLowerCase()]: key };
     const request = httpRequest({
@@ -37,7 +37,7 @@ export function mock(
       reply,
       changes = [],
       decide,
-    } = call === undefined ? { reply: backend.fixedReply(request)?.reply() } : await backend.carryOut(call, twist);
+    } = call === undefined ? { reply: backend.fixedReply(request)?.reply() } : await backend.handle(call, twist);
     if (reply === undefined) throw new Error(`no route ${route}`);
     if (decidesAtOnce) decide?.();
     const { status, headers: said, body } = httpReply(reply);

@@ -1,6 +1,6 @@
 /** The presets for PayPal and Adyen answer as docs/extras/effects/providers.md says. */
 import { describe, expect, it } from 'vitest';
-import type { News } from '../../../../conformance/harness/mocks/ledger.ts';
+import type { LedgerEvent } from '../../../../conformance/harness/mocks/ledger.ts';
 import { isLiveHost, PRESETS } from '../../../../conformance/harness/mocks/presets/index.ts';
 import { eventsOf } from '../../../../conformance/harness/mocks/webhooks.ts';
 import { fieldOf } from '../../../../conformance/io/values.ts';
@@ -15,7 +15,8 @@ describe('PayPal', () => {
   it('shows no payment of an order that has expired', async () => {
     const ask = mock({}, { preset: 'paypal' });
     await ask('POST /v2/checkout/orders', order('CAPTURE'));
-    for (const thing of ask.ledger.things) ask.ledger.move(Object.assign(thing, { detail: 'expired' }), 'gone');
+    for (const thing of ask.ledger.resources)
+      ask.ledger.move(Object.assign(thing, { substate: 'expired' }), 'reverted');
     const [, , body] = await ask(`GET ${ORDER}`);
     expect(body).toMatchObject({ status: 'VOIDED' });
     expect(body).not.toHaveProperty('purchase_units.0.payments');
@@ -43,19 +44,19 @@ describe('PayPal', () => {
       await ask(`POST ${ORDER}/authorize`);
       await ask(`POST ${AUTHORIZATION}/capture`, body, 'a');
       const status = async () => fieldOf((await ask(`GET ${AUTHORIZATION}`))[2], 'status');
-      return { ask, status, states: () => ask.ledger.things.map(({ state, taken }) => `${state} ${taken}`) };
+      return { ask, status, states: () => ask.ledger.resources.map(({ state, taken }) => `${state} ${taken}`) };
     }
 
     it('unless the capture is final', async () => {
       const { status, states } = await afterCapture(part('6.00', { final_capture: true }));
-      expect([await status(), states()]).toEqual(['CAPTURED', ['stands 6']]);
+      expect([await status(), states()]).toEqual(['CAPTURED', ['applied 6']]);
     });
 
     it('until a void releases it', async () => {
       const { ask, status, states } = await afterCapture(part('6.00'));
-      expect([await status(), states()]).toEqual(['PARTIALLY_CAPTURED', ['stands 6', 'held 3']]);
+      expect([await status(), states()]).toEqual(['PARTIALLY_CAPTURED', ['applied 6', 'held 3']]);
       expect((await ask(`POST ${AUTHORIZATION}/void`))[0]).toBe(204);
-      expect([await status(), states()]).toEqual(['VOIDED', ['stands 6', 'gone 3']]);
+      expect([await status(), states()]).toEqual(['VOIDED', ['applied 6', 'reverted 3']]);
     });
 
     it('for a further capture, which can take no more than that, and can be refunded', async () => {
@@ -64,15 +65,17 @@ describe('PayPal', () => {
         issue('MAX_CAPTURE_AMOUNT_EXCEEDED'),
       );
       const [, , capture] = await ask(`POST ${AUTHORIZATION}/capture`, part('3.00'), 'c');
-      expect([await status(), states()]).toEqual(['CAPTURED', ['stands 6', 'stands 3']]);
+      expect([await status(), states()]).toEqual(['CAPTURED', ['applied 6', 'applied 3']]);
       await ask(`POST /v2/payments/captures/${fieldOf(capture, 'id')}/refund`);
-      expect(states()).toEqual(['stands 6', 'gone 3']);
+      expect(states()).toEqual(['applied 6', 'reverted 3']);
     });
 
     it('so that the same capture under a new key is a second effect', async () => {
       const { ask } = await afterCapture(part('3.00'));
       await ask(`POST ${AUTHORIZATION}/capture`, part('3.00'), 'b');
-      expect(ask.ledger.things.filter(({ isDuplicate }) => isDuplicate)).toMatchObject([{ state: 'stands', taken: 3 }]);
+      expect(ask.ledger.resources.filter(({ isDuplicate }) => isDuplicate)).toMatchObject([
+        { state: 'applied', taken: 3 },
+      ]);
     });
   });
 
@@ -135,7 +138,8 @@ describe('PayPal', () => {
 
   it('tells of a refund with its own invoice and a link to its capture, and not with its order', async () => {
     const told: unknown[] = [];
-    const tell = (news: News) => told.push(...PRESETS.paypal.webhooks.events(news, String).map(({ json }) => json));
+    const tell = (news: LedgerEvent) =>
+      told.push(...PRESETS.paypal.webhooks.events(news, String).map(({ json }) => json));
     const ask = mock({}, { preset: 'paypal' }, tell);
     await ask('POST /v2/checkout/orders', order('CAPTURE'));
     await ask(`POST ${ORDER}/capture`);
@@ -165,7 +169,7 @@ describe('PayPal', () => {
   ])('tells of an approval only if the file lists that event: %j', async (events, expected) => {
     const told: unknown[] = [];
     const service = { name: 'it', preset: 'paypal', effects: [], webhook: { to: 'POST /hook', events } } as const;
-    const tell = (news: News) => told.push(...eventsOf(service, news, String).map(({ json }) => json));
+    const tell = (news: LedgerEvent) => told.push(...eventsOf(service, news, String).map(({ json }) => json));
     await mock({}, { preset: 'paypal' }, tell)('POST /v2/checkout/orders', order('CAPTURE'));
     expect(told).toMatchObject(expected);
   });
@@ -205,7 +209,7 @@ describe('Adyen', () => {
     expect(await ask('POST /v72/payments', {}, 'k')).toMatchObject([200, '', { resultCode: 'Refused' }]);
   });
 
-  const itemsIn = (told: unknown[]) => (news: News) =>
+  const itemsIn = (told: unknown[]) => (news: LedgerEvent) =>
     told.push(
       fieldOf(PRESETS.adyen.webhooks.events(news, String)[0]?.json, 'notificationItems.0.NotificationRequestItem'),
     );
@@ -241,7 +245,8 @@ describe('Adyen', () => {
 
   it('receives every modification, and tells by a webhook how it ended', async () => {
     const told: unknown[] = [];
-    const tell = (news: News) => told.push(...PRESETS.adyen.webhooks.events(news, String).map(({ json }) => json));
+    const tell = (news: LedgerEvent) =>
+      told.push(...PRESETS.adyen.webhooks.events(news, String).map(({ json }) => json));
     const ask = mock({}, { preset: 'adyen' }, tell);
     expect(await ask('POST /v71/payments', payment)).toMatchObject([200, 'held', { resultCode: 'Authorised' }]);
     const received = (moved: string) => [201, moved, { status: 'received', paymentPspReference: 'psp_n_1' }];
