@@ -89,7 +89,7 @@ export class TestProvider implements Books {
     return [NO_SUCH_ROUTE, 'there is no such route'];
   }
 
-  /** Makes the hold with this id, unless it is known. A declined hold stays a `draft`, which holds no money. */
+  /** Makes the hold with this id, unless it is known. A declined hold stays `created`, and so holds no money. */
   private hold(id: string, fields: Fields, declines: boolean): Reply {
     const known = this.holds.get(id);
     if (known?.label === 'declined') return [402];
@@ -97,7 +97,7 @@ export class TestProvider implements Books {
     if (known !== undefined) return [contentOf(known.fields) === contentOf(fields) ? 200 : 422];
     const lastsMs = 1000 * Number(fields.seconds ?? 60);
     if (!(lastsMs > 0)) return [400, 'seconds is no positive number'];
-    const hold: Hold = { fields, lastsMs, state: declines ? 'draft' : 'held', label: declines ? 'declined' : 'held' };
+    const hold: Hold = { fields, lastsMs, state: declines ? 'created' : 'held', label: declines ? 'declined' : 'held' };
     this.holds.set(id, hold);
     this.entries.push(hold);
     return [declines ? 402 : 201];
@@ -129,21 +129,21 @@ export class TestProvider implements Books {
   private refund(fields: Fields, declines: boolean): Reply {
     const charge = this.charges.get(String(fields.charge)) ?? fields.charge;
     const reverses = this.entries.find((_, index) => charge === `charge-${index + 1}`);
-    if (reverses?.state !== 'stands') return [404];
+    if (reverses?.state !== 'applied') return [404];
     if (declines) return [402];
-    const id = `refund-${this.entries.push({ fields, state: 'stands', reverses })}`;
+    const id = `refund-${this.entries.push({ fields, state: 'applied', reverses })}`;
     this.refunds.set(String(fields.order), id);
     return [201, id];
   }
 
-  /** Makes a payment, which is an entry in the state `stands`. If the request names a hold, the payment ends that hold. */
+  /** Makes a payment, which is an entry in the state `applied`. If the request names a hold, the payment ends that hold. */
   private charge(fields: Fields, declines: boolean): Reply {
     const hold = this.holds.get(asText(fields.hold) ?? '');
     if (fields.hold && hold === undefined) return [404];
     if (hold?.label === 'voided' || hold?.label === 'declined') return [410];
     if (declines) return [402];
     if (hold !== undefined) end(hold, 'charged');
-    const id = `charge-${this.entries.push({ fields, state: 'stands' })}`;
+    const id = `charge-${this.entries.push({ fields, state: 'applied' })}`;
     this.charges.set(String(fields.order), id);
     return [201, id];
   }
@@ -152,6 +152,6 @@ export class TestProvider implements Books {
 /** Ends a hold. Returns false if it had ended before. */
 function end(hold: Hold, label: Hold['label']): boolean {
   if (hold.label !== 'held') return false;
-  Object.assign(hold, { state: 'gone', label });
+  Object.assign(hold, { state: 'reverted', label });
   return true;
 }

@@ -2,7 +2,7 @@
  * The duties that concern what a call has changed at a simulated provider. There the suite sees each request and its result, so it can tell
  * that `lookup` has made a payment, that `release` has ended the hold of another key, or that `post` has charged 19 for an act of 1901.
  *
- * A change moves an entry to one of the states `held` (a hold), `stands` (a payment or a refund) and `gone` (a hold that has ended).
+ * A change moves an entry to one of the states `held` (a hold), `applied` (a payment or a refund) and `reverted` (a hold that has ended).
  */
 import { asText } from '../../io/values.ts';
 import type { CallRecord, Change } from './history.ts';
@@ -33,13 +33,13 @@ function judgeChange(called: CallRecord, change: Change, compared: readonly stri
     return { hook, code: 'hooks/wrong-thing', saw: `${callText(called)} changed what belongs to another key` };
   /** A post that has returned "unknown" may go on in the background, and its requests then arrive during a lookup. */
   if (hook === 'lookUp' && order.phase === 'posting') return undefined;
-  const isPayment = to === 'stands';
+  const isPayment = to === 'applied';
   if (hook === 'lookUp' || (isPayment && hook !== 'post')) {
     const saw = `${callText(called)} ${isPayment ? 'made the effect' : 'changed a hold'}`;
     return { hook, code: 'hooks/wrong-step', saw };
   }
   /** A release may make a hold in order to void it, which closes the key. And any hook may end a hold of its own key. */
-  if (hook === 'release' || to === 'gone') return undefined;
+  if (hook === 'release' || to === 'reverted') return undefined;
   if (order.parent !== undefined && entry.reverses === undefined)
     return { hook, code: 'hooks/wrong-step', saw: 'reverse made a hold or a charge, and no refund' };
   return judgeNewEntry(called, entry, compared);

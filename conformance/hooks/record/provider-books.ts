@@ -8,8 +8,8 @@ import type { Quirk } from '../../harness/search/faults.ts';
 
 /** A hold, a payment or a refund. */
 export interface Entry {
-  /** `held` is a hold, `stands` a payment or refund, and `gone` a hold that has ended. A `draft` has moved no money. */
-  state: 'draft' | 'held' | 'stands' | 'gone';
+  /** `held` is a hold, `applied` a payment or refund, and `reverted` a hold that has ended. A `created` entry has moved no money. */
+  state: 'created' | 'held' | 'applied' | 'reverted';
   readonly fields: Readonly<Record<string, unknown>>;
   /** Absent if the provider never lets a hold expire. */
   readonly lastsMs?: number;

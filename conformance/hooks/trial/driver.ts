@@ -350,15 +350,15 @@ export class HooksDriver {
     return {
       held: seesHolds ? provider.entriesOf(order, 'held').length : listed?.held,
       endedHolds: seesHolds ? provider.endedHoldsOf(order).length : listed?.endedHolds,
-      posted: hasProviderRecords ? provider.entriesOf(order, 'stands').length : (listed?.posted ?? postedByResponses),
+      posted: hasProviderRecords ? provider.entriesOf(order, 'applied').length : (listed?.posted ?? postedByResponses),
       isInferred: !hasProviderRecords && listed === undefined,
     };
   }
 
-  /** Returns the records of the order's payments (the state `stands`) and holds, with all their fields. */
+  /** Returns the records of the order's payments (the state `applied`) and holds, with all their fields. */
   async fieldsOf(order: Order): Promise<readonly unknown[]> {
     if (!this.hasProviderRecords) return (await this.fixture.books.list?.(order.call))?.items ?? [];
-    return (['stands', 'held'] as const).flatMap((state) =>
+    return (['applied', 'held'] as const).flatMap((state) =>
       this.provider.entriesOf(order, state).map(({ fields }) => fields),
     );
   }
