@@ -10,8 +10,8 @@ import { misspeltName } from '../../../model/nearest-name.ts';
 import { type Answered, itemsIn, STATES, stateIn } from '../../io/listing.ts';
 import { asText, filled, leavesOf, pointedAt, type Values } from '../../io/values.ts';
 import type { Change } from '../events/events.ts';
+import { amountFrom } from '../events/money.ts';
 import type { SightedValue } from '../events/records.ts';
-import { amountFrom } from '../mocks/ledger.ts';
 import { type Lookups, nearestOf, type Path } from './lookups.ts';
 import type { Effect, Route } from './spec.ts';
 

@@ -1,4 +1,5 @@
 /** Amounts of money, as providers count them. */
+import { asText, fieldOf } from '../../io/values.ts';
 
 /** Both are undefined where a request does not say them, or the file counts no amounts. */
 export interface Money {
@@ -16,3 +17,20 @@ export const isOtherCurrency = (one: Money, other: Money): boolean =>
   one.currency.toLowerCase() !== other.currency.toLowerCase();
 
 export const moneyText = ({ amount, currency = '' }: Money): string => `${amount} ${currency}`.trim();
+
+/** Reads an amount from a number or a string. The sign is dropped, because a credit may be written with a minus. */
+export function amountFrom(value: unknown): number | undefined {
+  const amount = Math.abs(Number(asText(value) || Number.NaN));
+  return Number.isFinite(amount) ? amount : undefined;
+}
+
+/** The names of the fields that have the money, such as `amount.value` and `amount.currency`. */
+interface MoneyFields {
+  readonly amount?: string | undefined;
+  readonly currency?: string | undefined;
+}
+
+export const moneyIn = (fields: unknown, { amount, currency }: MoneyFields): Money => ({
+  amount: amount === undefined ? undefined : amountFrom(fieldOf(fields, amount)),
+  currency: currency === undefined ? undefined : asText(fieldOf(fields, currency)),
+});

@@ -1,94 +1,128 @@
-/** What outlasts the call that caused it: a key that is in use, a search that is behind, and what is not decided yet. */
+/**
+ * Keeps what outlasts the call that has caused it. Every call for an effect passes through here on its way to the `Backend`.
+ * - Three faults last for a while: a key stays in use (`key-busy`), a search is behind (`search-lags`), a task stalls (`task-stalls`).
+ * - A response may leave its outcome pending. The provider decides after the program's next read, or in `passTime`.
+ */
 import { allowed, isCreating, isRead } from '../effects-file/spec.ts';
 import type { CallEvent, Phase } from '../events/events.ts';
 import type { Backend, BackendResult } from './backend.ts';
-import type { Resource } from './ledger.ts';
 import type { Pages, PagesRun, Undecided } from './pages.ts';
 import { isQuirk } from './quirks.ts';
 import type { Call } from './request.ts';
+import type { Resource } from './resource.ts';
 
 /** What the aftermath needs of the run. */
 export interface AftermathRun extends PagesRun {
   readonly phase: Phase | undefined;
+  /** Says that a fault lasts for `ms` from now. The program's time limit counts only from then on. */
   disturbed(ms: number): void;
   now(): number;
 }
 
-/** Like an outage, but it waits for the program: it begins with the first call that meets it. */
-interface Spell {
-  tries: number;
-  until?: number;
+/** A fault that lasts for `limits.outageTries` tries or `limits.outageMs`. Its time starts at the first try, so a slow program meets it too. */
+class Outage {
+  private readonly run: AftermathRun;
+  private tries = 0;
+  private endsAt: number | undefined;
+
+  constructor(run: AftermathRun) {
+    this.run = run;
+  }
+
+  /** Counts one try of the program, and returns whether that try meets the fault. The file's `recover` command never does. */
+  countTry(): boolean {
+    const { spec, phase } = this.run;
+    if (phase === 'recover') return false;
+    this.endsAt ??= this.run.now() + spec.limits.outageMs;
+    this.tries += 1;
+    const stillLasts = this.tries <= spec.limits.outageTries && this.run.now() < this.endsAt;
+    if (stillLasts) this.run.disturbed(0);
+    return stillLasts;
+  }
+
+  endIfTried(): void {
+    if (this.tries > 0) this.endsAt = 0;
+  }
 }
+
+const serviceAndKeyOf = ({ to, key }: CallEvent): string => `${to} ${key}`;
 
 export class Aftermath {
   private readonly run: AftermathRun;
   private readonly pages: Pages;
-  /** By service and key, by the id of a task that stalls, or by the resource that a search does not show. */
-  private readonly spells = new Map<string | Resource, Spell>();
-  private readonly stalled: Resource[] = [];
-  private readonly open = new Set<Undecided>();
+  private readonly busyKeys = new Map<string, Outage>();
+  private readonly unlistedResources = new Map<Resource, Outage>();
+  private readonly stalledTasks = new Map<Resource, Outage>();
+  private readonly pending = new Set<Undecided>();
 
   constructor(run: AftermathRun, pages: Pages) {
     this.run = run;
     this.pages = pages;
   }
 
+  /** `event` is the record of this call, and names the fault to inject. */
   async handle(backend: Backend, call: Call, event: CallEvent): Promise<BackendResult> {
-    const { fault, to, key, effect } = event;
-    const { verb, lags } = call.route;
-    if (key !== null && this.lasts(`${to} ${key}`))
-      return { ...backend.mock.fails('key_in_use', call), isReplay: false };
-    const unlisted =
-      lags === true
-        ? ([...this.spells.keys()].filter((each) => typeof each === 'object' && each.effect === effect) as Resource[])
-        : [];
-    for (const resource of unlisted) resource.isUnlisted = this.lasts(resource);
-    if (isRead(verb)) for (const { id, task } of this.stalled) if (task?.isStalled) task.isStalled = this.lasts(id);
-    const answered = await backend.handle(call, fault === 'refused' || isQuirk(fault) ? fault : undefined);
-    const { resource, decide } = answered;
-    if (fault === 'task-stalls' && resource !== undefined) {
-      this.stalled.push(resource);
-      this.spells.set(resource.id, { tries: 0 });
-    }
-    if (fault === 'key-busy') this.spells.set(`${to} ${key}`, { tries: 0 });
-    /** After a stored error a search is the only way to learn the outcome, so there it lags too. */
-    const isBehind =
-      fault === 'search-lags' ||
-      (fault === 'error-stored' && allowed(['search-lags'], this.run.spec, call.effect).length > 0);
-    if (isBehind && isCreating(verb) && resource !== undefined) this.spells.set(resource, { tries: 0 });
-    if (resource !== undefined && decide !== undefined) {
-      if (resource.substate === 'customer') this.pages.add({ event, resource, decide });
-      else this.open.add({ event, resource, decide });
-    }
-    if (isRead(verb)) this.passRead(call.effect.name);
-    return unlisted.some(({ isUnlisted }) => isUnlisted) ? { ...answered, caveat: 'stale' } : answered;
+    const { fault } = event;
+    const isKeyBusy = event.key !== null && this.busyKeys.get(serviceAndKeyOf(event))?.countTry() === true;
+    if (isKeyBusy) return { ...backend.mock.fails('key_in_use', call), isReplay: false };
+
+    // The backend reads the marks that these two steps put on the resources.
+    const lagging = call.route.lags === true ? this.markUnlisted(event.effect) : [];
+    if (isRead(call.route.verb)) this.markStalled();
+
+    const result = await backend.handle(call, fault === 'refused' || isQuirk(fault) ? fault : undefined);
+
+    this.beginOutage(call, event, result.resource);
+    this.keepIfUndecided(event, result);
+    // The response is built by now, so this read still shows "pending", and the next one shows the outcome.
+    if (isRead(call.route.verb)) this.decideAfterRead(call.effect.name);
+    return lagging.some(({ isUnlisted }) => isUnlisted) ? { ...result, caveat: 'stale' } : result;
   }
 
-  /** The program has ended or answered. What it has met is over, and what was pending is decided. */
+  /** Call this when the program has ended or responded. The outages that it has met are over, and what was pending is decided. */
   passTime(): void {
-    for (const spell of this.spells.values()) if (spell.tries > 0) spell.until = 0;
-    for (const each of this.open) this.decide(each);
+    for (const outages of [this.busyKeys, this.unlistedResources, this.stalledTasks])
+      for (const outage of outages.values()) outage.endIfTried();
+    for (const undecided of this.pending) this.decide(undecided);
     this.pages.letCustomersPay();
   }
 
-  /** The first read shows a resource undecided, and the next its outcome. */
-  private passRead(effect: string): void {
-    for (const each of this.open) if (each.resource.effect === effect) this.decide(each);
+  /** Marks the resources of this effect that a search does not show yet. Returns all for which the search has lagged at some time. */
+  private markUnlisted(effect: string | null): readonly Resource[] {
+    const lagging = [...this.unlistedResources].filter(([resource]) => resource.effect === effect);
+    for (const [resource, outage] of lagging) resource.isUnlisted = outage.countTry();
+    return lagging.map(([resource]) => resource);
+  }
+
+  private markStalled(): void {
+    for (const [{ task }, outage] of this.stalledTasks) if (task?.isStalled) task.isStalled = outage.countTry();
+  }
+
+  private beginOutage(call: Call, event: CallEvent, resource: Resource | undefined): void {
+    const { fault } = event;
+    if (fault === 'key-busy') this.busyKeys.set(serviceAndKeyOf(event), new Outage(this.run));
+    if (resource === undefined) return;
+    if (fault === 'task-stalls') this.stalledTasks.set(resource, new Outage(this.run));
+    // After a stored error, a search is the only way to learn the outcome. So the search lags then too, if the file allows that fault.
+    const searchLags =
+      fault === 'search-lags' ||
+      (fault === 'error-stored' && allowed(['search-lags'], this.run.spec, call.effect).length > 0);
+    if (searchLags && isCreating(call.route.verb)) this.unlistedResources.set(resource, new Outage(this.run));
+  }
+
+  private keepIfUndecided(event: CallEvent, { resource, decide }: BackendResult): void {
+    if (resource === undefined || decide === undefined) return;
+    if (resource.substate === 'customer') this.pages.add({ event, resource, decide });
+    else this.pending.add({ event, resource, decide });
+  }
+
+  private decideAfterRead(effect: string): void {
+    for (const undecided of this.pending) if (undecided.resource.effect === effect) this.decide(undecided);
     if (this.run.spec.server === undefined) this.pages.payWithoutClient(effect);
   }
 
-  private decide(open: Undecided): void {
-    this.open.delete(open);
-    this.run.record({ type: 'late', call: open.event, changes: open.decide() });
-  }
-
-  private lasts(place: string | Resource): boolean {
-    const { spec, phase } = this.run;
-    const spell = this.spells.get(place);
-    if (spell === undefined || phase === 'recover') return false;
-    spell.until ??= this.run.now() + spec.limits.outageMs;
-    const lasts = ++spell.tries <= spec.limits.outageTries && this.run.now() < spell.until;
-    if (lasts) this.run.disturbed(0);
-    return lasts;
+  private decide(undecided: Undecided): void {
+    this.pending.delete(undecided);
+    this.run.record({ type: 'late', call: undecided.event, changes: undecided.decide() });
   }
 }

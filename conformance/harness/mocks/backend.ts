@@ -1,4 +1,7 @@
-/** One service: its memory of keys, before the mock or an upstream. */
+/**
+ * A `Backend` is one provider of an effects file. It replays the response to a known idempotency key, and passes any other call to
+ * the `Mock`, or to the *upstream*: a real test server (sandbox) that the file may name in the place of the mock.
+ */
 
 import type { Socket } from 'node:net';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
@@ -6,9 +9,10 @@ import { fieldOf, filled, jsonIn, leavesOf, type Values } from '../../io/values.
 import { keyLifetimeAt } from '../effects-file/lifetimes.ts';
 import { isCreating, isRead, routeText, type Service } from '../effects-file/spec.ts';
 import { type Dialect, PLAIN, replyFromTemplate } from './dialect.ts';
-import type { Ledger, Resource } from './ledger.ts';
+import type { Ledger } from './ledger.ts';
 import { protocolReply, responseIn, toolReply, toolResult } from './mcp.ts';
 import { type CallResult, Mock, type MockFault } from './mock.ts';
+import { obstacleTo } from './obstacles.ts';
 import { PRESETS } from './presets/index.ts';
 import {
   type Call,
@@ -20,31 +24,40 @@ import {
   type Reply,
   type Request,
 } from './request.ts';
-import { forwarded, observed, unclearResponse } from './upstream.ts';
+import type { Resource } from './resource.ts';
+import { SandboxEffects } from './sandbox-effects.ts';
+import { forwarded } from './upstream.ts';
 
+/** `isReplay` is true if the response is the one that was stored under the request's key. */
 export type BackendResult = CallResult & { readonly isReplay: boolean };
 
+/** What is kept under an idempotency key. `at` is the time on the program's clock. */
+interface Stored {
+  readonly call: Call;
+  readonly result: CallResult;
+  readonly at: number;
+}
+
+/** Returns a string that is equal for two requests with the same route and the same fields, in any order. */
 const payloadOf = ({ request }: Call): string =>
   JSON.stringify([request.method, request.path, leavesOf(request.fields).map(String).sort()]);
+
+const isFromUpstream = ({ raw }: Reply): boolean => raw !== undefined;
 
 export class Backend {
   readonly service: Service;
   readonly dialect: Dialect;
   readonly mock: Mock;
-  /** Of an upstream that the harness has started. */
+  /** Opens a connection to an upstream that the harness has started itself. The run sets this before the first call. */
   connect: (() => Promise<Socket>) | undefined;
-  /** The effects that have a book. That would show a second effect, so a clear response to another try of a request is enough. */
+  /** The effects that the harness can also count in the program's own records. The run sets this before the first call. */
   effectsWithBook: readonly string[] = [];
-  /** By the payload of a request: the problem with its responses, or null once one of them was a success. */
-  private readonly doubts = new Map<string, CouldNotRun | null>();
+  private readonly sandboxEffects: SandboxEffects;
   private readonly ledger: Ledger;
   private readonly signal: AbortSignal;
-  private readonly stored = new Map<
-    string,
-    { readonly call: Call; readonly result: CallResult; readonly at: number }
-  >();
-  /** What a refusal has left. An upstream does not know of it, so the mock answers for it. */
-  private readonly declined = new Set<Resource | undefined>();
+  private readonly storedByKey = new Map<string, Stored>();
+  /** The resources that injected refusals have created. The upstream has never seen them, so the mock responds for them. */
+  private readonly declinedResources = new Set<Resource>();
 
   constructor(service: Service, ledger: Ledger, signal: AbortSignal) {
     this.service = service;
@@ -52,158 +65,159 @@ export class Backend {
     this.signal = signal;
     this.dialect = service.preset === undefined ? PLAIN : PRESETS[service.preset].dialect;
     this.mock = new Mock(service, ledger, this.dialect);
+    this.sandboxEffects = new SandboxEffects(service, ledger, this.dialect);
   }
 
-  /** No try of some request has shown whether it took effect at the upstream. */
+  /** Handles a request for an effect. */
+  async handle(call: Call, fault?: MockFault): Promise<BackendResult> {
+    const key = this.keyOf(call);
+    const stored = this.storedByKey.get(key ?? '');
+    // An upstream replays its own responses, so the retry is forwarded. It does not know the responses that were made here.
+    if (stored !== undefined && !isFromUpstream(stored.result.reply)) return this.replay(call, stored);
+
+    const upstream = this.upstreamFor(call, fault);
+    // For a mock, nothing is awaited until the key is stored. So of two requests that come at once, the second is a replay.
+    const trueResult = upstream === undefined ? this.askMock(call, fault) : await this.askUpstream(upstream, call);
+    const hasSucceeded = trueResult.reply.status < 300 && trueResult.failure === undefined;
+    const result = hasSucceeded && fault === 'error-stored' ? this.withInternalError(call, trueResult) : trueResult;
+
+    // Successes and refusals are stored. After another error, such as a wrong amount, the key can be used again.
+    const isRefusal = fault === 'refused' || (this.dialect.storesErrors === true && result.failure === 'wrong_state');
+    if (key !== null && (hasSucceeded || isRefusal)) this.storedByKey.set(key, { call, result, at: this.ledger.now() });
+    if (fault === 'key-forgotten') this.storedByKey.clear();
+
+    const hasUpstreamReplayed = stored !== undefined && hasSucceeded && result.changes.length === 0;
+    return { ...result, isReplay: hasUpstreamReplayed };
+  }
+
+  /** The error to report if no try of some request has shown whether it took effect at the upstream. */
   get doubt(): CouldNotRun | undefined {
-    return [...this.doubts.values()].find((each) => each !== null);
+    return this.sandboxEffects.doubt;
   }
 
   keyOf({ request, route }: Call): string | null {
     return isRead(route.verb) ? null : keyOf(this.service.key, request);
   }
 
-  /** Returns the keys that have had their time. */
+  /** Forgets the keys whose lifetime is over, and returns them. */
   forgetKeys(): readonly string[] {
     const now = this.ledger.now();
-    return [...this.stored].flatMap(([key, { at, call }]) =>
-      at + keyLifetimeAt(this.service, call.route.path) <= now && this.stored.delete(key) ? key : [],
-    );
+    const hasExpired = ({ at, call }: Stored) => at + keyLifetimeAt(this.service, call.route.path) <= now;
+    const expired = [...this.storedByKey].filter(([, stored]) => hasExpired(stored)).map(([key]) => key);
+    for (const key of expired) this.storedByKey.delete(key);
+    return expired;
   }
 
+  /** Returns the resource that the request is about. */
   target(call: Call): Resource | undefined {
     return this.dialect.target(call, this.ledger);
   }
 
-  /** Whether the request would do something: it is no repeat, and the state allows it. */
+  /** Whether the request would change something: it is a write, its key is unknown, and the state allows it. */
   isNew(call: Call): boolean {
-    return (
-      !isRead(call.route.verb) && !this.stored.has(this.keyOf(call) ?? '') && this.mock.obstacleTo(call) === undefined
-    );
+    if (isRead(call.route.verb) || this.storedByKey.has(this.keyOf(call) ?? '')) return false;
+    return obstacleTo(call, this.ledger, this.dialect) === undefined;
   }
 
-  /** A sandbox knows all, and a file that writes the reply itself has said what happens. */
+  /** Returns a message if the request uses a feature that the preset lacks. With an upstream, or a `reply` in the file, none is lacking. */
   whyUnmodelled(call: Call): string | undefined {
     const { preset, upstream } = this.service;
-    const what = (upstream ?? call.route.reply) === undefined ? this.dialect.unsupportedFeature?.(call) : undefined;
+    if (upstream !== undefined || call.route.reply !== undefined) return undefined;
+    const feature = this.dialect.unsupportedFeature?.(call);
     return (
-      what &&
-      `the preset ${preset} does not model ${what}: describe ${routeText(call.route)} in the file, with its "reply"`
+      feature &&
+      `the preset ${preset} does not model ${feature}: describe ${routeText(call.route)} in the file, with its "reply"`
     );
   }
 
+  /** Whether the fault `refused` can be injected at this call. */
   canDecline(call: Call): boolean {
-    return (
-      (isCreating(call.route.verb) || call.route.verb === 'commit') &&
-      this.dialect.mayDecline?.(call) !== false &&
-      this.isNew(call)
-    );
+    const asksForEffect = isCreating(call.route.verb) || call.route.verb === 'commit';
+    return asksForEffect && this.dialect.mayDecline?.(call) !== false && this.isNew(call);
   }
 
-  /** Successes and refusals are stored under their key. An upstream has its own memory, but not of answers made here. */
-  async handle(call: Call, fault?: MockFault): Promise<BackendResult> {
-    const key = this.keyOf(call);
-    const known = this.stored.get(key ?? '');
-    if (known !== undefined && known.result.reply.raw === undefined) {
-      if (this.dialect.ignoresPayload !== true && payloadOf(known.call) !== payloadOf(call))
-        return { ...this.mock.fails('key_reused', call), isReplay: false };
-      const { resource, failure, caveat } = known.result;
-      const isLatest = this.dialect.replaysLatest === true && failure === undefined && resource !== undefined;
-      const reply = isLatest
-        ? this.mock.success(this.dialect.ignoresPayload ? call : known.call, resource, true)
-        : known.result.reply;
-      return { reply, failure, caveat, changes: [], isReplay: true };
-    }
-    const upstream = this.upstreamFor(call, fault);
-    /** For a mock, nothing is awaited until the key is stored. So of two requests that come at once, the second is a repeat. */
-    let result = upstream === undefined ? this.askMock(call, fault) : await this.askUpstream(upstream, call);
-    const isSuccess = result.reply.status < 300 && result.failure === undefined;
-    const isBroken = isSuccess && fault === 'error-stored';
-    if (isBroken)
-      result = {
-        ...result,
-        ...this.mock.fails('internal', call),
-        changes: result.changes,
-        resource: result.resource,
-      };
-    const isRefusal = fault === 'refused' || (this.dialect.storesErrors === true && result.failure === 'wrong_state');
-    if (key !== null && (isSuccess || isRefusal)) this.stored.set(key, { call, result, at: this.ledger.now() });
-    if (fault === 'key-forgotten') this.stored.clear();
-    return { ...result, isReplay: known !== undefined && isSuccess && result.changes.length === 0 };
-  }
-
-  /** The route without an effect that the request is for. */
+  /**
+   * Finds a route without an effect, such as `GET /rates`, that fits the request. Its JSON is from the file's `routes`, or else from the
+   * preset. A template under the file's `replies` overrides either.
+   */
   fixedReply(request: Request): { readonly route: string; reply(): Reply } | undefined {
-    const { routes = {}, replies = {}, effects, preset } = this.service;
-    const own = (preset && PRESETS[preset].replies) ?? {};
-    for (const route of Object.keys({ ...routes, ...replies, ...own })) {
+    const { routes = {}, replies = {}, preset } = this.service;
+    const ofPreset = (preset && PRESETS[preset].replies) ?? {};
+    for (const route of Object.keys({ ...routes, ...replies, ...ofPreset })) {
       const [method = '', path = ''] = route.split(' ');
       const parameters = parametersOf({ method, path }, request);
       if (parameters === undefined) continue;
-      const values: Values = (name) => {
-        if (name.startsWith('request.'))
-          return fieldOf({ ...request.fields, ...parameters }, name.slice('request.'.length));
-        const effect = effects.find((each) => each.balance !== undefined && name === `${each.name}.balance`);
-        return effect && this.ledger.balance(effect, [request.fields, parameters]);
+      const values = this.placeholdersFor(request, parameters);
+      const reply = () => {
+        const json = route in routes ? filled(routes[route], values) : ofPreset[route]?.(request.fields, request.raw);
+        return replyFromTemplate(replies[route], { status: 200, json }, values);
       };
-      return {
-        route,
-        reply: () =>
-          replyFromTemplate(
-            replies[route],
-            {
-              status: 200,
-              json: route in routes ? filled(routes[route], values) : own[route]?.(request.fields, request.raw),
-            },
-            values,
-          ),
-      };
+      return { route, reply };
     }
     return undefined;
   }
 
-  /** The answer to a request without an effect: the upstream's, or `otherwise`. */
+  /** Returns the upstream's response to a request without an effect, or `otherwise` if there is no upstream. */
   async forwardOr(raw: RawRequest, otherwise: Reply): Promise<Reply> {
     return this.service.upstream === undefined ? otherwise : this.forward(this.service.upstream, raw);
   }
 
-  /** An MCP message that calls no tool. A stream that the client opens by GET is not offered. */
+  /** Responds to an MCP message that calls no tool. A stream that the client opens by GET is not offered. */
   async handleMcpMessage(raw: RawRequest): Promise<RawReply> {
     const { upstream } = this.service;
     if (upstream === undefined || raw.method === 'GET') return protocolReply(this.service, raw);
     return forwarded(upstream, raw, this.signal, this.connect);
   }
 
+  /** Returns the response as it goes on the wire. */
   encoded(raw: RawRequest, reply: Reply): RawReply {
-    return this.service.mcp === true && reply.raw === undefined ? toolReply(raw, reply) : httpReply(reply);
+    return this.service.mcp === true && !isFromUpstream(reply) ? toolReply(raw, reply) : httpReply(reply);
   }
 
-  /** Undefined if the mock answers: the service has no upstream, or the call is refused, or is about what a refusal has left. */
+  private replay(call: Call, stored: Stored): BackendResult {
+    const { ignoresPayload, replaysLatest } = this.dialect;
+    if (ignoresPayload !== true && payloadOf(stored.call) !== payloadOf(call))
+      return { ...this.mock.fails('key_reused', call), isReplay: false };
+    const { reply, resource, failure, caveat } = stored.result;
+    const replayed = { reply, failure, caveat, changes: [], isReplay: true };
+    if (replaysLatest !== true || failure !== undefined || resource === undefined) return replayed;
+    // If the payloads may differ, the response must fit the new request, for example by echoing its JSON-RPC id.
+    return { ...replayed, reply: this.mock.success(ignoresPayload ? call : stored.call, resource, true) };
+  }
+
+  /** Replaces the response by a 500, and keeps the effects. */
+  private withInternalError(call: Call, result: CallResult): CallResult {
+    return { ...result, ...this.mock.fails('internal', call), changes: result.changes, resource: result.resource };
+  }
+
+  /** Returns the values of `{request.FIELD}` and `{EFFECT.balance}` in a fixed reply. */
+  private placeholdersFor({ fields }: Request, parameters: Readonly<Record<string, string>>): Values {
+    return (name) => {
+      if (name.startsWith('request.')) return fieldOf({ ...fields, ...parameters }, name.slice('request.'.length));
+      const effect = this.service.effects.find((each) => each.balance !== undefined && name === `${each.name}.balance`);
+      return effect && this.ledger.balance(effect, [fields, parameters]);
+    };
+  }
+
+  /** Returns undefined if the mock responds: there is no upstream, or the call is to be refused, or is about a declined resource. */
   private upstreamFor(call: Call, fault: MockFault): string | undefined {
     const { upstream } = this.service;
     if (upstream === undefined || fault === 'refused') return undefined;
     const target = call.id === undefined ? undefined : this.target(call);
-    return target !== undefined && this.declined.has(target) ? undefined : upstream;
+    return target !== undefined && this.declinedResources.has(target) ? undefined : upstream;
   }
 
   private async askUpstream(upstream: string, call: Call): Promise<CallResult> {
     const reply = await this.forward(upstream, call.request.raw);
-    this.noteClarity(call, reply);
-    return { reply, ...observed(call, reply, this.ledger, this.dialect, this.service) };
+    this.sandboxEffects.requireClarity(call, reply, payloadOf(call), this.effectsWithBook.includes(call.effect.name));
+    return { reply, ...this.sandboxEffects.record(call, reply) };
   }
 
   private askMock(call: Call, fault: MockFault): CallResult {
     const result = this.mock.handle(call, fault);
-    if (fault === 'refused' && call.id === undefined && isCreating(call.route.verb)) this.declined.add(result.resource);
+    const isDeclinedCreation = fault === 'refused' && call.id === undefined && isCreating(call.route.verb);
+    if (isDeclinedCreation && result.resource !== undefined) this.declinedResources.add(result.resource);
     return result;
-  }
-
-  private noteClarity(call: Call, reply: Reply): void {
-    const unclear = unclearResponse(call, reply, this.service);
-    if (unclear !== undefined && !this.effectsWithBook.includes(call.effect.name)) throw unclear;
-    const payload = payloadOf(call);
-    if (reply.status < 300) this.doubts.set(payload, null);
-    else if (unclear !== undefined && !this.doubts.has(payload)) this.doubts.set(payload, unclear);
   }
 
   private async forward(upstream: string, request: RawRequest): Promise<Reply> {

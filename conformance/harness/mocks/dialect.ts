@@ -16,8 +16,10 @@ import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import type { Failure } from '../events/events.ts';
 import type { Money } from '../events/money.ts';
-import { type Ledger, moneyIn, type Resource, wordOf } from './ledger.ts';
+import { moneyIn } from '../events/money.ts';
+import type { Ledger } from './ledger.ts';
 import type { Call, Reply } from './request.ts';
+import { type Resource, wordOf } from './resource.ts';
 
 /** What we can read about a resource from a sandbox's response. For a missing field, the caller consults the request. */
 export interface Observed extends Money {

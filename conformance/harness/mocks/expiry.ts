@@ -1,7 +1,7 @@
 /** When a hold or a payment page expires at its provider, under a clock. */
 import { lifetimeOf } from '../effects-file/lifetimes.ts';
 import type { Service } from '../effects-file/spec.ts';
-import type { Resource } from './ledger.ts';
+import type { Resource } from './resource.ts';
 
 /** In ms since 1970. Of Stripe's pages only a Checkout session ends, and a PaymentIntent can be paid for ever. */
 export function endOf(service: Service, { state, substate, created, call, pageEnd = Infinity }: Resource): number {

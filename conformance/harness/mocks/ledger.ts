@@ -1,121 +1,54 @@
-/** The resources that exist at the services in one run, such as payments and seats, and the money in each. */
+/**
+ * The ledger has all resources that exist at the providers in one run. A method that moves a resource has two outputs:
+ * - it emits a `LedgerEvent`, from which `webhooks.ts` makes the provider's webhooks;
+ * - it returns a `Change` if the move counts as an effect. The harness checks the program by these changes.
+ * The ledger does not ask whether a move is allowed. `obstacles.ts` does that.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
-import { asText, fieldOf, leavesOf } from '../../io/values.ts';
-import { type Effect, isCreating } from '../effects-file/spec.ts';
-import type { Change, State } from '../events/events.ts';
+import type { Effect } from '../effects-file/spec.ts';
+import type { Change } from '../events/events.ts';
 import { type Money, sumOf } from '../events/money.ts';
+import { matchesQuery, sameIn, targetAmong, valuesIn } from './matching.ts';
 import type { Call } from './request.ts';
+import { isLive, leftOf, type Refund, type Resource, type ResourceState, wordOf } from './resource.ts';
 
-/** An undo or an abort that was accepted. */
-export interface Refund extends Money {
-  readonly id: string;
-  readonly call: Call;
-  state: 'pending' | 'succeeded' | 'failed';
-}
-
-export type ResourceState = 'created' | 'held' | 'applied' | 'reverted';
-
-const WORD_OF_STATE = { held: 'held', applied: 'stands', reverted: 'gone' } as const;
-
-/** Translates a state into the word that effects files and recorded events have for it. */
-export const wordOf = (state: Exclude<ResourceState, 'created'>): State => WORD_OF_STATE[state];
-
-export interface Resource {
-  readonly effect: string;
-  readonly id: string;
-  readonly subject: string;
-  /** The first request for it. */
-  readonly call: Call;
-  /** Of the requests that made it. */
-  fields: Readonly<Record<string, unknown>>;
-  /** `created`: it has an id and no effect yet. */
-  state: ResourceState;
-  /** Why it is not in the state that its last request asked for. `customer`: it waits on a page of the provider. */
-  substate?: 'pending' | 'action' | 'customer' | 'failed' | 'expired' | undefined;
-  wasApplied: boolean;
-  /** When its payment page closes, in seconds since 1970. */
-  pageEnd?: number;
-  /** At an agent: the work that has made it. */
-  task?: { state: 'working' | 'completed' | 'canceled'; looks: number; isStalled: boolean };
-  /** What was asked for. */
-  money: Money;
-  /** What is held or was taken, which may be less. */
-  taken?: number | undefined;
-  readonly refunds: Refund[];
-  /** The ids of what a sandbox has made for it, such as its charge. */
-  readonly aliases: string[];
-  /** What a partial capture of it has left on hold. */
-  rest?: Resource | undefined;
-  /** Only of such a rest: the whole hold, and the capture that has left the rest. */
-  readonly restOf?: { readonly whole: Resource; readonly capture: Call };
-  /** Only of such a rest: that very capture has come again, and has taken of the rest. So it counts as a second effect. */
-  isDuplicate?: boolean;
-  /** A search that lags does not show it. */
-  isUnlisted?: boolean;
-  /** In seconds since 1970. */
-  readonly created: number;
-}
-
+/** A provider without a preset has a webhook for each of these, such as `pay.held`. `done` is applied without a hold. */
 export const PLAIN_EVENT_KINDS = ['held', 'done', 'committed', 'aborted', 'undone', 'failed', 'undo-failed'] as const;
 
-/** What a provider tells by a webhook. */
+/** Something that has happened to a resource, and that a provider may report by a webhook. */
 export interface LedgerEvent {
-  /** `rejected`: a request has failed, although its answer did not say so. `approved`: a draft may be carried out. */
+  /** `rejected`: a request has failed, although its response did not say so. `approved`: a created resource may now be captured. */
   readonly kind: (typeof PLAIN_EVENT_KINDS)[number] | 'rejected' | 'approved';
   readonly resource: Resource;
-  /** Of what is rejected, aborted or undone: the request. */
+  /** The request that was rejected, or that has aborted or undone the resource. */
   readonly call?: Call;
   /** In seconds since 1970. */
   readonly at?: number;
 }
 
-export const refundedOf = ({ refunds }: Resource): number =>
-  sumOf(refunds.filter(({ state }) => state !== 'failed').map(({ amount }) => amount));
-
-/** What can still be captured or given back; undefined if its amount is not known. */
-export const leftOf = (resource: Resource): number | undefined =>
-  resource.taken === undefined ? undefined : sumOf([resource.taken, -refundedOf(resource)]);
-
-/** The id of another object of the same payment, such as its charge. A sandbox has told its own ids. */
-export const aliasOf = ({ id, aliases }: Resource, prefix: string): string =>
-  [id, ...aliases].find((each) => each.startsWith(`${prefix}_`)) ?? id.replace(/^[a-z]+/, prefix);
-
-export const isLive = ({ state }: Resource): boolean => state === 'held' || state === 'applied';
-
-/** A credit may be written with a minus. */
-export function amountFrom(value: unknown): number | undefined {
-  const amount = Math.abs(Number(asText(value) || Number.NaN));
-  return Number.isFinite(amount) ? amount : undefined;
-}
-
-export const moneyIn = (fields: unknown, { amount, currency }: Pick<Effect, 'amount' | 'currency'>): Money => ({
-  amount: amount === undefined ? undefined : amountFrom(fieldOf(fields, amount)),
-  currency: currency === undefined ? undefined : asText(fieldOf(fields, currency)),
-});
-
 export class Ledger {
-  /** On the program's clock, in ms since 1970. */
+  /** Returns the time on the program's clock, in ms since 1970. A run with a virtual clock replaces this function. */
   now = wallTime;
   readonly resources: Resource[] = [];
-  private ids = 0;
+  private idCount = 0;
+  /** A part of every id that is new in every run, because the program's own database may outlive the run. */
   private readonly nonce: string;
-  /** What a request is for; undefined if it does not say. */
+  /** Returns the order that a request is for, or undefined if the request does not say. */
   readonly subjectOf: (call: Call) => string | undefined;
   readonly emit: (event: LedgerEvent) => void;
 
-  constructor(nonce: string, subjectOf: Ledger['subjectOf'], tell: Ledger['emit'] = () => {}) {
-    this.emit = tell;
+  constructor(nonce: string, subjectOf: Ledger['subjectOf'], emit: Ledger['emit'] = () => {}) {
+    this.emit = emit;
     this.nonce = nonce;
     this.subjectOf = subjectOf;
   }
 
-  /** New in every run, because a program's own database may outlive the run. */
   newId(prefix: string): string {
-    return `${prefix}_${this.nonce}_${++this.ids}`;
+    return `${prefix}_${this.nonce}_${++this.idCount}`;
   }
 
-  /** Without the rests of holds. */
+  /** Returns the resources of one effect, without what partial captures have left of holds. */
   of({ effect }: Pick<Call, 'effect'>): readonly Resource[] {
     return this.resources.filter((resource) => resource.effect === effect.name && !isRest(resource));
   }
@@ -138,28 +71,25 @@ export class Ledger {
     return resource;
   }
 
-  /** A hold or a capture is for `amount`, by default all that there is. What is not captured is released. */
-  move(
-    resource: Resource,
-    to: Resource['state'],
-    amount = leftOf(resource) ?? resource.money.amount,
-  ): readonly Change[] {
-    const isEffect =
-      to !== 'created' && (isCounted(resource, to) || (to === 'reverted' && isCounted(resource, resource.state)));
-    const what = to === 'held' ? to : to === 'reverted' ? 'aborted' : resource.state === 'held' ? 'committed' : 'done';
+  /** Puts the resource into a state. A hold or a capture is for `amount`, by default all that there is. What is not captured is released. */
+  move(resource: Resource, to: ResourceState, amount = leftOf(resource) ?? resource.money.amount): readonly Change[] {
+    const from = resource.state;
     resource.state = to;
     resource.wasApplied ||= to === 'applied';
     if (isLive(resource)) {
+      // `amount` is the new basis, so refunds of an earlier amount must not be deducted from it.
       resource.taken = amount;
       resource.refunds.length = 0;
     }
-    this.emit({ kind: to === 'created' ? 'approved' : what, resource });
-    return isEffect ? [changeOf(resource, { amount })] : [];
+    this.emit({ kind: eventKindOf(from, to), resource });
+    const isEffect = isCounted(resource, to === 'reverted' ? from : to);
+    return to !== 'created' && isEffect ? [changeOf(resource, to, { amount })] : [];
   }
 
-  /** Like `move` to `applied`. If the provider `keepsRest`, what is not captured stays on hold, as a resource of its own. */
+  /** Applies a hold. If the provider `keepsRest`, what is not captured stays on hold, as a resource of its own. */
   capture(resource: Resource, call: Call, amount: number | undefined, keepsRest: boolean): readonly Change[] {
     const restAmount = amount === undefined ? 0 : sumOf([leftOf(resource) ?? amount, -amount]);
+    // This is set before the move, whose change must say whether the resource is a mere rest or a second effect.
     resource.isDuplicate = isDeepStrictEqual(resource.restOf?.capture.fields, call.fields);
     const changes = this.move(resource, 'applied', amount);
     if (!keepsRest || restAmount <= 0) return changes;
@@ -176,10 +106,10 @@ export class Ledger {
     };
     resource.rest = rest;
     this.resources.push(rest);
-    return isCounted(rest, 'held') ? [...changes, changeOf(rest, { amount: restAmount })] : changes;
+    return isCounted(rest, 'held') ? [...changes, changeOf(rest, 'held', { amount: restAmount })] : changes;
   }
 
-  /** Accepts an undo or an abort, by default for all that is left. It has no effect until it is paid out. */
+  /** Accepts an undo or an abort, by default for all that is left. `leftOf` deducts the refund at once, but it is no effect until `payOut`. */
   acceptRefund(resource: Resource, id: string, call: Call, money: Money): Refund {
     const amount = money.amount ?? (isLive(resource) ? leftOf(resource) : resource.taken);
     const refund: Refund = { id, call, amount, currency: money.currency, state: 'pending' };
@@ -187,113 +117,67 @@ export class Ledger {
     return refund;
   }
 
+  /** Completes an accepted refund. The resource is reverted, unless a part of its amount is left. */
   payOut(resource: Resource, refund: Refund): readonly Change[] {
-    const isEffect = resource.state === 'reverted' || isCounted(resource, resource.state);
+    const from = resource.state;
     const isPart = isLive(resource) && (leftOf(resource) ?? 0) > 0;
+    const to = isPart && from !== 'created' ? from : 'reverted';
     refund.state = 'succeeded';
-    if (!isPart) resource.state = 'reverted';
+    resource.state = to;
     this.emit({ kind: resource.wasApplied ? 'undone' : 'aborted', resource, call: refund.call });
-    return isEffect ? [{ ...changeOf(resource, refund), ...(isPart ? { isPart } : {}) }] : [];
+    // To refund what is already reverted pays the money out a second time.
+    const isEffect = from === 'reverted' || isCounted(resource, from);
+    return isEffect ? [{ ...changeOf(resource, to, refund), ...(isPart ? { isPart } : {}) }] : [];
   }
 
-  /** An undo that the service carries out although there is nothing to undo. */
+  /** Returns the change for an undo that the provider pays out although there is no resource to undo. */
   phantom(call: Call): readonly Change[] {
-    return [{ effect: call.effect.name, subject: this.subjectOf(call) ?? '', id: this.newId('nothing'), to: 'gone' }];
+    const subject = this.subjectOf(call) ?? '';
+    return [{ effect: call.effect.name, subject, id: this.newId('nothing'), to: wordOf('reverted') }];
   }
 
-  /** The resource that a request is about: by the id in its path or in any field, else the latest of its order. */
+  /** Returns the resource that a request is about. */
   target(call: Call): Resource | undefined {
-    const all = this.of(call);
-    if (call.id !== undefined) return all.find(({ id }) => id === call.id);
-    const values = valuesIn(call.fields);
-    const named = all.find(({ id }) => values.includes(id));
-    if (named !== undefined) return named;
-    const same = sameOf(call);
-    const fitting = all
-      .filter(
-        (resource) =>
-          call.effect.same === undefined ||
-          (same === undefined ? values : [same]).includes(sameIn(call, resource) ?? ''),
-      )
-      .filter((resource) => isCreating(call.route.verb) || !namesAnother(call, resource));
-    return fitting.findLast(isLive) ?? fitting.findLast(({ state }) => state !== 'reverted') ?? fitting.at(-1);
+    return targetAmong(this.of(call), call);
   }
 
-  /** What a list can show. */
+  /** Returns the resources that this list can show. A list with `lags` in the effects file may be behind. */
   listable(call: Call): readonly Resource[] {
     return this.of(call).filter(({ isUnlisted }) => isUnlisted !== true || call.route.lags !== true);
   }
 
-  /** The resources whose fields agree with all fields of the request that they have too. */
+  /** Returns the resources that this list shows for the fields of its query. */
   matching(call: Call): readonly Resource[] {
-    const same = sameOf(call);
-    return this.listable(call).filter(
-      (resource) =>
-        (same === undefined || sameIn(call, resource) === same) &&
-        leavesOf(call.fields).every(
-          ([name, value]) => (asText(fieldOf(resource.fields, name)) ?? String(value)) === String(value),
-        ),
-    );
+    return this.listable(call).filter((resource) => matchesQuery(call, resource));
   }
 
-  /** What is left of the effect's `balance` for the order that one of the fields names. */
+  /** Returns what is left of the effect's `balance`, for the order that one of the fields names. */
   balance(effect: Effect, fields: unknown): number {
     const values = valuesIn(fields);
-    const drawn = this.of({ effect })
-      .filter(
-        (resource) =>
-          isLive(resource) && (effect.same === undefined || values.includes(sameIn(resource.call, resource) ?? '')),
-      )
-      .map((resource) => -(leftOf(resource) ?? 0));
-    return sumOf([effect.balance?.start, ...drawn]);
+    const isOfOrder = (resource: Resource) =>
+      effect.same === undefined || values.includes(sameIn(resource.call, resource) ?? '');
+    const drawn = this.of({ effect }).filter((resource) => isLive(resource) && isOfOrder(resource));
+    return sumOf([effect.balance?.start, ...drawn.map((resource) => -(leftOf(resource) ?? 0))]);
   }
 }
 
-const valuesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([, value]) => String(value));
+function eventKindOf(from: ResourceState, to: ResourceState): LedgerEvent['kind'] {
+  // A resource that stays `created` is an order of PayPal, whose buyer is taken to approve it at once.
+  if (to === 'created') return 'approved';
+  if (to === 'held') return 'held';
+  if (to === 'reverted') return 'aborted';
+  return from === 'held' ? 'committed' : 'done';
+}
 
-const isCounted = ({ call }: Resource, state: Resource['state']): boolean =>
+/** Whether a resource in this state is an effect. A hold is one, unless the effects file says `harmlessHold`. */
+const isCounted = ({ call }: Resource, state: ResourceState): boolean =>
   state === 'applied' || (state === 'held' && call.effect.harmlessHold !== true);
 
 const isRest = ({ restOf, isDuplicate }: Resource): boolean => restOf !== undefined && isDuplicate !== true;
 
-function changeOf(resource: Resource, { amount, currency = resource.money.currency }: Money): Change {
-  const { effect, subject, id, state } = resource;
-  const money = amount === undefined ? {} : { amount, currency };
-  return {
-    effect,
-    subject,
-    id,
-    to: wordOf(state as Exclude<ResourceState, 'created'>),
-    ...money,
-    ...(isRest(resource) && { isRest: true }),
-  };
+function changeOf(resource: Resource, to: Exclude<ResourceState, 'created'>, money: Money): Change {
+  const { effect, subject, id } = resource;
+  const { amount, currency = resource.money.currency } = money;
+  const knownMoney = amount === undefined ? {} : { amount, currency };
+  return { effect, subject, id, to: wordOf(to), ...knownMoney, ...(isRest(resource) && { isRest: true }) };
 }
-
-/**
- * Whether a field such as `payment_id`, named after the effect or its path, has a value that the resource does not know. A
- * field that the first request had too is the caller's own, and may be new in each request.
- */
-function namesAnother({ effect, fields }: Call, resource: Resource): boolean {
-  const plain = (name: string) => name.toLowerCase().replace(/[^a-z\d]/g, '');
-  const nouns = [effect.name, resource.call.route.path.replace(/.*\/|s$/g, '')].map((noun) => `${plain(noun)}id`);
-  const known = [...valuesIn([resource.fields, effect.answer]), ...valuesIn(resource.call.request.raw.headers)];
-  const isKnown = (value: string) => known.includes(value) || value.includes(resource.id);
-  const isFilled = valuesIn(effect.answer).some((value) => /\{(order|request\.)/.test(value));
-  return (
-    !isFilled &&
-    leavesOf(fields).some(
-      ([name, value]) =>
-        nouns.includes(plain(name)) &&
-        fieldOf(resource.fields, name) === undefined &&
-        value !== '' &&
-        !isKnown(String(value)),
-    )
-  );
-}
-
-/** A query may have the field `metadata.order` as `order`. */
-export function sameOf({ effect: { same }, fields }: Call): string | undefined {
-  return same === undefined ? undefined : asText(fieldOf(fields, same) ?? fieldOf(fields, same.replace(/.*\./, '')));
-}
-
-export const sameIn = (call: Call, { fields }: Resource): string | undefined => sameOf({ ...call, fields });

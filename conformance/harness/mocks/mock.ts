@@ -1,26 +1,40 @@
-/** The model of a provider: what a request does to the ledger, and its true answer. Keys and the wire are not its concern. */
+/**
+ * The model of a provider: what a request does to the ledger, and the true response to that request. Idempotency keys are the job of
+ * `backend.ts`, and the rules for which state allows which request are in `obstacles.ts`.
+ *
+ * A response shows the resource as it is at the moment at which `ok` or `fails` is called. So each method first changes the
+ * resource, and builds the response last.
+ */
 
 import type { Quirk } from '../../harness/search/faults.ts';
-import { fieldOf, isObject } from '../../io/values.ts';
+import { isObject } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
-import { isCreating, isReverting, routeOf, type Service } from '../effects-file/spec.ts';
+import { isCreating, isReverting, type Service } from '../effects-file/spec.ts';
 import type { CallEvent, Change, Failure } from '../events/events.ts';
-import { isOtherCurrency } from '../events/money.ts';
 import { type Dialect, replyFromTemplate, statusOf, valuesOf } from './dialect.ts';
 import { pageEndOf } from './expiry.ts';
-import { amountFrom, isLive, type Ledger, leftOf, type Resource, sameIn, sameOf } from './ledger.ts';
+import type { Ledger } from './ledger.ts';
+import { namedResource, type Obstacle, obstacleTo } from './obstacles.ts';
 import type { Call, Reply } from './request.ts';
+import { isLive, type Refund, type Resource } from './resource.ts';
 
 export interface CallResult extends Pick<CallEvent, 'failure' | 'caveat'> {
   readonly reply: Reply;
+  /** The effects that the request has had so far. */
   readonly changes: readonly Change[];
   readonly resource?: Resource | undefined;
-  /** Decides what the request has left open. */
+  /** Present if the outcome is still pending. `aftermath.ts` or `pages.ts` calls it later, and it returns the effects that happen then. */
   readonly decide?: () => readonly Change[];
 }
 
-/** What a fault makes the provider decide. */
+/** An injected fault that changes what the provider decides. `refused` declines the request, and `quirks.ts` describes the others. */
 export type MockFault = Quirk | 'refused' | undefined;
+
+/** Moves a resource into the state that a request asks for. */
+type Move = () => readonly Change[];
+
+/** A response as the effects file describes it. A bare number is an HTTP status. */
+type Template = WrittenReply | number | undefined;
 
 export class Mock {
   private readonly ledger: Ledger;
@@ -34,118 +48,196 @@ export class Mock {
   }
 
   handle(call: Call, fault?: MockFault): CallResult {
-    const { ledger, dialect } = this;
-    const { verb, status, unchecked } = call.route;
-    if (verb === 'list') {
-      const reply = dialect.list(call, ledger);
-      return { reply: { ...reply, status: status ?? reply.status }, changes: [] };
-    }
-    if (fault === 'refused') return this.decline(call);
-    const obstacle = this.obstacleTo(call);
-    if (obstacle?.failure === 'not_found' && isReverting(verb) && call.effect.fenced === true)
-      return this.ok(call, Object.assign(this.made(call), { state: 'reverted' }));
-    if (obstacle !== undefined) return this.told(call, obstacle);
-    if (isCreating(verb)) return this.begin(call, fault);
-    const resource = dialect.target(call, ledger);
-    if (verb === 'undo' && unchecked === true) return this.credit(call, resource);
-    if (resource === undefined) return this.fails('not_found', call);
-    if (dialect.advanceTask?.(call, resource, fault) === false) return this.ok(call, resource);
-    if (verb === 'read') return this.ok(call, call.route.updates === true ? this.update(call, resource) : resource);
-    if (fault === 'hold-expired') {
-      resource.substate = 'expired';
-      const changes = ledger.move(resource, 'reverted');
-      return this.told(call, { ...this.fails('wrong_state', call, resource), changes });
-    }
-    if (verb !== 'commit') return this.reverse(call, resource, fault);
-    const keepsRest = dialect.keepsRest?.(call) === true;
-    return this.advance(call, resource, fault, () =>
-      ledger.capture(resource, call, dialect.money(call).amount, keepsRest),
-    );
-  }
-
-  /** The answer to a write that the state of the ledger keeps from doing anything; undefined if nothing does. */
-  obstacleTo(call: Call): CallResult | undefined {
     const { verb, unchecked } = call.route;
-    if (verb === 'read' || (verb === 'undo' && unchecked === true)) return undefined;
-    if (isCreating(verb)) return this.obstacleToBeginning(call);
+    if (verb === 'list') return this.list(call);
+    if (fault === 'refused') return this.decline(call);
+    const obstacle = obstacleTo(call, this.ledger, this.dialect);
+    if (obstacle !== undefined) return this.respondToObstacle(call, obstacle);
+    if (isCreating(verb)) return this.create(call, fault);
+
     const resource = this.dialect.target(call, this.ledger);
+    if (verb === 'undo' && unchecked === true) return this.undoUnchecked(call, resource);
     if (resource === undefined) return this.fails('not_found', call);
-    if (resource.substate === 'pending' || this.dialect.forbids?.(call, resource))
-      return this.fails('wrong_state', call, resource);
-    if (!appliesTo(call, this.dialect.isReleasedByUndo?.(call, resource)).includes(resource.state)) {
-      const isDone =
-        resource.state === (verb === 'commit' ? 'applied' : 'reverted') && !(verb === 'abort' && resource.wasApplied);
-      return isDone ? this.repeated(call, resource) : this.fails('wrong_state', call, resource);
-    }
-    const money = this.dialect.money(call);
-    const isTooMuch = (money.amount ?? 0) > (leftOf(resource) ?? Number.POSITIVE_INFINITY);
-    return isTooMuch || isOtherCurrency(money, resource.money) ? this.fails('wrong_amount', call, resource) : undefined;
+    // Only an agent has tasks. It may respond "canceled", and yet leave the resource as it is.
+    const mayChangeResource = this.dialect.advanceTask?.(call, resource, fault) ?? true;
+    if (!mayChangeResource) return this.ok(call, resource);
+    if (verb === 'read') return this.read(call, resource);
+    if (fault === 'hold-expired') return this.expireHold(call, resource);
+    return verb === 'commit' ? this.commit(call, resource, fault) : this.revert(call, resource, fault);
   }
 
-  fails(kind: Failure, call: Call, resource?: Resource, written?: WrittenReply | number): CallResult {
-    const usual = this.dialect.failure(kind, call, resource);
-    return { reply: this.written(written, usual, call, resource), changes: [], failure: kind, resource };
+  /** Builds the result of a failure. It changes nothing in the ledger. */
+  fails(kind: Failure, call: Call, resource?: Resource, template?: Template): CallResult {
+    const defaultReply = this.dialect.failure(kind, call, resource);
+    return { reply: this.render(template, defaultReply, call, resource), changes: [], failure: kind, resource };
   }
 
+  /** Builds the response of a success. */
   success(call: Call, resource: Resource, isReplay = false): Reply {
     const status = this.dialect.successStatus?.(call, isReplay) ?? call.route.status ?? 200;
     const gist = resource.task && { gist: `"${resource.task.state}"` };
-    return this.written(
-      call.route.reply,
-      { status, json: this.dialect.object(call, resource), ...gist },
-      call,
-      resource,
-    );
+    const defaultReply = { status, json: this.dialect.object(call, resource), ...gist };
+    return this.render(call.route.reply, defaultReply, call, resource);
   }
 
-  /** A provider that answers a failure like a success tells of it by a webhook. */
-  private told(call: Call, result: CallResult): CallResult {
+  // One method for each verb:
+
+  private list(call: Call): CallResult {
+    const reply = this.dialect.list(call, this.ledger);
+    return { reply: { ...reply, status: call.route.status ?? reply.status }, changes: [] };
+  }
+
+  /** A route with `updates` also changes fields, as Stripe's `POST /v1/payment_intents/:id` does. It never changes the state. */
+  private read(call: Call, resource: Resource): CallResult {
+    if (call.route.updates === true) this.mergeFields(call, resource);
+    return this.ok(call, resource);
+  }
+
+  private create(call: Call, fault: MockFault): CallResult {
+    const { ledger, dialect } = this;
+    const resource = this.findOrAdd(call);
+    dialect.advanceTask?.(call, resource, fault);
+    const move = () => ledger.move(resource, dialect.initialState(call, resource.fields), resource.money.amount);
+    const customerNeverActs = fault === 'needs-action';
+    if (!customerNeverActs && !dialect.awaitsCustomer(call)) return this.moveNowOrLater(call, resource, fault, move);
+
+    resource.substate = customerNeverActs ? 'action' : 'customer';
+    resource.pageEnd = pageEndOf(this.service, resource);
+    const waiting: CallResult = { ...this.ok(call, resource), caveat: 'undecided' };
+    if (customerNeverActs) return waiting;
+    // By the time that the customer comes, the page may have been canceled or may have expired.
+    const pay = () =>
+      resource.substate === 'customer' ? this.moveNowOrLater(call, resource, undefined, move).changes : [];
+    return { ...waiting, decide: pay };
+  }
+
+  private commit(call: Call, resource: Resource, fault: MockFault): CallResult {
+    const keepsRest = this.dialect.keepsRest?.(call) === true;
+    const capture = () => this.ledger.capture(resource, call, this.dialect.money(call).amount, keepsRest);
+    return this.moveNowOrLater(call, resource, fault, capture);
+  }
+
+  /** Handles an abort or an undo. */
+  private revert(call: Call, resource: Resource, fault: MockFault): CallResult {
+    const refund = this.acceptRefund(call, resource);
+    if (fault !== 'refund-fails') {
+      resource.substate = undefined;
+      const changes = this.ledger.payOut(resource, refund);
+      return this.ok(call, resource, changes);
+    }
+    resource.substate = 'pending';
+    const failRefund = () => {
+      refund.state = 'failed';
+      resource.substate = undefined;
+      this.ledger.emit({ kind: 'undo-failed', resource, call });
+      return [];
+    };
+    return { ...this.ok(call, resource), caveat: 'undecided', decide: failRefund };
+  }
+
+  /** An undo with `unchecked` in the effects file pays out every time, like a credit note, even if there is nothing to undo. */
+  private undoUnchecked(call: Call, resource: Resource | undefined): CallResult {
+    const { ledger } = this;
+    const changes =
+      resource === undefined ? ledger.phantom(call) : ledger.payOut(resource, this.acceptRefund(call, resource));
+    const id = ledger.newId('undo');
+    const defaultReply = { status: call.route.status ?? 200, json: { ...call.fields, id, status: 'done' } };
+    const values = valuesOf({ id, subject: resource?.subject ?? '', fields: call.fields }, 'done');
+    return { reply: replyFromTemplate(call.route.reply, defaultReply, values), changes, resource };
+  }
+
+  // Requests that do not get what they ask for:
+
+  private respondToObstacle(call: Call, obstacle: Obstacle): CallResult {
+    const { kind, resource } = obstacle;
+    const hasOvertakenCreation = kind === 'not_found' && isReverting(call.route.verb);
+    if (hasOvertakenCreation && call.effect.fenced === true) return this.leaveTombstone(call);
+    const result =
+      obstacle.kind === 'repeat'
+        ? this.respondToRepeat(call, obstacle.resource)
+        : this.fails(obstacle.kind, call, resource, obstacle.template);
+    return this.emitIfFailureIsHidden(call, result);
+  }
+
+  /** Adds a reverted resource, which fences off a creating request that arrives late. That is no effect, so it bypasses `ledger.move`. */
+  private leaveTombstone(call: Call): CallResult {
+    const tombstone = this.findOrAdd(call);
+    tombstone.state = 'reverted';
+    return this.ok(call, tombstone);
+  }
+
+  /** The status under the route's `repeat` decides whether a repeat succeeds. Without one, the dialect decides. */
+  private respondToRepeat(call: Call, resource: Resource): CallResult {
+    const { repeat } = call.route;
+    const isAccepted = repeat?.status === undefined ? this.dialect.acceptsRepeats : repeat.status < 300;
+    if (!isAccepted) return this.fails('wrong_state', call, resource, repeat);
+    const result = this.ok(call, resource);
+    return { ...result, reply: this.render(repeat, result.reply, call, resource) };
+  }
+
+  /** Some providers keep a declined payment, which the program can read and try again. */
+  private decline(call: Call): CallResult {
+    const { refusal } = call.effect;
+    if (!this.dialect.keepsDeclined) return this.fails('declined', call, undefined, refusal);
+    if (!isCreating(call.route.verb))
+      return this.fails('declined', call, this.dialect.target(call, this.ledger), refusal);
+    const resource = this.findOrAdd(call);
+    this.markFailed(resource);
+    return this.fails('declined', call, resource, refusal);
+  }
+
+  private expireHold(call: Call, resource: Resource): CallResult {
+    resource.substate = 'expired';
+    const changes = this.ledger.move(resource, 'reverted');
+    return this.emitIfFailureIsHidden(call, { ...this.fails('wrong_state', call, resource), changes });
+  }
+
+  /** Adyen responds to a capture that it cannot make with 201 "received". Only a webhook reports such a failure. */
+  private emitIfFailureIsHidden(call: Call, result: CallResult): CallResult {
     const { failure, reply, resource } = result;
-    if (failure === undefined || reply.status > 299 || resource === undefined || isCreating(call.route.verb))
-      return result;
-    if (reply.gist !== undefined) return result;
+    // A response with a `gist` names its error in the body, as one of JSON-RPC does under the status 200.
+    const looksLikeSuccess = reply.status <= 299 && reply.gist === undefined;
+    const isHidden = failure !== undefined && looksLikeSuccess && !isCreating(call.route.verb);
+    if (!isHidden || resource === undefined) return result;
     this.ledger.emit({ kind: 'rejected', resource, call });
     return { ...result, caveat: 'undecided' };
   }
 
-  private obstacleToBeginning(call: Call): CallResult | undefined {
+  // Steps that several verbs share:
+
+  /** Moves the resource at once, unless the fault `pending` delays the move, or `pending-fails` replaces it by a later failure. */
+  private moveNowOrLater(call: Call, resource: Resource, fault: MockFault, move: Move): CallResult {
+    if (fault !== 'pending' && fault !== 'pending-fails') {
+      resource.substate = undefined;
+      const changes = move();
+      return this.ok(call, resource, changes);
+    }
+    resource.substate = 'pending';
+    const decide = () => {
+      resource.substate = undefined;
+      if (fault === 'pending') return move();
+      this.markFailed(resource);
+      return [];
+    };
+    return { ...this.ok(call, resource), caveat: 'undecided', decide };
+  }
+
+  private markFailed(resource: Resource): void {
+    resource.substate = 'failed';
+    this.ledger.emit({ kind: 'failed', resource });
+  }
+
+  /** Returns the resource that the request names, or else a new one. Either gets the request's fields. */
+  private findOrAdd(call: Call): Resource {
     const { ledger, dialect } = this;
-    const { effect, route, fields } = call;
-    const known = this.known(call);
-    if (known !== undefined && dialect.forbids?.(call, known)) return this.fails('wrong_state', call, known);
-    if (known !== undefined && (isLive(known) || known.substate === 'pending')) return this.repeated(call, known);
-    if (call.id !== undefined && !dialect.acceptsRepeats && known?.state !== 'created')
-      return this.fails(known === undefined ? 'not_found' : 'wrong_state', call, known);
-    const isAlike = (resource: Resource) =>
-      effect.same === undefined
-        ? resource.subject === '' || resource.subject === (ledger.subjectOf(call) ?? resource.subject)
-        : sameIn(call, resource) === sameOf(call);
-    const isFence = (resource: Resource) =>
-      resource.state === 'reverted' && (known ? resource === known : call.id === undefined && isAlike(resource));
-    if (effect.fenced === true && ledger.of(call).some(isFence)) return this.fails('wrong_state', call);
-    const isTwin = (resource: Resource) =>
-      (isLive(resource) || resource.substate === 'pending') && sameIn(call, resource) === sameOf(call);
-    const twin = effect.unique === true ? ledger.of(call).find(isTwin) : undefined;
-    if (twin !== undefined) return this.fails('already_exists', call, twin, route.repeat);
-    if (effect.balance === undefined) return undefined;
-    const [balance, { expected }] = [ledger.balance(effect, fields), effect.balance];
-    if (expected !== undefined && amountFrom(fieldOf(fields, expected)) !== balance)
-      return this.fails('wrong_balance', call);
-    return (dialect.money(call).amount ?? 0) > balance ? this.fails('wrong_amount', call) : undefined;
+    const newId = () => this.formatId(ledger.newId(dialect.idPrefix(call)));
+    const resource = namedResource(call, ledger, dialect) ?? ledger.add(call, call.id ?? newId());
+    this.mergeFields(call, resource);
+    return resource;
   }
 
-  /** What a first request names, if it names anything. */
-  private known(call: Call): Resource | undefined {
-    return call.id === undefined ? undefined : this.dialect.target(call, this.ledger);
-  }
-
-  private made(call: Call): Resource {
-    const { ledger, dialect } = this;
-    const newId = () => (dialect.formatId ?? String)(ledger.newId(dialect.idPrefix(call)));
-    return this.update(call, this.known(call) ?? ledger.add(call, call.id ?? newId()));
-  }
-
-  private update(call: Call, resource: Resource): Resource {
+  /** An object such as `metadata` is merged one level deep. The amount is fixed once the resource is held or applied. */
+  private mergeFields(call: Call, resource: Resource): void {
     const { amount = resource.money.amount, currency = resource.money.currency } = this.dialect.money(call);
     const merged = Object.entries(call.fields).map(([name, value]) => {
       const old = resource.fields[name];
@@ -153,117 +245,29 @@ export class Mock {
     });
     resource.fields = { ...resource.fields, ...Object.fromEntries(merged) };
     if (!isLive(resource)) resource.money = { amount, currency };
-    return resource;
   }
 
-  private begin(call: Call, fault: MockFault): CallResult {
-    const resource = this.made(call);
-    this.dialect.advanceTask?.(call, resource, fault);
-    const move = () =>
-      this.ledger.move(resource, this.dialect.initialState(call, resource.fields), resource.money.amount);
-    if (fault !== 'needs-action' && !this.dialect.awaitsCustomer(call))
-      return this.advance(call, resource, fault, move);
-    resource.substate = fault === 'needs-action' ? 'action' : 'customer';
-    resource.pageEnd = pageEndOf(this.service, resource);
-    const open: CallResult = { ...this.ok(call, resource), caveat: 'undecided' };
-    if (fault === 'needs-action') return open;
-    return {
-      ...open,
-      decide: () => (resource.substate === 'customer' ? this.advance(call, resource, undefined, move).changes : []),
-    };
+  /** The second refund of `pi_n_1` gets the id `re_n_1_2`. */
+  private acceptRefund(call: Call, resource: Resource): Refund {
+    const id = this.formatId(`re_${resource.id.replace(/^[a-z]+_/, '')}_${resource.refunds.length + 1}`);
+    return this.ledger.acceptRefund(resource, id, call, this.dialect.money(call));
   }
 
-  private advance(call: Call, resource: Resource, fault: MockFault, move: () => readonly Change[]): CallResult {
-    const isPending = fault === 'pending' || fault === 'pending-fails';
-    resource.substate = isPending ? 'pending' : undefined;
-    if (!isPending) return this.ok(call, resource, move());
-    const decide = () => {
-      resource.substate = undefined;
-      return fault === 'pending' ? move() : this.turnDown(resource);
-    };
-    return { ...this.ok(call, resource), caveat: 'undecided', decide };
-  }
-
-  private turnDown(resource: Resource): readonly Change[] {
-    resource.substate = 'failed';
-    this.ledger.emit({ kind: 'failed', resource });
-    return [];
-  }
-
-  private decline(call: Call): CallResult {
-    const isFirstKept = isCreating(call.route.verb) && this.dialect.keepsDeclined;
-    const resource = isFirstKept
-      ? this.made(call)
-      : this.dialect.keepsDeclined
-        ? this.dialect.target(call, this.ledger)
-        : undefined;
-    if (isFirstKept && resource !== undefined) this.turnDown(resource);
-    return this.fails('declined', call, resource, call.effect.refusal);
-  }
-
-  private reverse(call: Call, resource: Resource, fault: MockFault): CallResult {
-    const { ledger } = this;
-    const refund = ledger.acceptRefund(resource, this.refundId(resource), call, this.dialect.money(call));
-    resource.substate = fault === 'refund-fails' ? 'pending' : undefined;
-    if (fault !== 'refund-fails') return this.ok(call, resource, ledger.payOut(resource, refund));
-    const decide = () => {
-      refund.state = 'failed';
-      resource.substate = undefined;
-      ledger.emit({ kind: 'undo-failed', resource, call });
-      return [];
-    };
-    return { ...this.ok(call, resource), caveat: 'undecided', decide };
-  }
-
-  /** An undo that checks nothing. */
-  private credit(call: Call, resource: Resource | undefined): CallResult {
-    const { ledger } = this;
-    const changes =
-      resource === undefined
-        ? ledger.phantom(call)
-        : ledger.payOut(
-            resource,
-            ledger.acceptRefund(resource, this.refundId(resource), call, this.dialect.money(call)),
-          );
-    const id = ledger.newId('undo');
-    const usual = { status: call.route.status ?? 200, json: { ...call.fields, id, status: 'done' } };
-    const values = valuesOf({ id, subject: resource?.subject ?? '', fields: call.fields }, 'done');
-    return { reply: replyFromTemplate(call.route.reply, usual, values), changes, resource };
-  }
-
-  private refundId({ id, refunds }: Resource): string {
-    return (this.dialect.formatId ?? String)(`re_${id.replace(/^[a-z]+_/, '')}_${refunds.length + 1}`);
-  }
-
-  private repeated(call: Call, resource: Resource): CallResult {
-    const { repeat } = call.route;
-    const isAccepted = repeat?.status === undefined ? this.dialect.acceptsRepeats : repeat.status < 300;
-    if (!isAccepted) return this.fails('wrong_state', call, resource, repeat);
-    const result = this.ok(call, resource);
-    return { ...result, reply: this.written(repeat, result.reply, call, resource) };
+  private formatId(id: string): string {
+    return this.dialect.formatId?.(id) ?? id;
   }
 
   private ok(call: Call, resource: Resource, changes: readonly Change[] = []): CallResult {
     return { reply: this.success(call, resource), changes, resource };
   }
 
-  /** A refusal is about no resource, and may still have an id. */
-  private written(written: WrittenReply | number | undefined, usual: Reply, call: Call, resource?: Resource): Reply {
-    if (written === undefined) return usual;
+  /** Fills in the template, if there is one. A refusal that has left no resource gets a fresh id for the placeholder `{id}`. */
+  private render(template: Template, defaultReply: Reply, call: Call, resource?: Resource): Reply {
+    if (template === undefined) return defaultReply;
     if (resource !== undefined)
-      return replyFromTemplate(written, usual, valuesOf(resource, statusOf(call, resource), call));
-    const about = {
-      id: this.ledger.newId('declined'),
-      subject: this.ledger.subjectOf(call) ?? '',
-      fields: call.fields,
-    };
-    return replyFromTemplate(written, usual, valuesOf(about, call.effect.states?.failed ?? 'failed'));
+      return replyFromTemplate(template, defaultReply, valuesOf(resource, statusOf(call, resource), call));
+    const { ledger } = this;
+    const refused = { id: ledger.newId('declined'), subject: ledger.subjectOf(call) ?? '', fields: call.fields };
+    return replyFromTemplate(template, defaultReply, valuesOf(refused, call.effect.states?.failed ?? 'failed'));
   }
-}
-
-/** An undo also releases a hold if the effect has no abort. */
-function appliesTo({ route, effect }: Call, isReleased = false): readonly Resource['state'][] {
-  if (route.verb === 'commit') return ['held'];
-  if (route.verb === 'abort') return ['held', 'created'];
-  return isReleased || routeOf(effect, 'abort') === undefined ? ['applied', 'held'] : ['applied'];
 }

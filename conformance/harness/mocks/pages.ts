@@ -1,45 +1,64 @@
-/** The payment pages of a run, and the customers who pay on them. */
+/**
+ * Simulates the customers who pay on a provider's payment page, such as Stripe Checkout. The usual story is:
+ *
+ *     1. The harness's client sends the program a request, such as `POST /checkout`. That request is the page's *trigger*.
+ *     2. The program asks the provider for a page, and `add` records the page.
+ *     3. The program responds to the client with the page's address.
+ *     4. The customer pays, which holds or applies the resource.
+ *
+ * An *action* is a request of the client that is tested under faults. A *step* (`given` in the effects file) only prepares the test.
+ *
+ * | The customer pays in | which is called                                 | on a page                                         |
+ * | -------------------- | ----------------------------------------------- | ------------------------------------------------- |
+ * | `letCustomersPay`    | whenever the run moves on                       | that a response has led to, and that is not put off |
+ * | `payLate`            | when a test ends the delay that it has asked for | that was put off by `putOff` or `isSlow`          |
+ * | `payOnRead`          | before the program reads a resource             | that a step has made                              |
+ * | `payWithoutClient`   | after a script has read a resource              | of that effect                                    |
+ */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';
-import { type CallEvent, type Change, CLIENT, callsIn, type Event, NO_REPLY } from '../events/events.ts';
-import { isLive, type Resource } from './ledger.ts';
+import { type CallEvent, type Change, type Event, NO_REPLY, requestsFor } from '../events/events.ts';
+import { isLive, type Resource } from './resource.ts';
 
-/** A call that has left its outcome for later. */
+/** A call to a provider that has left its outcome for later. */
 export interface Undecided {
   readonly event: CallEvent;
   readonly resource: Resource;
+  /** Lets the outcome happen, and returns its effects. */
   readonly decide: () => readonly Change[];
 }
 
 interface Page extends Undecided {
-  /** The client's requests that may have led to it. */
-  readonly askers: readonly CallEvent[];
-  /** Its customer pays only when told to. */
+  /** The client's requests that may have triggered the page, as far as that could be told when the page was made. */
+  readonly triggers: readonly CallEvent[];
+  /** If true, the customer waits for `payLate`. */
   isPutOff: boolean;
 }
 
+/** What the pages need of the run. */
 export interface PagesRun {
   readonly spec: Spec;
   readonly events: readonly Event[];
   record(event: Event): void;
 }
 
-const isClear = ({ outcome, shown }: CallEvent): boolean => outcome === 'ok' || shown !== undefined;
+const isUnpaid = ({ resource }: Page): boolean => resource.substate === 'customer';
 
-/** The secret and the address of a page contain its id. */
-const isNamedBy = ({ resource: { id } }: Page, { shown = '' }: CallEvent): boolean =>
-  shown
-    .split(id)
-    .slice(1)
-    .some((rest) => !/^\d/.test(rest));
+/** Whether the program has responded with "done" or "pending". Only then does `shown` have the body of the response. */
+const hasUsableResponse = ({ outcome, shown }: CallEvent): boolean => outcome === 'ok' || shown !== undefined;
 
-const isOpen = ({ resource }: Page): boolean => resource.substate === 'customer';
+/** Whether the response to the request has the page's id, as its address and its secret do. `cs_12` does not mention `cs_1`. */
+function mentions({ shown: body = '' }: CallEvent, { resource }: Page): boolean {
+  const textsAfterId = body.split(resource.id).slice(1);
+  return textsAfterId.some((text) => !/^\d/.test(text));
+}
 
 export class Pages {
   private readonly run: PagesRun;
   private readonly pages: Page[] = [];
+  /** True while `putOff` runs. */
   private isPuttingOff = false;
-  /** The customer takes time, so all pages wait for `payLate`. */
+  /** Set this to simulate a slow customer: all pages from now on are put off until `payLate`. */
   isSlow = false;
 
   constructor(run: PagesRun) {
@@ -47,23 +66,24 @@ export class Pages {
   }
 
   add(page: Undecided): void {
-    this.pages.push({ ...page, askers: this.askersOf(page.event), isPutOff: this.isPuttingOff || this.isSlow });
+    const triggers = this.likelyTriggersNow(page.event);
+    this.pages.push({ ...page, triggers, isPutOff: this.isPuttingOff || this.isSlow });
   }
 
-  /** Nobody pays on the pages that the work makes, until `payLate`. False if it has made none. */
+  /** Runs the work, and puts off the pages that it makes until `payLate`. Returns whether it has made any. */
   async putOff(work: () => Promise<void>): Promise<boolean> {
-    const before = this.pages.length;
+    const countBefore = this.pages.length;
     this.isPuttingOff = true;
     try {
       await work();
     } finally {
       this.isPuttingOff = false;
     }
-    return this.pages.length > before;
+    return this.pages.length > countBefore;
   }
 
-  get hasUnpaid(): boolean {
-    return this.pages.some(({ isPutOff, resource }) => isPutOff && resource.substate === 'customer');
+  letCustomersPay(): void {
+    this.payWhere((page) => !page.isPutOff && this.hasReachedCustomer(page));
   }
 
   payLate(): void {
@@ -72,96 +92,110 @@ export class Pages {
     this.letCustomersPay();
   }
 
-  letCustomersPay(): void {
-    this.pay((page) => !page.isPutOff && this.isAnswered(page) && !this.isPassedOver(page));
-  }
-
-  /** The page of a step is paid by the time that an action which makes its effect asks for it. */
+  /**
+   * The responses to steps are not recorded, so nothing shows that their page has reached the customer. Such a page is paid when the
+   * program reads its resource while it handles an action that must make this payment, such as the customer's return to the shop.
+   */
   payOnRead(resource: Resource | undefined): void {
-    const isAwaited = ({ event }: Page) => this.askersOf(event).some((each) => this.isMaker(each, event));
-    this.pay((page) => page.resource === resource && this.isOfStep(page) && isAwaited(page));
+    const isNeededNow = ({ event }: Page) =>
+      this.likelyTriggersNow(event).some((request) => this.mustMakeEffect(request, event));
+    this.payWhere((page) => page.resource === resource && this.isOfStep(page) && isNeededNow(page));
   }
 
+  /** A script gets no requests, and shows its pages to the customer itself. */
+  payWithoutClient(effect: string): void {
+    this.payWhere(({ resource }) => resource.effect === effect);
+  }
+
+  /** Whether a page that was put off still waits for its customer. */
+  get hasUnpaid(): boolean {
+    return this.pages.some((page) => page.isPutOff && isUnpaid(page));
+  }
+
+  /** Whether a step has made a page for an order of which no page was ever paid. */
   get isUnpaidAfterStep(): boolean {
-    return this.pages.some((page) => this.isOfStep(page) && this.pagesLike(page).every(isOpen));
+    return this.pages.some((page) => this.isOfStep(page) && this.pagesOfSameOrder(page).every(isUnpaid));
   }
 
-  /** The payments that customers have made on a page, and that are still there. */
+  /** The payments that customers have made on a page, and that are not reverted. */
   get paid(): readonly Resource[] {
     return this.pages.map(({ resource }) => resource).filter(isLive);
   }
 
   get warnings(): readonly Remark[] {
-    return this.pages.flatMap((page) => {
-      const { effect } = page.resource;
-      if (this.isOfStep(page) && isLive(page.resource))
-        return remark(
-          'path-not-reached',
-          `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`,
-        );
-      const isShown = isOpen(page) && this.isAnswered(page) && !this.isPassedOver(page);
-      return isShown && this.pagesLike(page).some(({ resource }) => isLive(resource))
-        ? remark(
-            'second-payment-page',
-            `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`,
-            { subject: effect },
-          )
-        : [];
-    });
+    return this.pages.flatMap((page) => this.warningAbout(page) ?? []);
   }
 
-  /** A program without a client shows its pages itself. */
-  payWithoutClient(effect: string): void {
-    this.pay(({ resource }) => resource.effect === effect);
+  private warningAbout(page: Page): Remark | undefined {
+    const { effect } = page.resource;
+    if (this.isOfStep(page) && isLive(page.resource))
+      return remark(
+        'path-not-reached',
+        `the page for ${effect} is made by a step, so a buyer who never returns is not tried: write that step as an action`,
+      );
+    const canBePaid = isUnpaid(page) && this.hasReachedCustomer(page);
+    if (!canBePaid || !this.pagesOfSameOrder(page).some(({ resource }) => isLive(resource))) return undefined;
+    return remark(
+      'second-payment-page',
+      `a paid order has a second payment page open for ${effect}, on which its buyer can pay again`,
+      { subject: effect },
+    );
   }
 
-  /** A customer gets to a page only by an answer to the request that has made it, or to a repeat of that. */
-  private isAnswered({ event, askers }: Page): boolean {
-    const requests = this.requestsFor(event);
-    const answers = askers.length === 0 ? [] : requests.slice(requests.findIndex((each) => askers.includes(each)));
-    const isRepeat = ({ effect }: CallEvent) =>
-      this.run.spec.actions.length === 0 || askers.some((each) => each.effect === effect);
-    return answers.some((each) => isRepeat(each) && isClear(each));
+  /** A customer pays once for an order, on the latest unpaid page that fits. */
+  private payWhere(fits: (page: Page) => boolean): void {
+    for (const page of this.pages.toReversed()) {
+      if (!isUnpaid(page) || !fits(page)) continue;
+      const hasPaid = this.pagesOfSameOrder(page).some(({ resource }) => isLive(resource) || resource.wasApplied);
+      if (!hasPaid) this.run.record({ type: 'late', call: page.event, changes: page.decide() });
+    }
   }
 
-  /** The answers name another page of the order, and not this one. */
-  private isPassedOver(page: Page): boolean {
-    const answers = this.requestsFor(page.event);
-    const named = this.pagesLike(page).filter((each) => answers.some((answer) => isNamedBy(each, answer)));
-    return named.length > 0 && !named.includes(page);
+  private hasReachedCustomer(page: Page): boolean {
+    return this.hasTriggerGotResponse(page) && !this.isSuperseded(page);
   }
 
-  private isOfStep({ askers }: Page): boolean {
-    return askers.length === 0 && this.run.spec.actions.length > 0;
+  /** Whether the program has responded to the page's trigger, or to a later retry of the same action. */
+  private hasTriggerGotResponse({ event, triggers }: Page): boolean {
+    if (triggers.length === 0) return false;
+    const requests = requestsFor(event.subject, this.run.events);
+    const sinceTrigger = requests.slice(requests.findIndex((request) => triggers.includes(request)));
+    const isSameAction = ({ effect }: CallEvent) =>
+      this.run.spec.actions.length === 0 || triggers.some((trigger) => trigger.effect === effect);
+    return sinceTrigger.some((request) => isSameAction(request) && hasUsableResponse(request));
   }
 
-  private isMaker(request: CallEvent, call: CallEvent): boolean {
-    const state = this.run.spec.actions.find(({ name }) => name === request.effect)?.claims.get(call.effect ?? '');
-    return state === 'stands' || state === 'held';
+  /** Whether the responses mention another page of the order, and not this one. That happens if a retry makes a second page. */
+  private isSuperseded(page: Page): boolean {
+    const requests = requestsFor(page.event.subject, this.run.events);
+    const mentioned = this.pagesOfSameOrder(page).filter((each) => requests.some((request) => mentions(request, each)));
+    return mentioned.length > 0 && !mentioned.includes(page);
   }
 
-  private pagesLike({ resource: { effect, subject } }: Page): readonly Page[] {
+  /** In a file with actions, a page that no recorded request has triggered comes from a step. */
+  private isOfStep({ triggers }: Page): boolean {
+    return triggers.length === 0 && this.run.spec.actions.length > 0;
+  }
+
+  /** Whether the request is an action that, by the effects file, must hold or apply the effect of this call to the provider. */
+  private mustMakeEffect(request: CallEvent, call: CallEvent): boolean {
+    const claimed = this.run.spec.actions.find(({ name }) => name === request.effect)?.claims.get(call.effect ?? '');
+    return claimed === 'stands' || claimed === 'held';
+  }
+
+  private pagesOfSameOrder({ resource: { effect, subject } }: Page): readonly Page[] {
     return this.pages.filter(({ resource }) => resource.effect === effect && resource.subject === subject);
   }
 
-  private requestsFor({ subject }: CallEvent): readonly CallEvent[] {
-    return callsIn(this.run.events).filter((each) => each.from === CLIENT && each.subject === subject);
-  }
-
-  /** Of two requests that are open, one that has the call's effect is the likelier. */
-  private askersOf(call: CallEvent): readonly CallEvent[] {
-    const requests = this.requestsFor(call);
-    const open = requests.filter(({ reply }) => reply === NO_REPLY);
-    const makers = open.filter((each) => this.isMaker(each, call));
-    return [makers, open].find(({ length }) => length > 0) ?? requests.slice(-1);
-  }
-
-  /** The customer pays once for an order, on the latest page that is still open. */
-  private pay(isShown: (page: Page) => boolean): void {
-    for (const page of this.pages.toReversed()) {
-      if (page.resource.substate !== 'customer' || !isShown(page)) continue;
-      if (!this.pagesLike(page).some(({ resource }) => isLive(resource) || resource.wasApplied))
-        this.run.record({ type: 'late', call: page.event, changes: page.decide() });
-    }
+  /**
+   * Guesses for which requests the program is working at this moment: those in flight that must make the call's effect, or else
+   * all in flight, or else the order's last request. The result changes as responses arrive.
+   */
+  private likelyTriggersNow(call: CallEvent): readonly CallEvent[] {
+    const requests = requestsFor(call.subject, this.run.events);
+    const inFlight = requests.filter(({ reply }) => reply === NO_REPLY);
+    const makers = inFlight.filter((request) => this.mustMakeEffect(request, call));
+    if (makers.length > 0) return makers;
+    return inFlight.length > 0 ? inFlight : requests.slice(-1);
   }
 }

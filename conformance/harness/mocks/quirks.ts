@@ -1,4 +1,7 @@
-/** The faults that only some providers have: at which calls each of them is tried. */
+/**
+ * A *quirk* is a fault that only some providers have. This file says at which calls each quirk can be injected. What a quirk then
+ * does is in `mock.ts`, `backend.ts` and `aftermath.ts`.
+ */
 import { type FaultName, QUIRKS, type Quirk } from '../../harness/search/faults.ts';
 import { allowed, isCreating, type Spec } from '../effects-file/spec.ts';
 import type { Backend } from './backend.ts';
@@ -6,59 +9,77 @@ import { returnsAtOnce } from './presets/a2a.ts';
 import { PRESETS } from './presets/index.ts';
 import type { Call } from './request.ts';
 
-interface Place {
-  /** It is a harder form of this fault, so a file that leaves out the one leaves out both. */
-  readonly sharpens?: FaultName;
-  /** It can be played before a sandbox, whose state the harness cannot bend. */
-  readonly isAtKeys?: true;
+interface QuirkRule {
+  /** The ordinary fault of which this quirk is a harder form. */
+  readonly harderFormOf?: FaultName;
+  /** The harness can inject the quirk in front of a sandbox too, because it need not change the sandbox's state or memory. */
+  readonly worksWithUpstream?: true;
   fits(call: Call, backend: Backend): boolean;
 }
 
-const hasKey: Place['fits'] = (call, backend) => backend.keyOf(call) !== null;
+const hasKey = (call: Call, backend: Backend): boolean => backend.keyOf(call) !== null;
 
-const takesEffect: Place['fits'] = (call, backend) =>
-  isCreating(call.route.verb) &&
-  backend.dialect.initialState(call, {
-    ...(call.id === undefined ? {} : backend.target(call)?.fields),
-    ...call.fields,
-  }) !== 'created';
+/** Whether the request makes a hold or a payment that counts. One that only creates a payment for later confirmation does not. */
+function createsCountedEffect(call: Call, backend: Backend): boolean {
+  const { route, effect } = call;
+  if (!isCreating(route.verb)) return false;
+  const earlierFields = call.id === undefined ? {} : backend.target(call)?.fields;
+  const state = backend.dialect.initialState(call, { ...earlierFields, ...call.fields });
+  const isHarmlessHold = route.verb === 'prepare' && effect.harmlessHold === true;
+  return state !== 'created' && !isHarmlessHold;
+}
 
-const isHarmless = ({ route, effect }: Call): boolean => route.verb === 'prepare' && effect.harmlessHold === true;
+/** A request that waits for the customer is undecided anyway. */
+const canBePending = (call: Call, backend: Backend): boolean =>
+  call.route.verb === 'commit' || (createsCountedEffect(call, backend) && !backend.dialect.awaitsCustomer(call));
 
-const canWait: Place['fits'] = (call, backend) =>
-  call.route.verb === 'commit' ||
-  (takesEffect(call, backend) && !isHarmless(call) && !backend.dialect.awaitsCustomer(call));
-
-const PLACES: Readonly<Record<Quirk, Place>> = {
-  'error-stored': { sharpens: 'error-after', isAtKeys: true, fits: hasKey },
-  'key-busy': { sharpens: 'reply-lost', isAtKeys: true, fits: hasKey },
+const RULES: Readonly<Record<Quirk, QuirkRule>> = {
+  // The request takes effect and gets 500, and so does every retry under its idempotency key.
+  'error-stored': { harderFormOf: 'error-after', worksWithUpstream: true, fits: hasKey },
+  // The request takes effect and its response is lost. Retries under its key get 409 for a while.
+  'key-busy': { harderFormOf: 'reply-lost', worksWithUpstream: true, fits: hasKey },
+  // The request takes effect and the program is killed. For a while, a list with `lags` does not show the resource.
   'search-lags': {
-    sharpens: 'kill-after',
+    harderFormOf: 'kill-after',
     fits: ({ route, effect }) => isCreating(route.verb) && effect.routes.some(({ lags }) => lags),
   },
+  // The request takes effect and the program is killed. The provider forgets all keys.
   'key-forgotten': { fits: hasKey },
-  pending: { fits: canWait },
-  'pending-fails': { fits: canWait },
-  'needs-action': { fits: (call, backend) => takesEffect(call, backend) && !isHarmless(call) },
+  // The response says "pending", and the request succeeds later.
+  pending: { fits: canBePending },
+  // The response says "pending", and the request fails later.
+  'pending-fails': { fits: canBePending },
+  // The response asks for an action of the customer, who never acts.
+  'needs-action': { fits: createsCountedEffect },
+  // An agent's task keeps working for a while, and a cancel of that task leaves the effect.
   'task-stalls': { fits: returnsAtOnce },
+  // After its first response, an agent drops all calls for a while.
   'falls-silent': { fits: returnsAtOnce },
+  // An agent responds "canceled", and leaves the effect.
   'cancel-leaves': { fits: ({ route }) => route.verb === 'undo' },
+  // The response to an undo says "pending", and the undo fails later.
   'refund-fails': { fits: ({ route }) => route.verb === 'undo' && route.unchecked !== true },
+  // The hold has expired when its commit arrives.
   'hold-expired': { fits: ({ route }) => route.verb === 'commit' },
 };
 
-export const isQuirk = (fault: FaultName | null): fault is Quirk => fault !== null && Object.hasOwn(PLACES, fault);
+export const isQuirk = (fault: FaultName | null): fault is Quirk => fault !== null && Object.hasOwn(RULES, fault);
 
-/** Those that the file asks for, and those that the preset or a lagging list brings with it. */
+/**
+ * Returns the quirks that can be injected at this call. A quirk that the file lists under `without` never is. Of the others, a
+ * provider has those that the file lists under `has`, and by default those of its preset and `search-lags`.
+ */
 export function quirksAt(call: Call, backend: Backend, spec: Spec): readonly Quirk[] {
-  const [{ service }, { effect }] = [backend, call];
-  const implied = [...(service.preset === undefined ? [] : PRESETS[service.preset].quirks), 'search-lags'];
-  const isImplied = (name: Quirk) => {
-    const { sharpens = name } = PLACES[name];
-    return implied.includes(name) && (spec.isSelected === true || allowed([sharpens], spec, effect).length > 0);
+  const { service } = backend;
+  const defaults = [...(service.preset === undefined ? [] : PRESETS[service.preset].quirks), 'search-lags'];
+  // A file that leaves out an ordinary fault also leaves out its harder form, unless the user has selected the faults by name.
+  const isOnByDefault = (quirk: Quirk) => {
+    const ordinaryFault = RULES[quirk].harderFormOf ?? quirk;
+    const isWanted = spec.isSelected === true || allowed([ordinaryFault], spec, call.effect).length > 0;
+    return defaults.includes(quirk) && isWanted;
   };
-  return allowed(QUIRKS, spec, effect)
-    .filter((name) => service.has?.includes(name) === true || isImplied(name))
-    .filter((name) => service.upstream === undefined || PLACES[name].isAtKeys === true)
-    .filter((name) => PLACES[name].fits(call, backend) && backend.isNew(call));
+  return allowed(QUIRKS, spec, call.effect)
+    .filter((quirk) => service.has?.includes(quirk) === true || isOnByDefault(quirk))
+    .filter((quirk) => service.upstream === undefined || RULES[quirk].worksWithUpstream === true)
+    .filter((quirk) => RULES[quirk].fits(call, backend) && backend.isNew(call));
 }

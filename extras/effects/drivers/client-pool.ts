@@ -9,8 +9,8 @@
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Action, allowed, isCreating, isRefusedLater } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, changesIn, type State } from '../../../conformance/harness/events/events.ts';
-import { type Resource, wordOf } from '../../../conformance/harness/mocks/ledger.ts';
 import type { Call, Request } from '../../../conformance/harness/mocks/request.ts';
+import { type Resource, wordOf } from '../../../conformance/harness/mocks/resource.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { gapBefore } from '../history/gaps.ts';
 import type { Operation, Order } from '../history/history.ts';

@@ -15,7 +15,7 @@ import {
   isPortCall,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import { sameOf } from '../../../conformance/harness/mocks/ledger.ts';
+import { sameOf } from '../../../conformance/harness/mocks/matching.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';

@@ -4,7 +4,8 @@
  */
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type Resource, sameIn } from '../../../conformance/harness/mocks/ledger.ts';
+import { sameIn } from '../../../conformance/harness/mocks/matching.ts';
+import type { Resource } from '../../../conformance/harness/mocks/resource.ts';
 
 /** `things` are those at the end of a run without faults. */
 export function reportBatches(spec: Spec, things: readonly Resource[], lookups: Lookups): void {

@@ -2,7 +2,7 @@
 
 import { isPartOf, type Lookups, meantName, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import { isCreating, routeText, type Service } from '../../../conformance/harness/effects-file/spec.ts';
-import { sameOf } from '../../../conformance/harness/mocks/ledger.ts';
+import { sameOf } from '../../../conformance/harness/mocks/matching.ts';
 import { type Call, keyOf, parametersOf, type Request } from '../../../conformance/harness/mocks/request.ts';
 import { asText, fieldOf, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';

@@ -7,8 +7,8 @@ import { cardFor03, meantBy03, responseIn03 } from '../../../harness/process/wir
 import { asText, fieldOf } from '../../../io/values.ts';
 import { routeFrom, type Verb } from '../../effects-file/spec.ts';
 import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
-import type { Resource } from '../ledger.ts';
 import type { Call, RawRequest } from '../request.ts';
+import type { Resource } from '../resource.ts';
 import { PLAIN_HMAC } from '../signatures.ts';
 import type { Preset } from './preset.ts';
 

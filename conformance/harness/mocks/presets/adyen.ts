@@ -7,9 +7,11 @@ import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf, leavesOf, withField } from '../../../io/values.ts';
 import { isCreating, routeFrom, routeOf, type Verb } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
+import { moneyIn } from '../../events/money.ts';
 import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
-import { aliasOf, type LedgerEvent, moneyIn, type Resource } from '../ledger.ts';
+import type { LedgerEvent } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
+import { aliasOf, type Resource } from '../resource.ts';
 import { hmac } from '../signatures.ts';
 import type { Preset } from './preset.ts';
 

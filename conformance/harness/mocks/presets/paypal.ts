@@ -8,10 +8,11 @@ import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf } from '../../../io/values.ts';
 import { isReverting, routeFrom } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
-import { isOtherCurrency, type Money } from '../../events/money.ts';
+import { isOtherCurrency, type Money, moneyIn } from '../../events/money.ts';
 import { type Dialect, extraFieldsOf, type Observed, PLAIN } from '../dialect.ts';
-import { type Ledger, type LedgerEvent, moneyIn, type Refund, type Resource, refundedOf } from '../ledger.ts';
+import type { Ledger, LedgerEvent } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
+import { type Refund, type Resource, refundedOf } from '../resource.ts';
 import { digestOf, hmac } from '../signatures.ts';
 import type { Preset } from './preset.ts';
 

@@ -4,8 +4,8 @@
  */
 import { asText, fieldOf, isObject } from '../../../io/values.ts';
 import { extraFieldsOf } from '../dialect.ts';
-import { aliasOf, isLive, leftOf, type Refund, type Resource, refundedOf } from '../ledger.ts';
 import type { Call } from '../request.ts';
+import { aliasOf, isLive, leftOf, type Refund, type Resource, refundedOf } from '../resource.ts';
 
 export const INTENTS = '/v1/payment_intents';
 export const CHARGES = '/v1/charges';

@@ -6,10 +6,11 @@
 import { asText, fieldOf } from '../../../io/values.ts';
 import { isReverting, type Route, routeFrom } from '../../effects-file/spec.ts';
 import type { Failure } from '../../events/events.ts';
-import { type Money, sumOf } from '../../events/money.ts';
+import { amountFrom, type Money, sumOf } from '../../events/money.ts';
 import type { Dialect, Observed } from '../dialect.ts';
-import { aliasOf, amountFrom, type Ledger, type Resource } from '../ledger.ts';
+import type { Ledger } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
+import { aliasOf, type Resource } from '../resource.ts';
 import type { Preset } from './preset.ts';
 import { STRIPE_WEBHOOKS } from './stripe-events.ts';
 import { filterOf, pageOf, searchFor, unknownFilterIn } from './stripe-lists.ts';

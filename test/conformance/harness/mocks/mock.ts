@@ -2,7 +2,8 @@
 
 import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
 import { Backend } from '../../../../conformance/harness/mocks/backend.ts';
-import { Ledger, sameOf } from '../../../../conformance/harness/mocks/ledger.ts';
+import { Ledger } from '../../../../conformance/harness/mocks/ledger.ts';
+import { sameOf } from '../../../../conformance/harness/mocks/matching.ts';
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { callOf, httpReply, httpRequest } from '../../../../conformance/harness/mocks/request.ts';
 import { jsonIn } from '../../../../conformance/io/values.ts';
