@@ -50,8 +50,9 @@ import {
 } from '../../runs/library/warning-rules.ts';
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { withoutNotices } from '../../runs/notices.ts';
-import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
+import { headerOf } from '../../runs/store/run-header.ts';
 import type { JobRunner } from '../../runs/workers/jobs.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';

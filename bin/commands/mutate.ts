@@ -13,8 +13,9 @@ import { draftFrom, integerFrom, tunedDraftFrom } from '../../runs/inputs/docume
 import { taskExample } from '../../runs/inputs/examples.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { workersFrom } from '../../runs/library/work.ts';
-import { headerOf, OpenRun } from '../../runs/store/open-run.ts';
+import { OpenRun } from '../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../runs/store/results.ts';
+import { headerOf } from '../../runs/store/run-header.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';

@@ -3,7 +3,8 @@ import type { LintResult } from '../../properties/results/result.ts';
 import { lintText, withOptions } from '../../reports/index.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import type { LintError } from '../../runs/inputs/composite-file.ts';
-import { headerOf, OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
+import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
+import { headerOf } from '../../runs/store/run-header.ts';
 import { conclude, type Output } from './conclude.ts';
 import { note, paint } from './terminal.ts';
 

@@ -24,8 +24,8 @@ import type { WarningOptions } from '../library/warning-rules.ts';
 import { notice } from '../notices.ts';
 import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
 import { concealing } from '../secrets.ts';
-import { headerOfTest } from '../store/open-run.ts';
 import { refuseOverwriting } from '../store/results.ts';
+import { headerOfTest } from '../store/run-header.ts';
 
 type Shared =
   | 'jobs'

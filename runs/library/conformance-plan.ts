@@ -16,7 +16,7 @@ import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, choiceFrom, filesOf, integerFrom, scheduleFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
 import { failedBefore } from '../store/failed-before.ts';
-import { headerOfTest } from '../store/open-run.ts';
+import { headerOfTest } from '../store/run-header.ts';
 import { refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { Naming } from './target.ts';

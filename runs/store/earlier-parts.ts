@@ -1,9 +1,15 @@
 /**
- * Adds up the parts of a run that an earlier release has made. The result is that release's: it judges what the release
- * judged, and its record keeps the name of the release, so that a gate does not take it for a pass.
+ * Lets today's release merge the shards ("parts") that an earlier release has made. The result is that release's: it
+ * judges what the release judged, and its record keeps the release's number, so that a gate does not take it for a
+ * pass.
+ *
+ * A shard of a simulation stores blocks of runs, each with lists of counters. A counter's position says which property
+ * it counts. That order depends on the release, and for the oldest records on their format (`migratedFrom`, "events
+ * 3").
  */
 import type { Role } from '../../conformance/harness/role.ts';
 import { caseKey } from '../../conformance/harness/runner/case-record.ts';
+import { isObject } from '../../conformance/io/values.ts';
 import type { Parsed } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
 import type { RunHeader, RunRecord, RunUnit } from '../../reports/index.ts';
@@ -60,15 +66,24 @@ export function checkRelease(header: RunHeader): void {
     notice(`note: the parts are of finality ${release}, and so is the result; a gate needs a run of ${VERSION}`);
 }
 
-type Named = (draft: string, kind: SystemKind['name'], act?: unknown) => Parsed<System>;
+type FindSystem = (draft: string, kind: SystemKind['name'], act?: unknown) => Parsed<System>;
 
-/** The digest of a draft file covers the model of its release, so it is compared only within one release. */
-export function readPlanOf({ release, plan }: RunHeader, named: Named): Parsed<ReadPlan> {
-  const { draft, kind, written }: Partial<ReadPlan['plan']> = Object(plan);
-  if (release === VERSION || typeof written !== 'string' || typeof draft !== 'string' || kind === undefined)
-    return readAnyPlan(plan, named);
-  const system = named(draft, kind);
-  return system.ok ? readAnyPlan({ ...Object(plan), written: draftDigestOf(system.value) }, () => system) : system;
+/**
+ * Reads the plan of a simulation. Its field `written` is the digest of the draft file, which `readAnyPlan` compares with
+ * the present file's. That digest also covers the release's own model, so it could never match for another release. The
+ * present digest is then put in its place, which turns the comparison off.
+ */
+export function readPlanOf({ release, plan }: RunHeader, findSystem: FindSystem): Parsed<ReadPlan> {
+  if (release === VERSION || !hasDraftDigest(plan)) return readAnyPlan(plan, findSystem);
+  const system = findSystem(plan.draft, plan.kind);
+  return system.ok ? readAnyPlan({ ...plan, written: draftDigestOf(system.value) }, () => system) : system;
+}
+
+/** `readAnyPlan` checks the rest of the plan. */
+function hasDraftDigest(plan: unknown): plan is Pick<ReadPlan['plan'], 'draft' | 'kind' | 'written'> {
+  return (
+    isObject(plan) && typeof plan.written === 'string' && typeof plan.draft === 'string' && plan.kind !== undefined
+  );
 }
 
 interface Campaign extends ReadPlan {
@@ -83,11 +98,13 @@ export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign:
   const counted = (migratedFrom === 3 ? COUNTED_IN_EVENTS_3 : countedBy(release))?.[plan.kind]?.split(/\s+/) ?? ids;
   const reordered = (counts: readonly number[]): readonly number[] => ids.map((id) => counts[counted.indexOf(id)] ?? 0);
   const stored = new Map(campaign.units.map(({ key, value }) => [key, value]));
-  const unplayable = new Set<string>();
-  /** A violation still counts if its tape no longer shows it; it only has no counterexample then. */
-  const isPlayable = ({ run, property, tape }: FailingRun): boolean => {
+  const notReproduced = new Set<string>();
+  /** Replays the recorded choices. If they no longer violate the property, the violation counts without a counterexample. */
+  const reproduces = ({ run, property, tape }: FailingRun): boolean => {
     const { violations } = runWithChoices(system, plan.act, scenarioOf(plan, run), tape);
-    return violations.some((each) => each.property === property) || !unplayable.add(property);
+    const isViolated = violations.some((each) => each.property === property);
+    if (!isViolated) notReproduced.add(property);
+    return isViolated;
   };
   const units = blocksOf(plan).flatMap((part): readonly RunUnit[] => {
     const key = blockKey({ draft: plan.draft, ...part });
@@ -98,25 +115,30 @@ export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign:
       violations: reordered(block.violations),
       exercised: reordered(block.exercised),
       unjudged: reordered(block.unjudged),
-      failing: block.failing.filter(isPlayable),
+      failing: block.failing.filter(reproduces),
     });
     return [{ key, value }];
   });
-  if (unplayable.size > 0)
+  if (notReproduced.size > 0)
     notice(
-      `note: some runs that violated ${[...unplayable].join(', ')} go another way in this release; they still count`,
+      `note: some runs that violated ${[...notReproduced].join(', ')} go another way in this release; they still count`,
     );
   const isLeftOut = (property: Property): boolean => !counted.includes(property.id) || system.isLeftOut(property);
+  /** The system has methods on its prototype, which a spread would lose. */
   return { plan, system: Object.assign(Object.create(system), { isLeftOut }), units };
 }
 
-/** The role with the suite that the parts have run. If a part lacks one of its own cases, that case stays missing. */
+/**
+ * Narrows a role's test suite to the cases that the shards of an earlier release have run, so that newer cases do not
+ * count as missing. That needs each shard to hold as many of today's cases as its record announces under `cases`.
+ * Otherwise all cases stay, and the result shows the missing ones.
+ */
 export function roleOfParts(role: Role, suite: string, parts: readonly RunRecord[]): Role {
   if (parts.every(({ header }) => header.release === VERSION)) return role;
   const casesIn = ({ units }: RunRecord) => role.cases.filter(({ id }) => units.some(({ key }) => key === caseKey(id)));
-  const isWhole = parts.every((part) =>
+  const areShardsComplete = parts.every((part) =>
     part.about.some(({ name, value }) => name === 'cases' && value === casesIn(part).length),
   );
-  const run = new Set(parts.flatMap(casesIn));
-  return { ...role, suite, cases: isWhole ? role.cases.filter((each) => run.has(each)) : role.cases };
+  const ranCases = new Set(parts.flatMap(casesIn));
+  return { ...role, suite, cases: areShardsComplete ? role.cases.filter((each) => ranCases.has(each)) : role.cases };
 }

@@ -1,6 +1,7 @@
 /** What `--only-failed` repeats: the cases that did not hold in the last run against the same target that has ended. */
 
 import type { Role } from '../../conformance/harness/role.ts';
+import { isObject } from '../../conformance/io/values.ts';
 import { usageError } from '../input-error.ts';
 import { readRun } from './run-file.ts';
 import { runsKept } from './run-folders.ts';
@@ -10,8 +11,8 @@ export function failedBefore(role: Role, target: string): readonly string[] {
     const read = readRun(path);
     if (!read.ok || read.value.header.kind !== 'conformance' || read.value.end === null) continue;
     const { header, checks } = read.value;
-    const plan = Object(header.plan) as { readonly role?: unknown; readonly target?: unknown };
-    if (plan.role !== role.name || plan.target !== target) continue;
+    const { plan } = header;
+    if (!isObject(plan) || plan.role !== role.name || plan.target !== target) continue;
     const open = new Set(
       checks.flatMap(({ suite, name, required, verdict }) =>
         suite === 'cases' && required && verdict !== 'held' ? [name] : [],

@@ -1,4 +1,16 @@
-/** Whether a test fails its job by itself, or exits with 0 because a CI gate follows. Commands and suites in test runners both ask here. */
+/**
+ * Decides whether a test fails its CI job by itself, or exits with 0 because `finality gate` follows. Commands and
+ * suites in test runners both ask here. There are three modes:
+ *
+ * | Mode | A failed test |
+ * | --- | --- |
+ * | No gate follows | keeps its verdict |
+ * | A gate follows, and the test has its policy or baseline | passes if these accept it, and is refused otherwise |
+ * | A gate follows, and the test has neither file | passes once its record is pending, unless it could not run |
+ *
+ * In the second mode, the files may also refuse a test that has passed. A record that is refused or left to the gate is
+ * *deposited*: copied to where the gate or our GitHub Action looks for it.
+ */
 import { randomUUID } from 'node:crypto';
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -41,31 +53,41 @@ export const KEEPS_ITS_VERDICT: Ruling = { kind: 'keeps its verdict' };
 
 export class Gating {
   private readonly id = randomUUID().slice(0, 8);
-  private isLeft = false;
+  /** True once a deposit was tried, whether or not it has worked. */
+  private needsDeposit = false;
 
-  /** `part`: the checks of one failed test of a suite. Without it, the ruling is about the whole run, which has ended. */
-  rule(run: WrittenRun, part?: readonly Check[]): Ruling {
+  /**
+   * Returns the ruling, and deposits the record if the ruling needs that. `failedTest` has the checks of one failed
+   * test of a suite. Without it, the ruling is about the whole run, which has ended.
+   */
+  rule(run: WrittenRun, failedTest?: readonly Check[]): Ruling {
     if (!isGated()) return KEEPS_ITS_VERDICT;
-    const hasFailed = part !== undefined || run.record?.end?.exitCode !== 0;
+    const hasFailed = failedTest !== undefined || run.record?.end?.exitCode !== 0;
     const files = gateFiles();
-    if (files !== undefined) return this.ruleByTerms(files, run, hasFailed, part);
+    if (files !== undefined) return this.ruleByTerms(files, run, hasFailed, failedTest);
     if (!hasFailed) return KEEPS_ITS_VERDICT;
-    const isLeft = this.leave(run);
-    const couldNotRun = (part ?? run.record?.checks ?? []).some(({ errorOf }) => errorOf !== undefined);
-    return isLeft && !couldNotRun ? { kind: 'left to the gate' } : KEEPS_ITS_VERDICT;
+    const isDeposited = this.deposit(run);
+    const couldNotRun = (failedTest ?? run.record?.checks ?? []).some(({ errorOf }) => errorOf !== undefined);
+    return isDeposited && !couldNotRun ? { kind: 'left to the gate' } : KEEPS_ITS_VERDICT;
   }
 
-  /** A suite leaves an unfinished record at its first failure. The whole record replaces it. */
+  /**
+   * Call it when the run has ended. If a failed test has deposited an unfinished record, the complete one replaces it.
+   */
   ended(run: WrittenRun): void {
-    if (this.isLeft) this.leave(run);
+    if (this.needsDeposit) this.deposit(run);
   }
 
-  private ruleByTerms(files: GateFiles, run: WrittenRun, hasFailed: boolean, part?: readonly Check[]): Ruling {
+  /**
+   * The second mode. The *terms* are the policy and the baseline, and an *objection* is a reason why they refuse the
+   * run.
+   */
+  private ruleByTerms(files: GateFiles, run: WrittenRun, hasFailed: boolean, failedTest?: readonly Check[]): Ruling {
     const terms = termsFrom(files);
     if (terms instanceof InputError) {
-      /** A later line of the job may still write the file, so a pass stays a pass. */
+      /** A later command of the job may still write the file, so a pass stays a pass. */
       if (!hasFailed) return KEEPS_ITS_VERDICT;
-      this.leave(run);
+      this.deposit(run);
       return {
         kind: 'refused',
         why: `The policy or the baseline cannot be read: ${oneLine(terms.message)}`,
@@ -73,26 +95,28 @@ export class Gating {
       };
     }
     const objectionsUnder = (given: Terms): readonly string[] =>
-      part === undefined && run.record !== undefined
+      failedTest === undefined && run.record !== undefined
         ? objectionsToRun(run.record, given)
-        : objectionsToPart(run.header, part ?? [], given);
+        : objectionsToPart(run.header, failedTest ?? [], given);
     const [objection] = objectionsUnder(terms);
     if (objection === undefined) return hasFailed ? { kind: 'accepted by the baseline' } : KEEPS_ITS_VERDICT;
-    /** The lines of the action may gate another service with its own baseline. The action fails unless that gate says yes. */
+    /** A later command in the Action may gate this service with its own baseline. The Action fails unless that gate says yes. */
     const mayHaveOwnGate =
       isInAction() &&
-      !isHere(files.policy) &&
+      !isInWorkingFolder(files.policy) &&
       baselinesIn('.').some((baseline) => objectionsUnder({ ...terms, baseline }).length === 0);
-    if (this.leave(run) && mayHaveOwnGate) return { kind: 'left to the gate' };
+    const isDeposited = this.deposit(run);
+    if (isDeposited && mayHaveOwnGate) return { kind: 'left to the gate' };
     return { kind: 'refused', why: `The CI gate will refuse this run: ${oneLine(objection)}` };
   }
 
   /** Puts the record where a gate will find it, and returns whether that has worked. */
-  private leave({ header, record, storedPath }: WrittenRun): boolean {
-    this.isLeft = true;
+  private deposit({ header, record, storedPath }: WrittenRun): boolean {
+    this.needsDeposit = true;
     const name = `${nameOf(header)}.${this.id}`;
     const text = `${(record === undefined ? [headerLine(header)] : runLines(record)).join('\n')}\n`;
     if (gateFiles() !== undefined) return leaveVerdict(name, text);
+    /** Outside of a CI job, the pending entry is a link, so that it ends when the user removes the record. */
     const isLinked = currentJob() === null && storedPath !== undefined;
     const obstacle = leavePending(name, isLinked ? { linkTo: storedPath } : { text });
     if (obstacle !== undefined) notice(`FINALITY_GATED: this test fails by itself, since ${obstacle}`);
@@ -100,7 +124,7 @@ export class Gating {
   }
 }
 
-const isHere = (file: string | undefined): boolean =>
+const isInWorkingFolder = (file: string | undefined): boolean =>
   file !== undefined && realpathSync(dirname(file)) === process.cwd();
 
 function termsFrom({ policy, baseline }: GateFiles): Terms | InputError {
@@ -116,6 +140,11 @@ function termsFrom({ policy, baseline }: GateFiles): Terms | InputError {
   }
 }
 
-/** An entry that names no folder may mean another program with the same command, unless the policy lies beside this test. */
+/**
+ * The policy's demands that apply to this test. One that names no folder may mean another program with the same
+ * command, so it applies only if the policy lies in the working folder.
+ */
 const evidenceForThisFolder = (policy: string): readonly PolicyEntry[] =>
-  jsonFrom(policy, policySchema).evidence.filter(({ facts }) => facts.folder !== undefined || isHere(policy));
+  jsonFrom(policy, policySchema).evidence.filter(
+    ({ facts }) => facts.folder !== undefined || isInWorkingFolder(policy),
+  );

@@ -1,7 +1,9 @@
-/** The runs that a gate judges: those that it is given, and those that it must not overlook. Each is compared with the present code. */
+/**
+ * Collects the runs that `finality gate` judges. Beside the records on its command line, those are the ones that it must
+ * not overlook: records in the store that contradict them, and pending records of tests that have left their failure to it.
+ */
 
-import { hostname } from 'node:os';
-import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import {
   type Decision,
@@ -10,20 +12,16 @@ import {
   isMerged,
   isSameJob,
   type NamedRecord,
-  type Since,
   testsSameSubject,
 } from '../../reports/index.ts';
-import type { Code } from '../../reports/run/identity.ts';
-import { comparedPaths, otherFilesOf, since } from '../fingerprints/asked-files.ts';
-import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
-import { checkoutRoot, folderInRepository, isTracked, repositoryRoot } from '../fingerprints/repository.ts';
-import { isBelow } from '../fingerprints/target-files.ts';
-import { changesBetween, codeAt, digestOfFiles } from '../fingerprints/work-tree.ts';
+import { otherFilesOf } from '../fingerprints/asked-files.ts';
+import { checkoutRoot, folderInRepository } from '../fingerprints/repository.ts';
 import { VERSION } from '../version.ts';
+import { CodeComparison } from './code-comparison.ts';
 import { baselinesIn } from './folder-baselines.ts';
 import { currentJob } from './job.ts';
 import { keepPending, type Pending, pendingRecords, removePending } from './pending.ts';
-import { envelopeOf, readRun, runFrom } from './run-file.ts';
+import { readRun, runFrom } from './run-file.ts';
 import { RUNS, runsKept } from './run-folders.ts';
 import { removeVerdicts } from './verdicts.ts';
 
@@ -31,36 +29,32 @@ const isCopyOf = (one: NamedRecord) => (other: NamedRecord) => isDeepStrictEqual
 
 export class GivenRuns {
   readonly job = currentJob();
-  /** Those of the command line. */
+  /** The runs that the command line names. */
   readonly named: readonly GivenRun[];
-  private readonly root = repositoryRoot();
+  private readonly code = new CodeComparison();
   private readonly policyFolder: string;
   private readonly pending: readonly (Pending & NamedRecord)[];
-  /** By the root of a repository, so that git looks at each only once. */
-  private readonly presentCode = new Map<string, Code | undefined>();
 
   constructor(records: readonly NamedRecord[], policy: string) {
     this.policyFolder = dirname(policy);
     this.pending = pendingRecords()
-      /** Another job on this machine may have used a later release. */
+      /** An unreadable backup is skipped, since another job on this machine may have used a later release. */
       .filter(({ isSpare, path }) => !isSpare || readRun(path).ok)
       .map((each) => ({ ...each, record: runFrom(each.path).record }))
-      .filter(({ isSpare, record: { header } }) => {
-        if (header.job === null) return true;
-        if (isSpare) return isSameJob(header.job, this.job);
-        return this.job === null || header.job.pipeline === this.job.pipeline;
-      });
-    this.named = records.map((run) => this.compared(run));
+      .filter((each) => this.isForThisGate(each));
+    this.named = records.map((run) => this.describe(run));
   }
 
+  /** Each run once. `today` is the date against which the entries of a baseline expire. */
   all(today: string): readonly GivenRun[] {
-    const runs = [...this.named, ...this.objections()];
-    const left = this.pending.map((run) => this.compared(run));
-    for (const run of left) if (!runs.some(isCopyOf(run)) && !isExcusedInItsFolder(run, left, today)) runs.push(run);
+    const runs = [...this.named, ...this.unnamedInStore()];
+    const pending = this.pending.map((run) => this.describe(run));
+    for (const run of pending)
+      if (!runs.some(isCopyOf(run)) && !isExcusedInItsFolder(run, pending, today)) runs.push(run);
     return runs;
   }
 
-  /** A failure is no longer pending once its own gate has judged it, or another one has accepted it. */
+  /** Call it with the gate's decision. A failure stops being pending once a gate was given its record, or has said yes. */
   settle({ answer }: Decision): void {
     if (answer === 'yes') removeVerdicts(this.named);
     for (const each of this.pending)
@@ -68,83 +62,60 @@ export class GivenRuns {
       else keepPending(each);
   }
 
+  private isForThisGate({ isSpare, record: { header } }: Pending & NamedRecord): boolean {
+    /** Outside of CI, nothing says that a failure is out of date. */
+    if (header.job === null) return true;
+    /** All jobs of a machine share the folder of the backups. */
+    if (isSpare) return isSameJob(header.job, this.job);
+    /** The workspace may come from an earlier job of this pipeline, or be left over from another pipeline. */
+    return this.job === null || header.job.pipeline === this.job.pipeline;
+  }
+
   /**
-   * Records that were not handed in and speak against one that was: a run of the same that did not hold, or a command that was refused.
-   * Without them `latest`, or a file that `--events` wrote twice, would hide what the run before it found.
+   * The records in the store that count although the command line does not name them:
+   * - A run of the same subject as a named one, which has not passed. Otherwise `latest`, or a file that `--events` wrote
+   *   twice, would hide what the run before it found.
+   * - The placeholder of a command that never opened its run.
+   * - Any record in a fallback folder, which a gate that is given `.finality/runs` would miss.
    */
-  private objections(): readonly GivenRun[] {
-    const paths = new Set(this.named.map(({ path }) => resolve(path)));
+  private unnamedInStore(): readonly GivenRun[] {
+    const namedPaths = new Set(this.named.map(({ path }) => resolve(path)));
     return runsKept().flatMap((path) => {
-      const read = paths.has(resolve(path)) ? undefined : readRun(path);
+      const read = namedPaths.has(resolve(path)) ? undefined : readRun(path);
       if (read?.ok !== true) return [];
       const record = read.value;
-      /** A job that begins with `rm -rf .finality` leaves what earlier ones kept in the system's folder for temporary files. */
-      if (isAbsolute(path) && !isSameJob(record.header.job, this.job)) return [];
+      /** `runsKept` gives absolute paths only there. That folder outlives a job, so only this job's records count. */
+      const isInTemporaryFolder = isAbsolute(path);
+      if (isInTemporaryFolder && !isSameJob(record.header.job, this.job)) return [];
       const contradicts =
         record.end?.conclusion !== 'held' && this.named.some((run) => testsSameSubject(record, run.record));
-      const objects = contradicts || record.header.kind === 'command' || !path.startsWith(RUNS);
-      return objects ? [this.compared({ path, record })] : [];
+      const isPlaceholder = record.header.kind === 'command';
+      const isInFallbackFolder = !path.startsWith(RUNS);
+      return contradicts || isPlaceholder || isInFallbackFolder ? [this.describe({ path, record })] : [];
     });
   }
 
-  private compared(run: NamedRecord): GivenRun {
+  /** Adds what the gate must know about a record and cannot find out itself, since the gate is pure. */
+  private describe(run: NamedRecord): GivenRun {
     const { path, record } = run;
-    const { job, code, folder = '', isGated = false } = record.header;
-    const { changed, absent, otherRelease } = since(path, record);
-    const repository = this.inRepository(run);
+    const { job, isGated = false } = record.header;
     const isPending = this.pending.some(isCopyOf(run));
-    const isFromHere =
-      runsKept().some((kept) => resolve(kept) === resolve(path)) && envelopeOf(path)?.host === hostname();
-    /** A file that is not here may be a build that only another machine has, or that git ignores and the job has cleaned up. */
-    const isRemoved = (file: string): boolean => {
-      if (isFromHere && (job === null || repository === undefined)) return true;
-      const fromRoot = join(folder, file);
-      const wasCommitted = code?.changes.every((each) => each.path !== fromRoot) === true;
-      return repository?.changed.includes(fromRoot) === true && (isFromHere || wasCommitted);
-    };
     return {
       path,
       record,
-      changed: [...changed, ...absent.filter(isRemoved)],
-      absent: absent.filter((file) => !isRemoved(file)),
-      repository,
-      isRefusedByGit: repository === undefined && this.root !== undefined && isOfAnotherOwner(this.root),
-      unfetchedSubmodule: this.unfetchedAmong(changed.map((file) => join(folder, file))),
-      otherRelease,
+      ...this.code.changesSince(run),
       gateRelease: VERSION,
       otherFiles: otherFilesOf(record, this.policyFolder),
       isPending,
       isLeftToGate: job === null ? isPending : isGated && isSameJob(job, this.job),
     };
   }
-
-  /** `paths`: from the root of the repository. */
-  private unfetchedAmong(paths: readonly string[]): string | undefined {
-    if (this.root === undefined || paths.length === 0) return undefined;
-    return unfetchedSubmodules(this.root).find((submodule) =>
-      paths.some((path) => `${path}/`.startsWith(`${submodule}/`)),
-    );
-  }
-
-  private inRepository({ path, record }: NamedRecord): Since['repository'] {
-    const { header } = record;
-    /** A record below the gate's folder may be of a submodule. One from elsewhere must be of the gate's own code. */
-    const around = repositoryRoot(dirname(resolve(path)));
-    const root = isBelow(relative('', path)) ? around : (repositoryRoot() ?? around);
-    if (root === undefined || header.code === undefined) return undefined;
-    if (!this.presentCode.has(root)) this.presentCode.set(root, codeAt(root));
-    const now = this.presentCode.get(root);
-    if (now === undefined) return undefined;
-    const named = header.program ?? header.files.map((file) => file.path);
-    const namesTrackedFile = named.some((file) => isTracked(root, resolve(root, header.folder ?? '', file)));
-    /** A named file is compared by its own digest, which is the same for the line ends of every system. */
-    const compared = comparedPaths(path, record);
-    const changed = changesBetween(root, header.code, now).filter((file) => !compared.has(join(root, file)));
-    return { changed, namesTrackedFile, digestOfChanged: digestOfFiles(root, header.code, changed) };
-  }
 }
 
-/** Another service of a monorepo may have a baseline of its own, for a gate that is still to come. */
+/**
+ * Another service of a monorepo may have a baseline of its own, for a gate that is still to come. Its pending run is then
+ * skipped here if that baseline accepts the failures, or if the run is a shard whose merged record is pending too.
+ */
 function isExcusedInItsFolder(run: GivenRun, others: readonly GivenRun[], today: string): boolean {
   const { folder } = run.record.header;
   if (folder === folderInRepository()) return false;

@@ -7,7 +7,10 @@ import type { Job } from '../../reports/index.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The first variable tells the system apart; the others make the job, with its entry of a matrix and its attempt, the only one. */
+/**
+ * The environment variables of each CI system. The first of `pipeline` shows that the system is present. `pipeline`
+ * identifies one run of a pipeline, and `job` one attempt at one job in it.
+ */
 const SYSTEMS: readonly { readonly pipeline: readonly string[]; readonly job: readonly string[] }[] = [
   /** Each entry of a matrix has the same GITHUB_JOB. The runner gives every job a tracking id. */
   {
@@ -48,7 +51,7 @@ export interface GateFiles {
   readonly baseline: string | undefined;
 }
 
-/** Undefined if the test was given neither file. The action of 0.8.0 sets `FINALITY_POLICY` for itself, so that name is taken. */
+/** Undefined if the test was given neither file. Our GitHub Action of 0.8.0 sets `FINALITY_POLICY` for itself, so that name is taken. */
 export function gateFiles(): GateFiles | undefined {
   const { FINALITY_GATE_POLICY: policy, FINALITY_GATE_BASELINE: baseline, FINALITY_VERDICTS: ofAction } = process.env;
   /** A container may get the variables of the action without its files. */

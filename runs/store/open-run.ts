@@ -1,11 +1,15 @@
 /**
- * A RUN while it goes on. Its file gets a line for every piece of work that is done, at once, so that a kill costs at most the line that
- * was being written. Once the run has ended, the file is replaced by the whole record.
+ * A run while it goes on, with its record. The calls come in this order:
+ *
+ * 1. The constructor creates the record's file, or reopens that of a killed run.
+ * 2. `keep` appends each finished unit of work at once, so that a kill costs at most the line that was being written.
+ * 3. `end`, or `endPart` for a shard, replaces the file by the complete record. A run that has failed with an error
+ *    calls only `close`, and leaves its record unfinished.
+ * 4. `ruling` says what a CI gate means for the exit code.
  */
 
-import { closeSync, existsSync, ftruncateSync, lstatSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { dirname } from 'node:path';
 import { wallTime } from '../../conformance/io/clock.ts';
 import {
   type Build,
@@ -21,34 +25,22 @@ import {
   type RunUnit,
   recordOf,
   runLines,
-  type Shard,
   unitLine,
 } from '../../reports/index.ts';
-import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
 import { isWarningCheck } from '../../reports/remarks.ts';
 import type { Journal } from '../../sims/run/campaign/journal.ts';
-import { makeFolder, readBytes, STDIN, systemReason, writeWhole } from '../files.ts';
-import { asked, isAsItWas } from '../fingerprints/asked-files.ts';
-import { folderInRepository } from '../fingerprints/repository.ts';
-import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { systemReason, writeWhole } from '../files.ts';
+import { isAsItWas } from '../fingerprints/asked-files.ts';
 import { codeAt } from '../fingerprints/work-tree.ts';
 import { badInput } from '../input-error.ts';
 import { isStoppedByHand } from '../interrupt.ts';
-import { notice } from '../notices.ts';
-import { VERSION } from '../version.ts';
 import { Gating, KEEPS_ITS_VERDICT, type Ruling, type WrittenRun } from './gating.ts';
-import { currentJob, isGated } from './job.ts';
-import { nameOf, newRecord } from './new-record.ts';
-import {
-  keepDisplaced,
-  killedRun,
-  removeInterruptedShortRuns,
-  removeNeverBegun,
-  removeRefused,
-  settled,
-} from './other-records.ts';
-import { envelopePath, RUNS } from './run-folders.ts';
-import { hasItsOwnRecord, isRecorded } from './started-command.ts';
+import { isGated } from './job.ts';
+import { fileCompleteRecord, removeInterruptedShortRuns, removeNeverBegun, removeRefused } from './other-records.ts';
+import { RecordFile } from './record-file.ts';
+import { prepareResume } from './resume.ts';
+import { envelopePath } from './run-folders.ts';
+import { handOverPlaceholder, setRuling } from './started-command.ts';
 
 export interface RunPlace {
   /** Where the record goes; absent: under `.finality/runs`, named after what was asked. */
@@ -59,139 +51,116 @@ export interface RunPlace {
   readonly store?: boolean;
 }
 
-/** `files`: all that the command names and that can change, also folders; findings point to the first file. */
-export function headerOf<Kind extends PlanKind, Plan extends object | null>(
-  kind: Kind,
-  files: readonly string[],
-  plan: Classified<Kind, Plan>,
-  shard: Shard | null = null,
-  build: Build = 'files',
-): RunHeader {
-  /** What came from standard input cannot be looked at again. */
-  if (files.includes(STDIN))
-    return headerOf<Kind, Plan>(
-      kind,
-      files.filter((path) => path !== STDIN),
-      plan,
-      shard,
-      'unknown',
-    );
-  const digests = asked(files);
-  const first = [...files, ...digests.map(({ path }) => path)].find((path) => !isFolder(path));
-  const artifact = first === undefined ? null : nameOfFile(first);
-  const folder = folderInRepository();
-  return { kind, release: VERSION, job: currentJob(), folder, artifact, files: digests, build, plan, shard };
-}
-
-/** `program`: those of the `files` that stand for the tested program. `otherwise`: its build if there is none. */
-export function headerOfTest<Plan extends object>(
-  { files, program }: TargetFiles,
-  plan: Classified<'conformance', Plan>,
-  shard: Shard | null,
-  otherwise: Build = 'unknown',
-): RunHeader {
-  const header = headerOf<'conformance', Plan>(
-    'conformance',
-    files,
-    plan,
-    shard,
-    program.length > 0 ? 'files' : otherwise,
-  );
-  return { ...header, program: [...new Set(program.map(nameOfFile))] };
+function isDeviceOrPipe(path: string): boolean {
+  if (!existsSync(path)) return false;
+  const stats = lstatSync(path);
+  return !stats.isFile() && !stats.isDirectory();
 }
 
 export class OpenRun implements Journal {
   readonly header: RunHeader;
+  /** The option `store`. */
   readonly isStored: boolean;
-  private file: string;
-  private readonly isNamed: boolean;
+  private readonly file: RecordFile;
   private readonly startedAt = wallTime();
   private readonly durations: Record<string, number> = {};
+  /** By key: the units that were done before this run began. A shard adds its own, since its record must list them. */
   private readonly units: Map<string, unknown>;
-  private chain: Chain;
-  private descriptor: number | undefined;
-  private reason: string | undefined;
-  /** The whole record, once it is written. */
-  private whole: RunRecord | undefined;
+  /** Gives each line a digest that covers the lines before it. */
+  private readonly chain: Chain;
+  /** The complete record, once it is on disk. */
+  private complete: RunRecord | undefined;
   private readonly gating = new Gating();
 
-  /** `known`: units that others did, on the code that `begun` names. */
-  constructor(begun: RunHeader, { events, resume = false, store = true }: RunPlace, known?: readonly RunUnit[]) {
-    const needsCode = known === undefined && (store || events !== undefined);
-    const header: RunHeader = { ...begun, code: needsCode ? codeAt() : begun.code, isGated: isGated() || undefined };
-    this.header = header;
+  /** `mergedUnits`: the work of shards that this run only merges. The header then keeps the state of their code. */
+  constructor(given: RunHeader, { events, resume = false, store = true }: RunPlace, mergedUnits?: readonly RunUnit[]) {
+    const hasRecord = store || events !== undefined;
+    const code = hasRecord && mergedUnits === undefined ? codeAt() : given.code;
+    this.header = { ...given, code, isGated: isGated() || undefined };
     this.isStored = store;
-    this.isNamed = events !== undefined;
-    this.file = events ?? '';
-    const before = resume ? killedRun(header, events) : undefined;
-    this.units = new Map((before?.units ?? known ?? []).map(({ key, value }) => [key, value]));
-    this.chain = new Chain(before?.lastDigest ?? headerLine(header));
-    if (!store && !this.isNamed) return;
-    /** A device or pipe gets the record alone. */
-    const there = events !== undefined && existsSync(events) ? lstatSync(events) : undefined;
-    if (there !== undefined && !there.isFile() && !there.isDirectory()) return;
+    this.file = new RecordFile(events);
+    const killed = resume ? prepareResume(this.header, events) : undefined;
+    this.units = new Map((killed?.units ?? mergedUnits ?? []).map(({ key, value }) => [key, value]));
+    this.chain = new Chain(killed?.lastDigest ?? headerLine(this.header));
+    /** A device or pipe cannot be rewritten, so it gets only the complete record, at the end. */
+    const appendsLines = events === undefined ? store : !isDeviceOrPipe(events);
+    if (appendsLines) this.openFile(killed?.path);
+  }
+
+  private openFile(killedPath: string | undefined): void {
+    const { file } = this;
+    const chosenPath = file.isChosen ? file.path : undefined;
     try {
-      if (before !== undefined) this.goOn(before.path);
-      else this.begin();
+      if (killedPath === undefined) file.begin(this.header);
+      else file.resume(killedPath);
     } catch (error) {
-      const reason = `cannot write ${events ?? 'below .finality'}: ${systemReason(error)}`;
-      /** A file that was named is needed, and its absence should not be learned after hours. */
-      if (this.isNamed) throw badInput(`the record of this run is not kept: ${reason}`);
-      this.cannotWrite(reason);
+      const reason = `cannot write ${chosenPath ?? 'below .finality'}: ${systemReason(error)}`;
+      /** The user needs a file that they have chosen, and should not learn of its absence after hours. */
+      if (file.isChosen) throw badInput(`the record of this run is not kept: ${reason}`);
+      file.fail(reason);
     }
-    removeRefused(hasItsOwnRecord());
+    removeRefused(handOverPlaceholder());
   }
 
-  /** Where the record is; it may get another name at its end. */
+  /** Where the record is, or empty if it has no file. It may get another name at its end. */
   get path(): string {
-    return this.file;
+    return this.file.path;
   }
 
-  /** False if `--events` named a file for the record and it could not be written. */
+  /** False if `--events` has chosen a file for the record, and that could not be written. */
   get isKept(): boolean {
-    return !this.isNamed || this.reason === undefined;
+    return !this.file.isChosen || !this.file.hasFailed;
   }
 
+  /** True if the record has a file, and no write to it has failed. */
   get isWritten(): boolean {
-    return this.file !== '' && this.reason === undefined;
+    return this.file.path !== '' && !this.file.hasFailed;
   }
 
-  /** What a CI gate that follows means for the exit code. `part`: the checks of one failed test of a suite. */
-  ruling(part?: readonly Check[]): Ruling {
-    const hasResult = part !== undefined || this.whole !== undefined;
-    return this.isWritten && hasResult ? this.gating.rule(this.written, part) : KEEPS_ITS_VERDICT;
+  /** What a CI gate that follows means for the exit code. A suite in a test runner asks about each `failedTest`. */
+  ruling(failedTest?: readonly Check[]): Ruling {
+    const hasResult = failedTest !== undefined || this.complete !== undefined;
+    return this.isWritten && hasResult ? this.gating.rule(this.written, failedTest) : KEEPS_ITS_VERDICT;
   }
 
   private get written(): WrittenRun {
-    return { header: this.header, record: this.whole, storedPath: this.isNamed ? undefined : this.file };
+    return { header: this.header, record: this.complete, storedPath: this.file.isChosen ? undefined : this.file.path };
   }
 
-  /** For a run that cannot know whether it will come to its end. Until then it counts as missing, and a whole run replaces it. */
+  /**
+   * Marks the record as interrupted and stops appending, for a run that cannot know whether it will reach `end`. If it
+   * does not, the record counts as missing, and a later complete run removes it.
+   */
   mayBeCutShort(): void {
-    this.append(() => INTERRUPTED_LINE);
+    this.file.append(() => INTERRUPTED_LINE);
     this.close();
   }
 
+  /** The result of a unit that need not be done again, or undefined. */
   recalled(key: string): unknown {
     return this.units.get(key);
   }
 
   keep(key: string, value: unknown): void {
     if (this.header.shard !== null) this.units.set(key, value);
-    this.append(() => unitLine({ key, value }, this.chain));
+    this.file.append(() => unitLine({ key, value }, this.chain));
   }
 
-  /** With its result. A run that was interrupted keeps the file as it is, so that `--resume` can go on with it. */
+  /**
+   * Ends the run with its result. An interrupted run keeps its unfinished file, so that `--resume` can go on with it.
+   */
   end(report: Report & { readonly interrupted?: boolean }, exitCode: number, plan = this.header.plan): RunRecord {
     const record = recordOf({ ...this.header, plan, build: this.buildNow() }, report, exitCode);
     if (report.interrupted === true) {
-      if (isStoppedByHand()) this.append(() => INTERRUPTED_LINE);
+      if (isStoppedByHand()) this.file.append(() => INTERRUPTED_LINE);
       this.close();
-    } else this.write(record);
+    } else this.writeComplete(record);
     return record;
   }
 
-  /** One part of several: all that it did, for `merge`, and what already counts against the whole. */
+  /**
+   * Ends a shard. Its record has all its units, for the merge, and the checks that count against the whole run already.
+   */
   endPart(report: Report, exitCode: number): readonly Check[] {
     const units = [...this.units].map(([key, value]) => ({ key, value }));
     const record = recordOf({ ...this.header, build: this.buildNow() }, report, exitCode);
@@ -199,53 +168,41 @@ export class OpenRun implements Journal {
       (check) =>
         check.required && (check.verdict === 'violated' || check.errorOf !== undefined || isWarningCheck(check)),
     );
-    this.write({ ...record, units, checks, end: { conclusion: 'part', exitCode } });
+    this.writeComplete({ ...record, units, checks, end: { conclusion: 'part', exitCode } });
     return checks;
   }
 
   close(): void {
-    if (this.descriptor !== undefined) closeSync(this.descriptor);
-    this.descriptor = undefined;
+    this.file.close();
   }
 
-  /** A record of files that changed on the way is of neither build. */
+  /** What the record is evidence for. If a file has changed during the run, that is neither the old nor the new build. */
   private buildNow(): Build {
     const { files, build } = this.header;
     return files.every(isAsItWas) ? build : 'changed';
   }
 
-  private append(line: () => string): void {
-    if (this.descriptor === undefined) return;
-    try {
-      writeFileSync(this.descriptor, `${line()}\n`);
-    } catch (error) {
-      this.cannotWrite(`cannot write ${this.file}: ${systemReason(error)}`);
-    }
-  }
-
-  private write(record: RunRecord): void {
-    this.close();
-    if (this.file === '') return;
+  /** Older records are removed only once this one is on disk. The gate and the envelope get the file's final name. */
+  private writeComplete(record: RunRecord): void {
+    const { file } = this;
+    file.close();
+    if (file.path === '') return;
     const text = `${runLines(record).join('\n')}\n`;
-    const written = writeWhole(this.file, text);
-    if (!written.ok) {
-      this.cannotWrite(written.problems[0]?.reason ?? '');
-      return;
-    }
-    this.reason = undefined;
-    this.whole = record;
-    isRecorded(() => this.ruling());
+    if (!file.replace(text)) return;
+    this.complete = record;
+    setRuling(() => this.ruling());
     if (this.isStored) {
       removeNeverBegun(record);
       removeInterruptedShortRuns(record);
     }
-    if (!lstatSync(this.file).isFile()) return;
-    if (!this.isNamed) this.file = settled(this.file, this.header, text);
+    const isRegularFile = lstatSync(file.path).isFile();
+    if (!isRegularFile) return;
+    if (!file.isChosen) file.path = fileCompleteRecord(file.path, this.header, text);
     this.gating.ended(this.written);
-    writeWhole(envelopePath(this.file), envelopeJson(this.envelope));
+    writeWhole(envelopePath(file.path), envelopeJson(this.envelope));
   }
 
-  /** Of one case, in real ms. */
+  /** Notes for the envelope how long one case has taken, in real ms. */
   took(name: string, ms: number): void {
     this.durations[name] = Math.round(ms);
   }
@@ -254,40 +211,5 @@ export class OpenRun implements Journal {
     const { startedAt, durations } = this;
     const known = Object.keys(durations).length === 0 ? {} : { durations };
     return { startedAt, endedAt: wallTime(), host: hostname(), runtime: process.version, ...known };
-  }
-
-  private begin(): void {
-    if (this.isNamed) {
-      makeFolder(dirname(this.file));
-      keepDisplaced(this.file);
-      /** Not into the same file: the process that began it may still be writing. */
-      rmSync(this.file, { force: true });
-      this.descriptor = openSync(this.file, 'w');
-    } else {
-      const { path, descriptor } = newRecord(nameOf(this.header));
-      this.file = path;
-      this.descriptor = descriptor;
-      if (!path.startsWith(RUNS))
-        notice(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
-    }
-    writeFileSync(this.descriptor, `${headerLine(this.header)}\n`);
-  }
-
-  /** Behind the last whole line: half a line before a new one would spoil both. */
-  private goOn(path: string): void {
-    this.file = path;
-    const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
-    const end = bytes.ok ? bytes.value.lastIndexOf(0x0a) + 1 : 0;
-    this.descriptor = openSync(path, 'r+');
-    ftruncateSync(this.descriptor, end);
-    closeSync(this.descriptor);
-    this.descriptor = openSync(path, 'a');
-  }
-
-  /** Said once: the verdict does not depend on it. */
-  private cannotWrite(reason: string): void {
-    this.close();
-    if (this.reason === undefined) notice(`the record of this run is not kept: ${reason}`);
-    this.reason = reason;
   }
 }

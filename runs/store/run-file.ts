@@ -1,6 +1,9 @@
 /**
- * Where RUNs are kept: NDJSON under `.finality/runs`, written while the work goes on, and as a whole once it has ended; beside it an
- * envelope with what is different each time. What is in them is decided in `reports/run`.
+ * Finds and reads the records of runs. `reports/run` defines their format.
+ *
+ * A record is normally *exact*: it has the bytes that its run wrote, one JSON value on each line. It may also be
+ * *reformatted*, for example by `jq`, by an editor that changes the encoding, or by gzip. The digests in its lines
+ * still prove its content.
  */
 
 import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
@@ -17,7 +20,7 @@ import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
 import { EVENTS, envelopePath, PENDING, RUNS, runsKept } from './run-folders.ts';
 
-/** Also one that `--events` named, and no trace. */
+/** Matches the file of a record, also one that `--events` has named. It does not match the file of a trace. */
 const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
 
 export interface KeptRun extends TimedRun {
@@ -67,34 +70,44 @@ function runPath(name: string): Parsed<string> {
   return { ok: true, value: !existsSync(name) && existsSync(kept) ? kept : name };
 }
 
-/** `reader`: one that the caller asks afterwards how the record was left; the record must then be as it was written. */
-export function readRun(path: string, reader?: RunReader): ReadRun {
-  if (reader !== undefined) return readAsWritten(path, reader);
-  if (path === STDIN || (existsSync(path) && !statSync(path).isFile())) return readAsSaved(path);
-  const written = readAsWritten(path, new RunReader());
-  if (written.ok && written.value.end !== null) return written;
-  const saved = readAsSaved(path);
-  if (written.ok) return saved.ok && saved.value.end !== null ? saved : written;
-  /** If not even the first line could be read as it was written, the other reading knows more. */
-  return saved.ok || /^(line 1)?$/.test(written.problems[0]?.pointer ?? '') ? saved : written;
+/** Reads a record in either form. The exact reading is tried first, since it streams and so takes records of any size. */
+export function readRun(path: string): ReadRun {
+  const isStream = path === STDIN || (existsSync(path) && !statSync(path).isFile());
+  if (isStream) return readReformatted(path);
+  const exact = readExact(path, new RunReader());
+  if (isComplete(exact)) return exact;
+  const reformatted = readReformatted(path);
+  /** The record only seems unfinished if a tool has dropped its last line break. */
+  if (exact.ok) return isComplete(reformatted) ? reformatted : exact;
+  if (reformatted.ok) return reformatted;
+  /** Both have failed. The problem of the exact reading says more, unless that has not got past the first line. */
+  const failedAt = exact.problems[0]?.pointer ?? '';
+  return failedAt === '' || failedAt === 'line 1' ? reformatted : exact;
 }
+
+const isComplete = (read: ReadRun): boolean => read.ok && read.value.end !== null;
 
 /** A plan contains documents, which may be nested as deep as the limit themselves. */
 const RECORD_NESTING = 2 * LIMITS.nesting;
 
-/** A record that was saved again in another form. Each line is written anew as the run wrote it, so its seal still decides. */
-function readAsSaved(path: string): ReadRun {
+/**
+ * Parses each value, and gives it to the reader in the form in which the run wrote it, so that the digests can be
+ * checked.
+ */
+function readReformatted(path: string): ReadRun {
   const file = readBytes(path, LIMITS.savedRecordBytes);
   const bytes = file.ok ? utf8Of(file.value, LIMITS.savedRecordBytes) : file;
   if (!bytes.ok) return bytes;
   const lines = new JsonLines(LIMITS.recordLineBytes, { nesting: RECORD_NESTING, characters: 'any' });
   const reader = new RunReader();
+  /** If the file is of another known format, such as a trace, the problem says so. */
   const orOtherFormat = (read: ReadRun): ReadRun => {
     const other = read.ok ? undefined : lines.otherFormat({ name: 'record of a run', kind: /^events$/ });
     return other === undefined ? read : { ok: false, problems: [other] };
   };
   for (const part of [lines.write(bytes.value), lines.end()])
     for (const each of part) {
+      /** A truncated last value is tolerated: the record ends before it. */
       if (!each.ok && each.damage !== 'truncated')
         return orOtherFormat(
           refused(`line ${each.line}`, each.problem.reason, 'give the events file of a run, as it was written'),
@@ -104,8 +117,11 @@ function readAsSaved(path: string): ReadRun {
   return reader.end();
 }
 
-/** Whatever stands behind the last line break was being written when the process died, and counts as not written. */
-function readAsWritten(path: string, reader: RunReader): ReadRun {
+/**
+ * Reads a record as its run wrote it. What follows the last line break was being written when the process died, and is
+ * ignored. Afterwards, `reader` knows the last digest, and whether the run was interrupted.
+ */
+export function readExact(path: string, reader: RunReader): ReadRun {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, 'r');
@@ -128,7 +144,7 @@ function readAsWritten(path: string, reader: RunReader): ReadRun {
   }
 }
 
-/** One that cannot be read is as good as none: nothing that counts is in it. */
+/** The envelope beside a record, or null. One that cannot be read is as good as none, since no verdict is in it. */
 export function envelopeOf(path: string): RunEnvelope | null {
   const bytes = existsSync(envelopePath(path)) ? readBytes(envelopePath(path)) : undefined;
   const json = bytes?.ok === true ? parseJson(bytes.value) : undefined;

@@ -1,6 +1,12 @@
 /**
- * A command that judges leaves a record as soon as it starts, before anything can refuse or end it: otherwise the record of an earlier run
- * would answer for it. Once its run has a record of its own, this one is removed.
+ * The placeholder: a record that a command writes as soon as it starts, before it can be refused or killed. Without it,
+ * a gate would take the record of an earlier run for this command's result. A process runs one command, so the state is
+ * the module's.
+ *
+ * 1. `startCommand` writes the placeholder.
+ * 2. `handOverPlaceholder` is called when the run opens its own record. The caller removes the placeholder.
+ * 3. `setRuling` is called when that record is complete.
+ * 4. `endCommand` closes a placeholder that was never handed over, and returns the exit code.
  */
 import { writeFileSync } from 'node:fs';
 import type { Named, RunHeader, RunRecord } from '../../reports/index.ts';
@@ -18,21 +24,22 @@ import { commandOf, JUDGING_COMMANDS } from './judging-commands.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { remove } from './run-folders.ts';
 
-/** What it names are parts, which are of no subject themselves. */
-const ADDS_UP = /^(runs merge|campaign collect)$/;
+/** These commands name shards, and no subject of their own. */
+const MERGES_SHARDS = /^(runs merge|campaign collect)$/;
 
-/** Codes below say what a run came to. */
-const LEAST_REFUSAL = 64;
+/** A lower exit code reports the result of a run. From this one on, the command was refused or has failed. */
+const MIN_ERROR_CODE = 64;
 
 let rulingOfRun: (() => Ruling) | undefined;
-let started: { readonly path: string; readonly record: RunRecord } | undefined;
+let placeholder: { readonly path: string; readonly record: RunRecord } | undefined;
 
 export function startCommand(args: readonly string[]): void {
   const command = commandOf(args);
   const about = [
     { name: 'command', value: command },
+    /** The kind of record that the command would have written. */
     { name: 'makes', value: JUDGING_COMMANDS[command] ?? '' },
-    { name: 'subject', value: ADDS_UP.test(command) ? '' : subjectOf(args.slice(1)) },
+    { name: 'subject', value: MERGES_SHARDS.test(command) ? '' : subjectOf(args.slice(1)) },
   ];
   const header: RunHeader = {
     kind: 'command',
@@ -48,28 +55,28 @@ export function startCommand(args: readonly string[]): void {
   try {
     const { path, descriptor } = newRecord(nameOf(header));
     writeFileSync(descriptor, `${runLines(record).join('\n')}\n`);
-    started = { path, record };
+    placeholder = { path, record };
   } catch {
     /** The run says so itself when it cannot keep its record. */
   }
 }
 
-/** Returns what the record of the command says of it, which can be removed now. */
-export function hasItsOwnRecord(): readonly Named[] | undefined {
-  const about = started?.record.about;
-  started = undefined;
+/** Forgets the placeholder, and returns the fields that identify it. Undefined if there is none. */
+export function handOverPlaceholder(): readonly Named[] | undefined {
+  const about = placeholder?.record.about;
+  placeholder = undefined;
   return about;
 }
 
-/** The result of the command is in a record now. */
-export function isRecorded(ruling: () => Ruling): void {
+/** Registers the function that `endCommand` asks what a CI gate means for the exit code. */
+export function setRuling(ruling: () => Ruling): void {
   rulingOfRun = ruling;
 }
 
 /** `code`: what the command came to. Returns what the process exits with, which differs only if a CI gate will judge the record. */
 export function endCommand(code: number): number {
-  refuse(code);
-  const ruling = code < LEAST_REFUSAL ? rulingOfRun?.() : undefined;
+  closePlaceholder(code);
+  const ruling = code < MIN_ERROR_CODE ? rulingOfRun?.() : undefined;
   switch (ruling?.kind) {
     case 'accepted by the baseline':
       notice('The baseline accepts these failures, so the command exits with 0.');
@@ -84,10 +91,11 @@ export function endCommand(code: number): number {
   }
 }
 
-function refuse(code: number): void {
-  if (started === undefined) return;
-  const { path, record } = started;
-  started = undefined;
+/** After a success without a run, the placeholder is removed. After an error, it becomes an inconclusive record. */
+function closePlaceholder(code: number): void {
+  if (placeholder === undefined) return;
+  const { path, record } = placeholder;
+  placeholder = undefined;
   if (code === 0) {
     remove(path);
     return;

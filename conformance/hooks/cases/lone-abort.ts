@@ -42,7 +42,7 @@ async function abortThenPrepare(trial: HooksTrial, binding: Binding): Promise<vo
   /** A coordinator repeats an abort until it succeeds, and may so end the late hold. */
   if (status >= 300) return void trial.findings.gaps.add(untested(`an abort without a hold gets HTTP ${status}`));
   await trial.driver.call('reserve', order);
-  if (!(await routes.states()).includes('held')) return;
+  if (!(await routes.readStates()).includes('held')) return;
   trial.remark('late-hold', NEEDS_THE_KIT);
   await callUnchecked(trial, 'release', order);
 }

@@ -27,7 +27,7 @@ import {
 import { isOwn } from '../../harness/effects-file/system-schema.ts';
 import { PRESETS } from '../../harness/mocks/presets/index.ts';
 import { isObject, placeholdersIn } from '../../io/values.ts';
-import type { Described, Source as SourceOf } from '../../kit/hooks/open.ts';
+import type { Described, Source as SourceOf } from '../../kit/hooks/source.ts';
 import { type Bound, bind } from './bind.ts';
 
 export type Source = SourceOf<HooksFile>;

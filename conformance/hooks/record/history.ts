@@ -8,7 +8,7 @@
 
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { CallFault, Quirk } from '../../harness/search/faults.ts';
-import type { Heard } from '../../kit/hooks/wire.ts';
+import type { HookResponse } from '../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, type Hooks, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import type { Entry } from './provider-books.ts';
 
@@ -105,7 +105,7 @@ export interface RequestRecord {
 }
 
 /** One call of a hook. It gets the fields of `Heard`, which are the `outcome`, the `reference` and any exception, once it has a response. */
-export interface CallRecord extends Partial<Heard> {
+export interface CallRecord extends Partial<HookResponse> {
   readonly hook: HookName;
   readonly order: Order;
   readonly phaseBefore: Order['phase'];
@@ -136,7 +136,7 @@ export interface CallRecord extends Partial<Heard> {
   wasDelayed?: true;
 }
 
-export type CompletedCall = CallRecord & Heard;
+export type CompletedCall = CallRecord & HookResponse;
 
 /** What the vendor's service has done to its stores between a kill and the moment at which it has listened again. */
 export interface StartOfService {

@@ -15,7 +15,7 @@ import type { ScheduleGenerator } from '../../harness/search/generator.ts';
 import type { Injector } from '../../harness/search/injector.ts';
 import { sleep } from '../../io/clock.ts';
 import { hooksOf } from '../../kit/hooks/open.ts';
-import type { Heard } from '../../kit/hooks/wire.ts';
+import type { HookResponse } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 import { ReferenceSink } from '../../kit/sink/reference-sink.ts';
 import { defineCase, type HooksCase } from '../cases/case.ts';
@@ -87,7 +87,7 @@ class FaultyWire {
   }
 
   /** Makes one call at a time, so that the same schedule always gives the same run. */
-  readonly send = (hook: HookName, call: HookCall): Promise<Heard> => {
+  readonly send = (hook: HookName, call: HookCall): Promise<HookResponse> => {
     const response = this.latestCall.then(() => this.deliver(hook, call));
     this.latestCall = response;
     return response;
@@ -98,7 +98,7 @@ class FaultyWire {
     for (const deliver of this.lateCalls) await deliver();
   }
 
-  private async deliver(hook: HookName, call: HookCall): Promise<Heard> {
+  private async deliver(hook: HookName, call: HookCall): Promise<HookResponse> {
     const { trial } = this;
     /** Each order is a child of the kit under its own name, and takes over the keys that the kit has chosen. */
     const order = this.orders.find(({ name }) => name === call.childId) as Order;
@@ -115,7 +115,7 @@ class FaultyWire {
   }
 
   /** Only the first call of a hook for an order can meet a wait, or a fault at a statement. */
-  private async callHook(hook: HookName, order: Order): Promise<Heard> {
+  private async callHook(hook: HookName, order: Order): Promise<HookResponse> {
     const { trial, injector } = this;
     const isFirstCall = !trial.driver.history.calls.some((each) => each.hook === hook && each.order === order);
     if (isFirstCall && hook === 'post') await this.waitBeforePost(order);
@@ -134,7 +134,7 @@ class FaultyWire {
     };
   }
 
-  private noResponse(hook: HookName, order: Order, why = ''): Heard {
+  private noResponse(hook: HookName, order: Order, why = ''): HookResponse {
     this.trial.driver.note('fault', `the kit gets no answer from ${hook.toLowerCase()} for ${order.name}${why}`, order);
     return { outcome: 'unknown' };
   }

@@ -8,7 +8,7 @@
  * them already, so the harness's own search is not offered any.
  */
 import type { Injector } from '../../harness/search/injector.ts';
-import type { Heard } from '../../kit/hooks/wire.ts';
+import type { HookResponse } from '../../kit/hooks/wire.ts';
 import { endOtherOrders, interrupt, type PausePlace } from '../interruptions/interrupt.ts';
 import { applicable, canHappenAt, type Interruption, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
 import type { Call } from '../record/history.ts';
@@ -50,7 +50,7 @@ export async function callWithFault(
   trial: HooksTrial,
   call: Call,
   { place, row, markAsInjected }: StatementFault,
-): Promise<Heard> {
+): Promise<HookResponse> {
   const [hook, order] = call;
   const attempt = await interrupt(trial, call, place, row, { onPause: markAsInjected });
   await endOtherOrders(trial, attempt);

@@ -10,7 +10,7 @@ import type { TargetBase } from '../../harness/process/targets/target.ts';
 import type { TargetFile } from '../../harness/role.ts';
 import { withSharedState } from '../../harness/runner/named-target.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
-import { canReserve, isFile, sourceOf, urlOf } from '../../kit/hooks/open.ts';
+import { canReserve, isFile, sourceOf, urlOf } from '../../kit/hooks/source.ts';
 import { HOOKS_FILE, type HooksFile, type Source } from '../file/file.ts';
 
 export interface NamedHooks extends TargetBase {

@@ -11,7 +11,7 @@ import { createHash } from 'node:crypto';
 import type { TrialOptions } from '../../harness/trial.ts';
 import { preciseTime, wallTime } from '../../io/clock.ts';
 import { Unanswered } from '../../io/could-not-run.ts';
-import { formOf, type Heard, hear, type Transport } from '../../kit/hooks/wire.ts';
+import { callWithTimeout, formOf, type HookResponse, type Transport } from '../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
 import { Fixture, type FixtureNeeds } from '../fixture/fixture.ts';
@@ -63,7 +63,7 @@ export function callFor(hook: HookName, call: HookCall, canReserve: boolean): Ho
 }
 
 /** Applies `change` to each string that the hooks have put into the response. The reference stays, since later calls need it. */
-function withChangedStrings(heard: Heard, change: (text: string) => string): Heard {
+function withChangedStrings(heard: HookResponse, change: (text: string) => string): HookResponse {
   const { why, response, thrown } = heard;
   return {
     ...heard,
@@ -287,7 +287,7 @@ export class HooksDriver {
     };
     if (plan !== undefined) fixture.beforeFault();
     const beganAt = preciseTime();
-    const ended = hear(send, hook, call, TIMEOUT_MS);
+    const ended = callWithTimeout(send, hook, call, TIMEOUT_MS);
     const overlaps = [...this.pending];
     const called: CallRecord = {
       hook,
@@ -335,7 +335,7 @@ export class HooksDriver {
     });
   }
 
-  private logResponse(hook: keyof Hooks, response: Heard): void {
+  private logResponse(hook: keyof Hooks, response: HookResponse): void {
     const shownReference = response.reference && { reference: this.fixture.withoutSecrets(response.reference) };
     this.options.transcript?.note('<', { hook, ...response, ...shownReference });
   }

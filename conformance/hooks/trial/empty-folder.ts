@@ -1,7 +1,7 @@
 /** Shows whether the books are in the data folder: if they are, hooks that start in an empty folder do not know a payment. */
 
 import { sleep } from '../../io/clock.ts';
-import { hear } from '../../kit/hooks/wire.ts';
+import { callWithTimeout } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
 import type { Fixture } from '../fixture/fixture.ts';
 import { inOtherFixture } from '../fixture/other-fixture.ts';
@@ -10,7 +10,7 @@ import { RETRY_DELAYS_MS, TIMEOUT_MS } from '../record/retries.ts';
 import { callFor, type HooksDriver } from './driver.ts';
 
 async function outcomeIn({ connection, canReserve }: Fixture, hook: HookName, call: HookCall): Promise<Outcome> {
-  return (await hear(connection.send, hook, callFor(hook, call, canReserve), TIMEOUT_MS)).outcome;
+  return (await callWithTimeout(connection.send, hook, callFor(hook, call, canReserve), TIMEOUT_MS)).outcome;
 }
 
 /** Hooks that have just started may turn a call away. */

@@ -1,6 +1,6 @@
 /**
- * What is spoken with an implementation, as zod schemas: the methods that it is asked depend on its role, the methods
- * that it may call are in `harness-methods.ts`. Unknown members are ignored on the wire, so all objects are loose.
+ * The shape of a contract between the harness and a target. The methods that a target must serve depend on its role.
+ * Those that it may call are in `harness-methods.ts`. Unknown fields are ignored on the wire, so all objects are loose.
  */
 
 import * as z from 'zod';
@@ -8,7 +8,7 @@ import * as z from 'zod';
 /** The first version of every role's contract. `initialize` always names it, because older targets repeat what they are told. */
 export const PROTOCOL_VERSION = '0.1';
 
-/** The members of `initialize` by which a version is agreed. */
+/** The fields of `initialize` by which a version is agreed. */
 export const VERSION_OFFER = {
   protocolVersion: z.string(),
   protocolVersions: z.array(z.string()).optional().describe('Answer with the one that you follow, as protocolVersion'),
@@ -55,5 +55,5 @@ export type Answer<Result> =
       readonly reasonCode: string | undefined;
       readonly message: string;
     }
-  /** The implementation was killed before it answered. */
+  /** The target was killed before it answered. */
   | { readonly kind: 'crashed' };

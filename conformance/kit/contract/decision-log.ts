@@ -16,7 +16,9 @@ export interface Writer {
   readonly role: 'coordinator' | 'child';
 }
 
-/** Which log has answered, if the answer says so and the log has no `identity` for all its answers. */
+/**
+ * `registerId` identifies the whole log, despite its name. A log that has no `identity` gives it with each response.
+ */
 export interface FromLog {
   readonly registerId?: string;
 }

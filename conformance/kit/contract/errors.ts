@@ -7,7 +7,9 @@ export const ERROR_CODES = {
   invalidParams: -32602,
   definite: -32010,
   indefinite: -32011,
+  /** The harness sends this in place of a response that a fault has dropped. */
   noReply: -32020,
+  /** The log has refused a write, and does not say what the register holds. */
   refusedWithoutValue: -32021,
 } as const;
 
@@ -18,14 +20,14 @@ export interface RpcError {
   readonly data?: { readonly kind?: 'definite' | 'indefinite'; readonly reasonCode?: string };
 }
 
-/** Nothing happened for certain; without a word about it, it may have. */
+/** True if the error guarantees that the call had no effect. An error that says nothing about that may have had one. */
 export function isDefinite({ code, data }: RpcError): boolean {
   if (data?.kind !== undefined) return data.kind === 'definite';
   return code === ERROR_CODES.definite || code === ERROR_CODES.parseError || (code <= -32600 && code >= -32602);
 }
 
 /**
- * An implementation throws it to answer with an error. The harness throws it at the implementation's own calls for the
+ * A target throws it to answer with an error. The harness throws it at the target's own calls for the
  * same reason.
  */
 export class Refusal extends Error {

@@ -1,6 +1,13 @@
 /**
- * What a sink is asked and what it answers, as zod schemas. `conformance/harness/contract/` has what every role may call. The tables
- * of states and codes are in `docs/adapter.md`.
+ * The requests to a sink and its responses, as zod schemas. `harness-methods.ts` has the calls in the other direction.
+ *
+ * A child normally gets three calls. `sink.stage` hands the sink the act, such as a payment. `sink.prepare` shows the
+ * handle, a signed permission for that act, and the sink reserves and promises. `sink.commit` or `sink.abort` says that
+ * the log has decided, and the sink posts or releases. A response may have a receipt, which says what the sink did
+ * under which handle.
+ *
+ * The comments on the methods are copied into `docs/adapter.md`, which also has the tables of states and codes. They
+ * address the author of a sink as "you".
  */
 
 import * as z from 'zod';
@@ -94,7 +101,7 @@ export const capabilitiesSchema = object({
     .or(z.url().max(2048))
     .optional()
     .describe('With `true`, you respond to `world.event`. If it is a URL, events are POSTed there.'),
-  /** Any value is read, because these names were free before version 0.3. */
+  /** Any value is read, because a sink could use this name for anything before version 0.3. */
   compensation: z
     .unknown()
     .optional()
@@ -105,7 +112,7 @@ export const capabilitiesSchema = object({
 export type Capabilities = z.infer<typeof capabilitiesSchema>;
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);
 
-/** A receipt carries no member of the act (CEF-SEC-09). */
+/** A receipt carries no field of the act (CEF-SEC-09). */
 export const receiptSchema = object({
   sinkId: idSchema,
   compositeId: nameSchema,
@@ -121,9 +128,11 @@ export const receiptSchema = object({
   providerReference: ownName.optional(),
 });
 
+/** The fields that name one child of one composite. */
 const about = { compositeId: nameSchema, compositeDigest: z.string(), childId: nameSchema };
 const presented = { ...about, handle: z.unknown().describe('EH_i: see `handle` beside the methods') };
 const nothing = object({});
+/** The response that reports a child's state. */
 const decided = object({
   decision: z.enum(CHILD_STATES),
   reasonCode: code.optional(),
@@ -133,6 +142,7 @@ const decided = object({
 /** What the harness asks a sink. */
 export const SINK_METHODS = {
   /**
+   * This is the first call after each start.
    * The request also has `protocolVersions`, the list of versions on offer. Respond with one of them as `protocolVersion`, and with
    * `sink: {name, version}`, `capabilities`, and a `sinkId` that is always the same
    * (CEF-DIG-12). `log` and `world` may each have a `url`.
@@ -159,11 +169,13 @@ export const SINK_METHODS = {
     }),
   },
   /**
+   * This gives you the child's act.
    * Respond with `{}` once the act is durable (CONTRACT-STAGING). The last act counts, but after PREPARED it changes
    * nothing (CEF-PRE-01).
    */
   'sink.stage': { params: object({ compositeId: nameSchema, childId: nameSchema, act }), result: nothing },
   /**
+   * This asks for your promise.
    * Respond with `decision` (PREPARED or REJECTED), `reasonCode` and `receipt`. With PREPARED you may add `registerId`
    * and `key`. The request may have a `hint`, which is the coordinator's description of the act. Never use it: check
    * the handle against what is staged (CEF-PRE-02).
@@ -178,14 +190,17 @@ export const SINK_METHODS = {
       decision: z.enum(['PREPARED', 'REJECTED']),
       reasonCode: code.optional(),
       receipt: receiptSchema.optional(),
-      /** Any value is read, because the name was free in the released versions. */
+      /** Any value is read, because released versions let a sink use these two names for anything. */
       registerId: z.unknown().optional().describe('with PREPARED, as a text: that of the log which the promise obeys'),
       key: z.unknown().optional().describe('with PREPARED, as a text: the name of the reservation at the provider'),
     }),
   },
-  /** Respond as to `sink.prepare`, with any state as `decision`. The request may have `decisionEvidence`. */
+  /**
+   * This says that the log has decided COMMIT. Respond as to `sink.prepare`, with any state as `decision`. The request
+   * may have `decisionEvidence`.
+   */
   'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
-  /** Respond as to `sink.commit`. */
+  /** This says that the log has decided ABORT. Respond as to `sink.commit`. */
   'sink.abort': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
   /**
    * This needs the capability `compensation`. The params are those of the compensation, whose handle has the field
@@ -242,6 +257,7 @@ export const SINK_METHODS = {
    */
   'fault.set': { params: object({ consumeStore: z.enum(['up', 'down']) }), result: nothing },
   /**
+   * This moves your virtual clock by `ms`.
    * Respond with `now`. Either jump to the new time, or step from timer to timer, including timers that are set on the
    * way. You may wait for an open call, but the timers of other children must fire.
    */

@@ -1,6 +1,13 @@
 /**
- * The routes of an API as the kit gets them: plain data, in which each value of a request names its source. A binding
- * has no sample, so none can be paid.
+ * Builds the requests to an existing API. A *binding* is the API's routes as plain data, in which each value of a
+ * request is a *term* that names its source. A binding keeps none of the sample values of the effects file, so no test
+ * amount can be paid by accident.
+ *
+ * The rule is that a request never contradicts the act that was signed. If it would, `Unfit` is thrown and nothing is
+ * sent.
+ *
+ * For the act `{ "amount": 5 }`, a body with the terms `{ amount: act.amount, ref: order }` becomes `{ "amount": 5,
+ * "ref": "9f2c…" }`. With the constant `amount: 7`, the request is unfit.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Listing } from '../../io/listing.ts';
@@ -10,9 +17,15 @@ export type Path = readonly string[];
 
 export type Term =
   | { readonly from: 'act'; readonly path: Path }
-  /** The key of the hooks, the idempotency key of the route, and the API's id. */
+  /**
+   * `order`: the one key that all hooks get for this payment. `key`: the idempotency key of one route, which is `order`
+   * and the route's verb. `id`: the API's own id for the payment.
+   */
   | { readonly from: 'order' | 'key' | 'id' }
-  /** `variable`: it was read from there, and may be a secret. `agreesWith`: if the act has that member, it must be equal. */
+  /**
+   * `variable`: the environment variable that gave the value, which may be a secret. `agreesWith`: a field that, if the
+   * act has it, must equal the value.
+   */
   | { readonly from: 'constant'; readonly value: unknown; readonly variable?: string; readonly agreesWith?: Path }
   | { readonly from: 'text'; readonly parts: Text }
   | { readonly from: 'object' | 'list'; readonly members: Members };
@@ -21,11 +34,15 @@ export type Text = readonly (string | Term)[];
 export type Members = readonly (readonly [name: string, term: Term])[];
 
 export interface BoundRoute {
+  /**
+   * `do` pays at once. `prepare` reserves, `commit` pays the reservation, and `abort` releases it. `list` and `read`
+   * show what exists.
+   */
   readonly verb: 'do' | 'prepare' | 'commit' | 'abort' | 'list' | 'read';
   readonly method: string;
   readonly path: Text;
   readonly headers: Members;
-  /** That of the first route is laid over the whole act. */
+  /** The body of `do` and `prepare` is merged into the whole act (`mergeIntoAct`). Any other body is sent as it is. */
   readonly body: Term | undefined;
   readonly isForm: boolean;
 }
@@ -33,28 +50,33 @@ export interface BoundRoute {
 export interface Binding {
   /** The first one begins the effect. With `read`, a known id is looked up there. */
   readonly routes: readonly [BoundRoute, ...BoundRoute[]];
-  /** Where the first answer has the id. */
+  /** The JSON pointer to the id in the response to the first route. */
   readonly idAt: string;
-  /** The status by which the API declines for good, if a status alone says that. */
+  /** The status by which the API declines permanently, if a status alone says that. */
   readonly refusal: number | undefined;
+  /** Where the response to `list` has its items, and what their states mean. */
   readonly listing: Listing;
-  /** What the items of one order have, by JSON pointer. Undefined: its key, anywhere. */
+  /**
+   * The values, by JSON pointer, that mark a listed item as this order's. If undefined, the item has the order's key
+   * anywhere.
+   */
   readonly where: Members | undefined;
   /** What a 404 at `list` means until the API has accepted the order. Afterwards it is always unknown. */
   readonly notFound: 'absent' | 'unknown';
 }
 
+/** The values that terms are evaluated with. An empty string is a value that is not known yet. */
 export interface Sources extends Readonly<Record<'order' | 'key' | 'id', string>> {
   readonly act: object;
 }
 
-/** The request could not carry the act as it was signed. The message names members, and none of their values. */
+/** The request could not carry the act as it was signed. The message names fields, and none of their values. */
 export class Unfit extends Error {}
 
 export const nameOf = (path: Path): string => ['act', ...path].join('.');
 export const beginsWith = (path: Path, start: Path): boolean => start.every((name, index) => path[index] === name);
 
-/** The terms that it is made of, down to their sources. */
+/** The leaves of a term: all that it contains, without the objects, lists and texts around them. */
 export function sourcesOf(term: string | Term): readonly Term[] {
   if (typeof term === 'string') return [];
   if ('members' in term) return term.members.flatMap(([, each]) => sourcesOf(each));
@@ -92,20 +114,23 @@ function textOf(parts: Text, sources: Sources, encode: (text: string) => string)
   return texts.join('');
 }
 
-/** Adds to the act, and replaces a member only by a term that is made of that member, such as "{amount}.00". */
-function overAct(term: Term, sources: Sources, path: Path): unknown {
+/**
+ * Adds the term's fields to those of the act. It replaces a field of the act only by an equal value, or by a term that
+ * is made from that field, such as "{amount}.00".
+ */
+function mergeIntoAct(term: Term, sources: Sources, path: Path): unknown {
   const signed = memberAt(sources.act, path);
   if ('members' in term && isObject(signed) && Array.isArray(signed) === (term.from === 'list')) {
-    const own = term.members.map(([name, each]) => [name, overAct(each, sources, [...path, name])] as const);
+    const own = term.members.map(([name, each]) => [name, mergeIntoAct(each, sources, [...path, name])] as const);
     return joined(term.from, [...new Map([...Object.entries(signed), ...own])]);
   }
   const value = evaluate(term, sources);
-  const isMadeOfIt = sourcesOf(term).some((each) => each.from === 'act' && beginsWith(each.path, path));
-  if (signed === undefined || isMadeOfIt || isDeepStrictEqual(signed, value)) return value;
+  const isMadeFromField = sourcesOf(term).some((each) => each.from === 'act' && beginsWith(each.path, path));
+  if (signed === undefined || isMadeFromField || isDeepStrictEqual(signed, value)) return value;
   throw clash(path);
 }
 
-/** `{ metadata: { order } }` is the field `metadata[order]`. A member that is null or empty has no field. */
+/** `{ metadata: { order } }` is the field `metadata[order]`. A value that is null or empty has no field. */
 function fieldsOf(value: unknown, name: string): readonly string[] {
   if (!isObject(value)) return value === null ? [] : [[name, String(value)].map(encodeURIComponent).join('=')];
   return Object.entries(value).flatMap(([member, inner]) => {
@@ -118,20 +143,29 @@ function fieldsOf(value: unknown, name: string): readonly string[] {
   });
 }
 
-/** An empty segment, or one of dots, would lead to another route. */
+/** Counts the segments of a URL's path that are empty, `.` or `..`. */
+const countDotOrEmptySegments = (url: string): number =>
+  url.replace(/\?.*/, '').match(/\/\.{0,2}(?=\/|$)/g)?.length ?? 0;
+
+/** A value that adds such a segment would lead to another route. The route may have some itself, such as a final slash. */
 function pathOf({ path }: BoundRoute, sources: Sources): string {
-  const strays = (text: string) => text.replace(/\?.*/, '').match(/\/\.{0,2}(?=\/|$)/g)?.length;
   const text = textOf(path, sources, encodeURIComponent);
-  if (strays(text) === strays(textOf(path, sources, () => 'x'))) return text;
+  const withHarmlessValues = textOf(path, sources, () => 'x');
+  if (countDotOrEmptySegments(text) === countDotOrEmptySegments(withHarmlessValues)) return text;
   throw new Unfit('a value in the path is empty, or only dots');
 }
 
-/** An API may prefer the query to the body, so a literal there must agree with the act's member of that name. */
+/** An API may prefer the query to the body, so a literal there must agree with the act's field of that name. */
 function checkQuery({ path }: BoundRoute, sources: Sources): void {
-  const [, query] = textOf(path, sources, () => '\0').split('?');
+  const termMark = '\0';
+  const [, query] = textOf(path, sources, () => termMark).split('?');
   for (const [name, value] of new URLSearchParams(query)) {
-    const member = name.replaceAll(']', '').split(/[.[]/);
-    if (!value.includes('\0') && (asText(memberAt(sources.act, member)) ?? value) !== value) throw clash(member);
+    const isLiteral = !value.includes(termMark);
+    if (!isLiteral) continue;
+    /** Both `to[iban]` and `to.iban` name a nested field. */
+    const field = name.replaceAll(']', '').split(/[.[]/);
+    const signed = asText(memberAt(sources.act, field));
+    if (signed !== undefined && signed !== value) throw clash(field);
   }
 }
 
@@ -145,7 +179,8 @@ export interface Request {
 export function requestOf(route: BoundRoute, sources: Sources): Request {
   const { verb, body, isForm } = route;
   if (['do', 'prepare', 'commit'].includes(verb)) checkQuery(route, sources);
-  const content = body && (verb === 'do' || verb === 'prepare' ? overAct(body, sources, []) : evaluate(body, sources));
+  const content =
+    body && (verb === 'do' || verb === 'prepare' ? mergeIntoAct(body, sources, []) : evaluate(body, sources));
   const type = isForm ? 'application/x-www-form-urlencoded' : 'application/json';
   const headers = route.headers.map(([name, term]) => [name, textOf([term], sources, String)] as const);
   const [broken] = headers.find(([, text]) => /[^\t -~\x80-\xff]/.test(text)) ?? [];

@@ -1,8 +1,9 @@
 /** Hooks in JavaScript: what `createHooks` is given, what it returns, and one call of that. */
 import { type Thrown, thrownOf } from '../../io/thrown.ts';
+import { isObject } from '../../io/values.ts';
 import { kitHooks, type SinkHooks } from '../sink/hook-names.ts';
 import { type AnyAct, type HookCall, type HookName, hookFor } from '../sink/hooks.ts';
-import type { Heard } from './wire.ts';
+import type { HookResponse } from './wire.ts';
 
 export interface HooksSetting {
   /** Only under test: a folder that survives a kill, and is empty at the start of each case. */
@@ -19,23 +20,24 @@ export interface HooksSetting {
 export type HooksInstance<Act = AnyAct> = SinkHooks<Act> & { close?(): unknown };
 export type CreateHooks<Act = AnyAct> = (setting: HooksSetting) => HooksInstance<Act> | Promise<HooksInstance<Act>>;
 
-/** Those that it has, as the kit spells them. */
+/** The names of the hooks that the instance has, with `lookup` spelled `lookUp`. */
 export const hookNamesOf = (instance: HooksInstance): readonly string[] =>
   Object.entries(kitHooks(instance)).flatMap(([name, hook]) => (typeof hook === 'function' ? name : []));
 
-export const unknownAfter = (thrown: Thrown): Heard => ({ outcome: 'unknown', why: thrown.message, thrown });
+export const unknownAfter = (thrown: Thrown): HookResponse => ({ outcome: 'unknown', why: thrown.message, thrown });
 
 /** For a test, which reports an exception with its stack, and a missing `return` as such. */
-export async function responseOf(instance: HooksInstance, hook: HookName, call: HookCall): Promise<Heard> {
+export async function responseOf(instance: HooksInstance, hook: HookName, call: HookCall): Promise<HookResponse> {
   try {
     const answer = await kitHooks(instance)[hookFor(hook, call)]?.(call);
     if (typeof answer === 'string') return { outcome: answer };
-    const { outcome, reference, why, acceptedAs } = Object(answer);
+    const fields: Readonly<Record<string, unknown>> = isObject(answer) ? answer : {};
+    const { outcome, reference, why, acceptedAs } = fields;
     if (typeof outcome !== 'string') return { outcome: 'unknown', why: 'it returned no outcome, such as "done"' };
     const given = Object.entries({ reference, why, acceptedAs }).filter(
       ([, value]) => value !== undefined && value !== null,
     );
-    return { outcome, ...Object.fromEntries(given.map(([name, value]) => [name, String(value)])) } as Heard;
+    return { outcome, ...Object.fromEntries(given.map(([name, value]) => [name, String(value)])) } as HookResponse;
   } catch (error) {
     return unknownAfter(thrownOf(error));
   }

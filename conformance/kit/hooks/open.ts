@@ -1,63 +1,20 @@
-/** Hooks by the name of their target. The sidecar and the suite both reach them through `connect`. */
-import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
-import { decoded } from '../../../model/lenient.ts';
+/** Connects to a vendor's hooks, wherever they are (`source.ts`). The sidecar and the test suite both use `connect`. */
+import { resolve } from 'node:path';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
-import { filledCommand } from '../../io/launch/filled-command.ts';
 import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
-import { filledText, PLACEHOLDER } from '../../io/values.ts';
 import { kitHooks } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
-import type { Binding } from './binding.ts';
+import { launchOf } from './environment.ts';
 import { Program, QUOTE_PORT } from './program.ts';
-import { byRoutes } from './routes.ts';
+import { byRoutes } from './route-hooks.ts';
+import { canReserve, type Described, isFile, type Setting, type Source, sourceOf, urlOf } from './source.ts';
 import { withWatchdog } from './watchdog.ts';
-import { hear, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
-
-type Optional<Members> = { readonly [Name in keyof Members]?: Members[Name] | undefined };
-type Command = { run: string; env: Readonly<Record<string, string>> };
-
-/** What a file says of hooks. */
-export interface Described {
-  /** How their program is started. */
-  readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
-    readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
-    readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
-    readonly database?: { readonly name?: string; readonly env?: string | undefined } | undefined;
-  };
-  /** The routes that are the hooks. Absent if `run` serves hooks itself. */
-  readonly binding?: Binding | undefined;
-  /** The variable with the URL of the API, if the file has no program. */
-  readonly urlIn?: string | undefined;
-}
-
-export interface Source<File extends Described = Described> {
-  /** What follows `hooks:`, `post-only:` and `reversible:`. */
-  readonly where: string;
-  readonly isPostOnly: boolean;
-  /** Declared, and never found by a trial: hooks without `reverse` may take any name for that of another hook. */
-  readonly isReversible?: boolean;
-  readonly file?: File;
-}
-
-export interface Setting {
-  /** Only under test: where the harness plays the provider. */
-  readonly providerUrl?: string;
-  /** Only under test: the URL of their first store. */
-  readonly databaseUrl?: string;
-  /** Only under test: further variables for a command, such as those of its clock. */
-  readonly variables?: Readonly<Record<string, string>>;
-  /** Only under test: the values of placeholders such as `{db.url}`, for all that the harness has started. */
-  readonly placeholders?: Readonly<Record<string, string>>;
-  readonly dataDir?: string;
-  /** Told of what a command prints. */
-  readonly printed?: (text: string) => void;
-}
+import { callWithTimeout, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
 
 export interface Connection {
   readonly send: Transport;
-  /** They run in a process that `start` makes. */
+  /** True if the hooks run in a process that `start` makes. */
   readonly isCommand?: boolean;
   /** Resolves once the hooks can be called, with their URL if they have one. It rejects with `CannotStart`. */
   start(): Promise<string>;
@@ -65,125 +22,85 @@ export interface Connection {
   canReverse(): Promise<boolean>;
   /** As SIGKILL. The next call starts them again. */
   kill(): Promise<void>;
-  /** Of another command of their file, in their surroundings. `instead` replaces parts of their setting. */
+  /**
+   * How to start another command of the effects file in the hooks' environment. `instead` replaces parts of the
+   * setting.
+   */
   launchOf(command: string, instead?: Setting): Launch;
 }
-
-export function sourceOf(target: string): Source<never> {
-  const [, kinds = '', where = ''] = /^(?:hooks:)?((?:post-only:|reversible:)*)\s*(.*)$/s.exec(target) ?? [];
-  return { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
-}
-
-/** A command may end in the name of a document too, so a name with a space or a colon must be that of a file that exists. */
-export const isFile = ({ where }: Source): boolean =>
-  /\.(jsonc?|ya?ml|gz)$/i.test(where) && (!/[\s:]/.test(where) || existsSync(where));
 
 /** What is left of `127.0.0.1:$PORT` or `--port $PORT` once the user's own shell has put nothing in the place of the variable. */
 const LOST_PORT = /(?:localhost|\d+\.\d+\.\d+\.\d+|\]):(?:\s|$)|\s--port(?:=(?:\s|$)|\s*$|\s+-)/;
 
-/** Of hooks that run already. */
-export const urlOf = ({ where, file }: Source): string | undefined =>
-  /^https?:/.test(where) ? where : file?.spec.server?.url;
+const MODULE = 'module:';
+const STDIO = 'stdio:';
 
-export const canReserve = ({ isPostOnly, file }: Source): boolean =>
-  file?.binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;
-
+/** Starts nothing yet. It throws `CannotStart` for a target that cannot work. */
 export function connect(source: Source, setting: Setting): Connection {
   const { where, file, isReversible = false } = source;
   if (isReversible && file?.binding)
     throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
-  if (file === undefined && !/^(stdio|module|https?):/.test(where) && LOST_PORT.test(where))
+  const isServerCommand = file === undefined && !/^(stdio|module|https?):/.test(where);
+  if (isServerCommand && LOST_PORT.test(where))
     throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT}`);
-  const { server, run = where } = file?.spec ?? {};
-  const [, isStdio, command = ''] = /^(stdio:)?(.*)$/s.exec(server?.run ?? run) ?? [];
-  const launchOf = (text: string, instead?: Setting): Launch => ({
-    kind: 'program',
-    ...surroundings(source, { ...setting, ...instead }, text, program.port),
-  });
-  const program: Program = new Program(
-    () => {
-      if (isStdio) return { ...launchOf(command), kind: 'peer' };
-      return file?.binding ? launchOf(command) : withSecret(launchOf(command), program.secret);
-    },
-    typeof server?.port === 'number' ? server.port : undefined,
-  );
-  if (where.startsWith('module:'))
-    return { ...inProcess(where.slice('module:'.length), setting, isReversible), launchOf };
-  const url = file?.urlIn === undefined ? urlOf(source) : (setting.providerUrl ?? process.env[file.urlIn] ?? '');
-  if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${file?.urlIn ?? 'the target'} holds no URL`);
-  const base = async () => url ?? program.url();
-  const secret = () => (url === undefined ? program.secret : process.env[SECRET_VARIABLE]);
-  const send = file?.binding ? byRoutes(file.binding, base) : isStdio ? program.overStdio : overHttp(base, secret);
+  return where.startsWith(MODULE) ? connectToModule(source, setting) : connectToProcess(source, setting);
+}
+
+/** The hooks run in another process: a server that runs already, or else a program that the first call starts. */
+function connectToProcess(source: Source, setting: Setting): Connection {
+  const { file, isReversible = false } = source;
+  const program = programOf(source, setting);
+  const runningUrl = runningUrlOf(source, setting);
+  const baseUrl = async () => runningUrl ?? program.url();
+  const secret = () => (runningUrl === undefined ? program.secret : process.env[SECRET_VARIABLE]);
+  const transport = (): Transport => {
+    if (file?.binding) return byRoutes(file.binding, baseUrl);
+    return commandOf(source).startsWith(STDIO) ? program.overStdio : overHttp(baseUrl, secret);
+  };
   return {
-    send,
-    isCommand: url === undefined,
-    start: base,
+    send: transport(),
+    isCommand: runningUrl === undefined,
+    start: baseUrl,
     canReverse: async () => isReversible,
     kill: () => program.kill(),
-    launchOf,
+    launchOf: (command, instead) => launchOf(source, { ...setting, ...instead }, command, program.port),
   };
 }
 
+const commandOf = ({ where, file }: Source): string => file?.spec.server?.run ?? file?.spec.run ?? where;
+
+/** Undefined if no server runs yet. Under test, the harness's provider stands in for the API that `urlIn` names. */
+function runningUrlOf(source: Source, { providerUrl }: Setting): string | undefined {
+  const variable = source.file?.urlIn;
+  const url = variable === undefined ? urlOf(source) : (providerUrl ?? process.env[variable] ?? '');
+  if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${variable ?? 'the target'} holds no URL`);
+  return url;
+}
+
+/** Only hooks over HTTP get the secret. A pipe needs none, and an existing API would not check it. */
+function programOf(source: Source, setting: Setting): Program {
+  const command = commandOf(source);
+  const launchAt = (port: number, secret: string): Launch => {
+    if (command.startsWith(STDIO))
+      return { ...launchOf(source, setting, command.slice(STDIO.length), port), kind: 'peer' };
+    const launch = launchOf(source, setting, command, port);
+    return source.file?.binding ? launch : withSecret(launch, secret);
+  };
+  const port = source.file?.spec.server?.port;
+  return new Program(launchAt, typeof port === 'number' ? port : undefined);
+}
+
+/** Gives the program the secret, and hides it in what the program prints. */
 function withSecret(launch: Launch, secret: string): Launch {
   const { env, printed } = launch;
   const hiding = (text: string) => printed?.(text.replaceAll(secret, '***'));
   return { ...launch, env: { ...env, [SECRET_VARIABLE]: secret }, ...(printed && { printed: hiding }) };
 }
 
-/** Under test, the program of a file gets only the variables that the file names, so that it finds no live key. */
-function surroundings({ where, file }: Source, setting: Setting, command: string, port: number): Omit<Launch, 'kind'> {
-  const { providerUrl, dataDir = process.env.FINALITY_DATA_DIR ?? resolve() } = setting;
-  const told = { PORT: String(port), FINALITY_PROVIDER_URL: providerUrl };
-  if (file === undefined) return { ...setting, command, env: { ...process.env, ...setting.variables, ...told } };
-  const { services, database, server, env, passEnv = [], cwd = '' } = file.spec;
-  const here = resolve(dirname(where));
-  const urls = services.map(({ name, env = '' }) => [name, env, providerUrl ?? process.env[env]] as const);
-  const ofServices = Object.fromEntries(urls.map(([name, , is]) => [`${name}.url`, is]));
-  const ofStores = setting.placeholders ?? (database && databaseValues(database));
-  const values = { dir: dataDir, here, port, ...ofServices, ...ofStores };
-  const fill = (text: string): string => filledText(text, (name) => Reflect.get(values, name));
-  const inherited = providerUrl === undefined ? Object.keys(process.env) : ['PATH', 'HOME', 'LANG', ...passEnv];
-  const variables = [
-    ...inherited.map((name) => [name, process.env[name]]),
-    ...Object.entries(setting.variables ?? {}),
-    ...Object.entries({ ...env, ...server?.env }).map(([name, value]) => [name, fill(value)]),
-    ...urls.filter(([, name]) => name !== '').map(([, name, is]) => [name, is]),
-    [typeof server?.port === 'string' ? server.port.slice('env:'.length) : 'PORT', told.PORT],
-  ];
-  return {
-    ...setting,
-    command: filledCommand(command, PLACEHOLDER, (name) => Reflect.get(values, name)),
-    cwd: resolve(here, fill(cwd)),
-    env: Object.fromEntries(variables),
-  };
-}
-
-/** In production, the URL of the database is that of the variable which the file names. */
-function databaseValues({
-  name: service = 'database',
-  env: variable,
-}: NonNullable<Described['spec']['database']>): Readonly<Record<string, string>> {
-  const url = process.env[variable ?? ''];
-  if (url === undefined || !URL.canParse(url)) {
-    const remedy =
-      variable === undefined ? 'give it "env", and put the URL into that variable' : `set ${variable} to it`;
-    throw new CannotStart(`only a test starts the "database" of the file, so its URL is needed: ${remedy}`);
-  }
-  return placeholdersOfStore(service, url);
-}
-
-/** The values of `{SERVICE.url}` and its parts. A URL of a socket has no parts. */
-export function placeholdersOfStore(service: string, url: string): Readonly<Record<string, string>> {
-  if (!URL.canParse(url)) return { [`${service}.url`]: url };
-  const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
-  const usualPort = protocol.startsWith('postgres') ? '5432' : '3306';
-  const login = { user: decoded(username), password: decoded(password) };
-  const parts = Object.entries({ url, host, port: port || usualPort, name: decoded(pathname.slice(1)), ...login });
-  return Object.fromEntries(parts.map(([name, part]) => [`${service}.${name}`, part]));
-}
-
 /** A module exports `createHooks(setting)`. The sidecar runs it in its own process. */
-function inProcess(path: string, setting: Setting, isReversible: boolean): Omit<Connection, 'launchOf'> {
+function connectToModule(source: Source, setting: Setting): Connection {
+  const { where, isReversible = false } = source;
+  const path = where.slice(MODULE.length);
   let made: Promise<Hooks> | undefined;
   const create = async (): Promise<Hooks> => {
     const { createHooks } = await moduleAt(resolve(path));
@@ -205,10 +122,17 @@ function inProcess(path: string, setting: Setting, isReversible: boolean): Omit<
     made = undefined;
   };
   const canReverse = async (): Promise<boolean> => typeof (await start()).reverse === 'function';
-  return { send, start: () => start().then(() => ''), canReverse, kill };
+  const noPort = 0;
+  return {
+    send,
+    start: () => start().then(() => ''),
+    canReverse,
+    kill,
+    launchOf: (command, instead) => launchOf(source, { ...setting, ...instead }, command, noPort),
+  };
 }
 
-/** The functions that the kit is given. `ask` keeps to the answers that each may give. */
+/** Makes the functions that the kit is given. Each one calls `ask`, which must return only outcomes of that hook. */
 export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) => Promise<object>): Hooks {
   const names = canReserve(source)
     ? (['reserve', 'post', 'release', 'lookUp'] as const)
@@ -218,11 +142,12 @@ export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) =>
 
 export interface OpenOptions extends Setting {
   readonly timeoutMs: number;
-  /** Told before a wedged command is killed. */
+  /** It is called before a command that no longer responds is killed. */
   readonly wedged?: (why: string) => void;
   readonly readFile: (path: string) => Described | Promise<Described>;
 }
 
+/** Starts the hooks for the sidecar. Each call has a timeout, and a command that no longer responds is restarted. */
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
   const { timeoutMs, readFile, wedged, ...setting } = options;
   const named = sourceOf(target);
@@ -234,6 +159,7 @@ export async function openHooks(target: string, options: OpenOptions): Promise<H
     return kill();
   };
   const watched = isCommand ? withWatchdog(send, restart) : send;
-  const hooks = hooksOf(source, (hook, call) => hear(watched, hook, call, timeoutMs));
+  const hooks = hooksOf(source, (hook, call) => callWithTimeout(watched, hook, call, timeoutMs));
+  /** Every transport sends a post that has a `parent` to the hook `reverse` (`hookFor`), so one function serves both. */
   return { ...hooks, ...((await canReverse()) && { reverse: hooks.post }), close: kill };
 }

@@ -1,4 +1,7 @@
-/** A command of the vendor's: hooks over HTTP or stdio, or a service. If it has ended, the next call starts it again. */
+/**
+ * Runs a command of the vendor's: hooks over HTTP or stdio, or a service. The first call starts it. Once it has ended,
+ * was killed or has failed to start, the next call starts it again, with a new secret and usually a new port.
+ */
 
 import { randomBytes } from 'node:crypto';
 import { excerpt } from '../../../model/excerpt.ts';
@@ -9,37 +12,47 @@ import { freePort } from '../../io/free-port.ts';
 import { type Launch, Process } from '../../io/launch/process.ts';
 import { asOneProcess } from '../../io/launch/shell.ts';
 import { Lines } from '../../io/lines.ts';
-import { answerIn, type Heard, lineFor, type Transport } from './wire.ts';
+import { answerIn, type HookResponse, lineFor, type Transport } from './wire.ts';
 
 /** The command may compile first. */
 const START_MS = 60_000;
-/** A command over stdio does not say when it is ready. One that is misspelt has ended by then. */
-const FALSE_START_MS = 100;
+/** A command over stdio does not say when it is ready, so it counts as ready if it still runs after this time. */
+const STDIO_START_MS = 100;
 
-/** A server does not notice that its caller was killed. This ends its group when the caller's pipe closes. */
+/**
+ * A prefix for the command of a server, which would not notice that its caller was killed. It copies stdin, the
+ * caller's pipe, to descriptor 9, because a background job gets no stdin. That job waits until the pipe closes, and
+ * kills the process group.
+ */
 const GUARD = 'exec 9<&0; (read _ <&9; kill -KILL 0) >/dev/null 2>&1 & ';
 
 export const QUOTE_PORT = "if it has $PORT, put it in single quotes, hooks:'COMMAND', or your own shell replaces that";
 
 export class Program {
-  private readonly launchAt: (port: number) => Launch;
+  private readonly launchAt: (port: number, secret: string) => Launch;
   private readonly fixedPort: number | undefined;
   private readonly howToListen: string | undefined;
+  /** The start that calls wait for. Undefined if the next call must start the program. */
   private running: Promise<Process> | undefined;
+  /** The process of the latest start. It may have ended; the next start kills what it has left behind. */
   private process: Process | undefined;
-  private readonly waiting = new Map<number, (heard: Heard) => void>();
+  /** By their id: the calls over stdio that wait for a response. */
+  private readonly waiting = new Map<number, (response: HookResponse) => void>();
   private calls = 0;
   /**
-   * It has answered, or has run until it was killed. If it ends at a later start, the call is `unknown`, however soon that
-   * happens: what a failure is called must not depend on the speed of the machine.
+   * True once the program has responded, or has run until it was killed. A later start over stdio then counts as ready
+   * at once. If that process ends, the call is `unknown` and not `CannotStart`, whatever the speed of the machine.
    */
-  private hasRun = false;
+  private isKnownToStart = false;
   port = 0;
-  /** Of this start, for hooks over HTTP. */
+  /** The secret of the latest start, by which hooks over HTTP know their caller. */
   secret = '';
 
-  /** A launch of the kind `peer` talks over stdio. Any other is ready when it listens at the port. `howToListen` replaces the advice for hooks. */
-  constructor(launchAt: (port: number) => Launch, fixedPort?: number, howToListen?: string) {
+  /**
+   * A launch of the kind `peer` talks over stdio. Any other is ready when it listens at the port. `howToListen` is for
+   * a service that is not hooks: the advice that the error of a failed start gives.
+   */
+  constructor(launchAt: (port: number, secret: string) => Launch, fixedPort?: number, howToListen?: string) {
     this.howToListen = howToListen;
     this.launchAt = launchAt;
     this.fixedPort = fixedPort;
@@ -47,31 +60,31 @@ export class Program {
 
   /** Resolves with its base URL once it runs. */
   async url(): Promise<string> {
-    await this.up();
+    await this.ensureRunning();
     return `http://127.0.0.1:${this.port}`;
   }
 
-  /** Of its present start. */
+  /** The process id of the latest start. */
   get pid(): number | undefined {
     return this.process?.child.pid;
   }
 
   readonly overStdio: Transport = async (hook, call, signal) => {
-    const { child } = await this.up();
+    const { child } = await this.ensureRunning();
     const id = ++this.calls;
-    const heard = new Promise<Heard>((resolve) => this.waiting.set(id, resolve));
+    const response = new Promise<HookResponse>((resolve) => this.waiting.set(id, resolve));
     child.stdin?.write(lineFor(id, hook, call));
-    return unlessEnded(heard, signal).finally(() => this.waiting.delete(id));
+    return unlessEnded(response, signal).finally(() => this.waiting.delete(id));
   };
 
   async kill(): Promise<void> {
     const { process } = this;
-    this.hasRun ||= process !== undefined && process.exit === undefined;
+    this.isKnownToStart ||= process !== undefined && process.exit === undefined;
     this.running = undefined;
     await process?.killTree();
   }
 
-  private up(): Promise<Process> {
+  private ensureRunning(): Promise<Process> {
     if (this.running !== undefined) return this.running;
     const starting = this.start();
     this.running = starting;
@@ -89,51 +102,53 @@ export class Program {
     await before?.killTree();
     this.port = this.fixedPort ?? (await freePort());
     this.secret = randomBytes(24).toString('hex');
-    const launch = this.launchAt(this.port);
-    const process = new Process(
-      launch.kind === 'peer' ? launch : { ...launch, command: GUARD + asOneProcess(launch.command) },
-    );
+    const launch = this.launchAt(this.port, this.secret);
+    const isStdio = launch.kind === 'peer';
+    const process = new Process(isStdio ? launch : { ...launch, command: GUARD + asOneProcess(launch.command) });
     this.process = process;
     void process.exited.then(({ text }) => {
       if (this.process === process) this.running = undefined;
       for (const resolve of this.waiting.values()) resolve({ outcome: 'unknown', why: `it ${text}` });
     });
-    const isReady =
-      launch.kind === 'peer'
-        ? await this.hasBegun(process)
-        : await process.ready(() => isListening({ host: '127.0.0.1', port: this.port }), START_MS);
+    if (isStdio) this.readResponses(process);
+    const isReady = isStdio
+      ? await this.survivesStart(process)
+      : await process.ready(() => isListening({ host: '127.0.0.1', port: this.port }), START_MS);
     if (isReady) return process;
-    const isSilent = process.exit === undefined;
-    const how = process.exit?.text ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
+    const ownEnd = process.exit?.text;
+    const how = ownEnd ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
     await process.killTree();
-    const last = process.output.stderr.trim().split('\n').at(-1) ?? '';
+    const advice = this.adviceOnStart(process.output.stderr, { isStdio, hasEnded: ownEnd !== undefined });
+    throw new CannotStart(`the command ${how}${advice}`);
+  }
+
+  /** What follows the reason of a failed start: the program's own error message, and what to do. */
+  private adviceOnStart(stderr: string, { isStdio, hasEnded }: { isStdio: boolean; hasEnded: boolean }): string {
+    const lastLine = stderr.trim().split('\n').at(-1) ?? '';
     if (this.howToListen !== undefined) {
-      const reason = /^\S*Error\b.*/m.exec(process.output.stderr)?.[0] ?? last;
-      throw new CannotStart(`the command ${how}${reason && `: ${excerpt(reason)}`} (${this.howToListen})`);
+      const reason = /^\S*Error\b.*/m.exec(stderr)?.[0] ?? lastLine;
+      return `${reason && `: ${excerpt(reason)}`} (${this.howToListen})`;
     }
+    const quoted = lastLine && `: ${excerpt(lastLine)}`;
+    if (isStdio) return quoted;
     const hint =
-      launch.kind === 'peer'
-        ? ''
-        : ' (it must serve HTTP at the port in PORT, or at {port} in the command of a file; else write stdio:COMMAND)';
-    const quoting = launch.kind !== 'peer' && isSilent ? `; ${QUOTE_PORT}` : '';
-    throw new CannotStart(`the command ${how}${last === '' ? hint : `: ${excerpt(last)}`}${quoting}`);
+      ' (it must serve HTTP at the port in PORT, or at {port} in the command of a file; else write stdio:COMMAND)';
+    return `${quoted || hint}${hasEnded ? '' : `; ${QUOTE_PORT}`}`;
   }
 
-  private async hasBegun(process: Process): Promise<boolean> {
-    const ended = this.listen(process);
-    return this.hasRun || (await within(ended, FALSE_START_MS)) === undefined;
+  private async survivesStart({ exited }: Process): Promise<boolean> {
+    return this.isKnownToStart || (await within(exited, STDIO_START_MS)) === undefined;
   }
 
-  /** Hands the answers on its stdout to the calls that wait, until it has ended. */
-  private listen({ child, exited }: Process): Promise<object> {
+  /** Hands the responses on the program's stdout to the calls that wait for them. */
+  private readResponses({ child }: Process): void {
     const line = (text: string): void => {
       const answer = answerIn(text);
       if (answer === undefined) return;
-      this.hasRun = true;
+      this.isKnownToStart = true;
       this.waiting.get(answer.id)?.(answer);
     };
     const lines = new Lines({ line, bad: () => {} });
     child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));
-    return exited;
   }
 }

@@ -1,59 +1,37 @@
 /**
- * The routes of an existing API as hooks. A status alone proves little, so every answer is read from the state that the
- * API shows afterwards.
+ * A client of an existing API, for one order during one call of a hook. It sends routes, reads the order's items, and
+ * learns the API's id on the way. `route-hooks.ts` draws the conclusions.
  */
-import { type Answered, itemsIn, stateIn, UnreadableList } from '../../io/listing.ts';
+import { type Answered, itemsIn, stateIn } from '../../io/listing.ts';
 import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
-import type { HookCall, HookName } from '../sink/hooks.ts';
+import type { HookCall } from '../sink/hooks.ts';
 import { keyOf } from '../sink/provider-key.ts';
 import { type Binding, type BoundRoute, evaluate, requestOf, type Sources, sourcesOf, Unfit } from './binding.ts';
-import { fetchText, type Heard, responseText, type Transport } from './wire.ts';
+import { fetchText } from './wire.ts';
 
-type Reply = Answered & { readonly status: number };
+export type Reply = Answered & { readonly status: number };
 
 const SEE_OTHER = 303;
-const isNamed = (state: string): boolean => ['held', 'stands', 'gone'].includes(state);
-const isGone = (state: string): boolean => state === 'gone';
-const unclear = (states: readonly string[], before = ''): Heard => ({
-  outcome: 'unknown',
-  why: `${before}"list" shows ${states.join(', ') || 'nothing'}`,
-});
-const hasIdInPath = ({ path }: BoundRoute): boolean => path.flatMap(sourcesOf).some(({ from }) => from === 'id');
 
-/** The kit keeps `acceptedAs` in its journal. It is kept here too, and at once, since the kit may stop waiting for the answer. */
-export function byRoutes(binding: Binding, base: () => Promise<string>): Transport {
-  const accepted = new Map<string, string | undefined>();
-  return async (hook, given, signal) => {
-    const key = keyOf(given);
-    const call = { ...given, acceptedAs: accepted.get(key) ?? given.acceptedAs };
-    const routes = new Routes(binding, await base(), call, signal);
-    routes.onAccepted = (id) => accepted.set(key, id);
-    const heard = await routes.answer(hook).catch((error: Error): Heard => {
-      /** Its message quotes the answer, which may have acts and secrets. */
-      if (error instanceof UnreadableList)
-        return { outcome: 'unknown', why: 'the answer to "list" has no JSON at "each"' };
-      if (routes.acceptedAs === undefined) throw error;
-      return { outcome: 'unknown', why: error.message };
-    });
-    const { acceptedAs } = routes;
-    if (heard.outcome !== 'unknown') accepted.delete(key);
-    return heard.outcome !== 'unknown' || acceptedAs === undefined ? heard : { ...heard, acceptedAs };
-  };
-}
-
-/** One call of a hook. */
 export class Routes {
-  /** Once the API has answered the first request with a 2xx or 303: its id, which may be empty. */
+  readonly binding: Binding;
+  /** The route that begins the effect: `do` or `prepare`. */
+  readonly first: BoundRoute;
+  /** The value of `{id}` in the next request, or empty while it is unknown. `sendFirst` and `readStates` update it. */
+  id: string;
+  /**
+   * Undefined unless the API is known to have accepted the first route, with a 2xx or 303. Then it is the id of that
+   * request, or empty if the response had none. A list never changes it.
+   */
   acceptedAs: string | undefined;
   onAccepted: (id: string) => void = () => {};
-  private readonly binding: Binding;
   private readonly base: string;
   private readonly call: HookCall;
   private readonly signal: AbortSignal;
-  private readonly first: BoundRoute;
-  private id: string;
-  /** Of the items that were seen last. */
-  private ids: readonly (string | undefined)[] = [];
+  /** True for a first route such as `PUT /holds/{id}`. The id is then the order's key, and not chosen by the API. */
+  private readonly isIdOurs: boolean;
+  /** The ids of the items that `readStates` has read last. */
+  private listedIds: readonly (string | undefined)[] = [];
 
   constructor(binding: Binding, base: string, call: HookCall, signal: AbortSignal) {
     this.binding = binding;
@@ -61,72 +39,21 @@ export class Routes {
     this.call = call;
     this.signal = signal;
     [this.first] = binding.routes;
-    this.id = hasIdInPath(this.first) ? keyOf(call) : call.reservationReference || (call.acceptedAs ?? '');
+    this.isIdOurs = this.first.path.flatMap(sourcesOf).some(({ from }) => from === 'id');
+    this.id = this.isIdOurs ? keyOf(call) : call.reservationReference || (call.acceptedAs ?? '');
   }
 
-  async answer(hook: HookName): Promise<Heard> {
-    this.acceptedAs = this.call.reservationReference || this.call.acceptedAs;
-    if (hook === 'release') return this.release();
-    if (hook === 'lookUp') return this.lookUp();
-    const isCommit = hook === 'post' && this.first.verb === 'prepare';
-    const why = isCommit ? undefined : this.misfit();
-    if (why !== undefined) return { outcome: 'refused', why };
-    if (isCommit && this.id === '') await this.states();
-    const { status, text } = await (isCommit ? this.request('commit') : this.begin());
-    const states = await this.states();
-    const isDone = hook === 'post' ? states.includes('stands') : states.includes('held') && status < 300;
-    if (isDone) return { outcome: 'done', reference: this.id };
-    const [isDeclined, isOver] = [this.isRefusal(status, isCommit), states.every(isGone)];
-    const isRefused = isCommit ? isDeclined || (isOver && states.length > 0) : isDeclined && isOver;
-    if (!isRefused) return unclear(states, `HTTP ${status}, and `);
-    return { outcome: 'refused', response: responseText(status, this.withoutVariables(text)) };
+  /** Whether the accepted request was missing in the last `readStates`. An item counts as that request unless their ids differ. */
+  isAcceptedButUnlisted(): boolean {
+    const { acceptedAs } = this;
+    if (acceptedAs === undefined) return false;
+    const canCompareIds = acceptedAs !== '' && !this.isIdOurs;
+    const isAnotherItem = (id: string | undefined) => canCompareIds && Boolean(id) && id !== acceptedAs;
+    return this.listedIds.every(isAnotherItem);
   }
 
-  /** After `absent` a `do` is sent again. One that the API has accepted must be seen to have failed first. */
-  private async lookUp(): Promise<Heard> {
-    const states = await this.states();
-    if (states.includes('stands')) return { outcome: 'done', reference: this.id };
-    const { acceptedAs, first } = this;
-    const isListed = this.ids.some((id) => id === acceptedAs || !id || !acceptedAs || hasIdInPath(first));
-    const mayCome = first.verb === 'do' && (states.includes('held') || (acceptedAs !== undefined && !isListed));
-    return states.every(isNamed) && !mayCome ? { outcome: 'absent' } : unclear(states);
-  }
-
-  /** A reserve that has left no clear trace may be on its way. It is repeated here, so that the late one changes nothing. */
-  private async release(): Promise<Heard> {
-    const isUnfit = this.misfit() !== undefined;
-    let states: readonly string[] = await this.states().catch((error: unknown) => {
-      if (error instanceof Unfit && isUnfit && this.acceptedAs === undefined) return [];
-      throw error;
-    });
-    if (isUnfit && states.length === 0) return this.releaseUnlisted();
-    if (states.length === 0 || !states.every(isNamed)) {
-      const isRefused = this.isRefusal((await this.begin()).status);
-      states = await this.states();
-      if (isRefused && states.length === 0) return this.releaseUnlisted();
-    }
-    if (states.includes('held')) {
-      await this.request('abort');
-      states = await this.states();
-    }
-    return states.length > 0 && states.every(isGone) ? { outcome: 'done' } : unclear(states);
-  }
-
-  /** A hold that the API has accepted may only have left the page, so it is ended by its id. */
-  private async releaseUnlisted(): Promise<Heard> {
-    if (this.acceptedAs === undefined) return { outcome: 'absent' };
-    const { status } = await this.request('abort');
-    const isOver = status < 300 || status === 409 || status === 410 || this.isRefusal(status);
-    return isOver ? { outcome: 'absent' } : unclear([], `HTTP ${status} at "abort", and `);
-  }
-
-  /** Nothing but its own word for it refuses a commit: that gives up a payment which the others count on. */
-  private isRefusal(status: number, isCommit = false): boolean {
-    return status === this.binding.refusal || (!isCommit && (status === 400 || status === 422));
-  }
-
-  /** Why one of the requests could not carry the act. All are tried before the first is sent. */
-  private misfit(): string | undefined {
+  /** Why one of the routes could not carry the act, or undefined if all can. It builds each request, and sends none. */
+  whyUnfit(): string | undefined {
     const { routes, where = [] } = this.binding;
     const sourcesFor = (verb: string): Sources => ({ ...this.sources(verb), id: this.id || 'id' });
     try {
@@ -139,8 +66,8 @@ export class Routes {
     }
   }
 
-  /** An API may echo a request, whose variables may be secrets. */
-  private withoutVariables(text: string): string {
+  /** Hides the values that came from environment variables. An API may echo a request, and they may be secrets. */
+  hideSecrets(text: string): string {
     const terms = this.binding.routes.flatMap(({ path, headers, body = '' }) => [
       ...path,
       ...headers.map(([, term]) => term),
@@ -152,36 +79,42 @@ export class Routes {
     return secrets.reduce((hidden, secret) => hidden.replaceAll(secret, '***'), text);
   }
 
-  private async begin(): Promise<Reply> {
+  /** Sends the first route, and notes the id if the API accepts it. */
+  async sendFirst(): Promise<Reply> {
     const reply = await this.request(this.first.verb);
     const { status, json } = reply;
     if (status >= 300 && status !== SEE_OTHER) return reply;
     /** A `do` that is sent again may make another payment than the one that has failed. */
-    const isKept = this.id !== '' && (this.first.verb !== 'do' || hasIdInPath(this.first));
-    if (!isKept) this.id = asText(pointedAt(json, this.binding.idAt)) ?? '';
+    const keepsId = this.id !== '' && (this.first.verb !== 'do' || this.isIdOurs);
+    if (!keepsId) this.id = asText(pointedAt(json, this.binding.idAt)) ?? '';
     this.acceptedAs = this.id;
     this.onAccepted(this.id);
     return reply;
   }
 
-  /** Of all that the API has for this key. It learns the id of a hold on the way. */
-  async states(): Promise<readonly string[]> {
+  /** Reads the state of each item of the order. The last item that is not gone gives `id` its value. */
+  async readStates(): Promise<readonly string[]> {
     const { listing, idAt } = this.binding;
     const items = await this.items();
-    this.ids = items.map((item) => asText(fieldOf(item, idAt.split('/').at(-1) ?? '')));
+    this.listedIds = items.map((item) => asText(fieldOf(item, idAt.split('/').at(-1) ?? '')));
     return items.map((item, index) => {
       const state = stateIn(listing, item) ?? `"${pointedAt(item, listing.state ?? '')}", which the file does not name`;
-      if (state !== 'gone') this.id = this.ids[index] ?? this.id;
+      if (state !== 'gone') this.id = this.listedIds[index] ?? this.id;
       return state;
     });
   }
 
+  /**
+   * Reads the order's items: by the route `read` if there is one and the id is known, and otherwise by `list`. Without
+   * the binding's `where`, an item is the order's if it has the order's key anywhere.
+   */
   async items(): Promise<readonly unknown[]> {
     const { routes, listing, where, notFound } = this.binding;
     const verb = this.id !== '' && routes.some((each) => each.verb === 'read') ? 'read' : 'list';
     const { path, body = '' } = this.route(verb);
     const needed = [...path, body, ...(where ?? []).map(([, term]) => term)].flatMap(sourcesOf);
-    if (this.id === '' && needed.some(({ from }) => from === 'id')) return [];
+    const lacksId = this.id === '' && needed.some(({ from }) => from === 'id');
+    if (lacksId) return [];
     const reply = await this.request(verb);
     if (reply.status === 404 && verb === 'list' && this.acceptedAs === undefined) {
       if (notFound === 'absent') return [];

@@ -5,15 +5,17 @@ import { text } from 'node:stream/consumers';
 import { excerpt } from '../../../model/excerpt.ts';
 import { afterWaiting } from '../../io/clock.ts';
 import type { Thrown } from '../../io/thrown.ts';
-import { fieldOf, leavesOf } from '../../io/values.ts';
+import { fieldOf, isObject, leavesOf } from '../../io/values.ts';
 import { fieldsOf, parentKeyOf } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from '../sink/hooks.ts';
 
-export interface Heard {
+/** The response to one call of a hook, over any transport. */
+export interface HookResponse {
   readonly outcome: Outcome;
   readonly reference?: string;
   /** What made it `unknown` or `refused`. */
   readonly why?: string;
+  /** With `unknown`: the id under which the provider has accepted a post that it does not show yet. */
   readonly acceptedAs?: string;
   /** Of a refusal over HTTP: its status and body. That may have acts, so it is for tests, and no log gets it. */
   readonly response?: string;
@@ -22,13 +24,13 @@ export interface Heard {
 }
 
 /** It may throw, and must end when the signal is aborted. */
-export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) => Promise<Heard>;
+export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) => Promise<HookResponse>;
 
 const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
 
 /** Any local user can reach a port on loopback. Hooks know the sidecar by this variable, which it repeats in a header. */
 export const SECRET_VARIABLE = 'FINALITY_HOOKS_SECRET';
-const proofOf = (secret: string | undefined) => (secret ? { 'finality-secret': secret } : {});
+const secretHeader = (secret: string | undefined) => (secret ? { 'finality-secret': secret } : {});
 
 /** A router or proxy answers 404 and 503 by itself, also about a request that took effect. So neither is here. */
 const STATUSES: Readonly<Record<number, Outcome>> = {
@@ -39,7 +41,7 @@ const STATUSES: Readonly<Record<number, Outcome>> = {
   429: 'not now',
 };
 
-/** The members "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
+/** The fields "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
 function actFieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
   const fields = new Map<string, unknown>();
   for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
@@ -72,8 +74,8 @@ export async function fetchText(url: string, options: http.RequestOptions, body?
 
 /** The body of an error often says what is wrong with the call. */
 export function responseText(status: number, body: string): string {
-  const said = excerpt(body.replace(/\s+/g, ' ').trim());
-  return said === '' ? `HTTP ${status}` : `HTTP ${status}: ${said}`;
+  const shown = excerpt(body.replace(/\s+/g, ' ').trim());
+  return shown === '' ? `HTTP ${status}` : `HTTP ${status}: ${shown}`;
 }
 
 export const overHttp =
@@ -81,7 +83,7 @@ export const overHttp =
   async (hook, call, signal) => {
     const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
     const proof = secret();
-    const options = { method: 'POST', headers: { ...FORM, ...proofOf(proof) }, signal };
+    const options = { method: 'POST', headers: { ...FORM, ...secretHeader(proof) }, signal };
     const { status, headers, text: body } = await fetchText(url, options, formOf(call));
     const outcome = STATUSES[status];
     const response = () => responseText(status, proof ? body.replaceAll(proof, '***') : body);
@@ -93,26 +95,33 @@ export const overHttp =
 export const lineFor = (id: number, hook: HookName, call: HookCall): string =>
   `${id} ${hookFor(hook, call).toLowerCase()} ${formOf(call)}\n`;
 
-/** Undefined for a line that is no answer. `hear` refuses a word that is no outcome. */
-export function answerIn(line: string): (Heard & { readonly id: number }) | undefined {
+/** Undefined for a line that is no answer. `callWithTimeout` refuses a word that is no outcome. */
+export function answerIn(line: string): (HookResponse & { readonly id: number }) | undefined {
   const [, id, word = '', reference = ''] = /^(\d+) (\S+) ?(.*)$/.exec(line.trim()) ?? [];
   return id === undefined ? undefined : { id: Number(id), outcome: word.replace('-', ' ') as Outcome, reference };
 }
 
 /** Whatever is not one of the hook's own answers, in time, is `unknown`. */
-export async function hear(send: Transport, hook: HookName, call: HookCall, timeoutMs: number): Promise<Heard> {
+export async function callWithTimeout(
+  send: Transport,
+  hook: HookName,
+  call: HookCall,
+  timeoutMs: number,
+): Promise<HookResponse> {
   const timeout = new AbortController();
   const { signal } = timeout;
   const cancel = afterWaiting(timeoutMs, () => timeout.abort());
   try {
-    const heard = await send(hook, call, signal);
-    refuseLongReference(heard.reference);
-    if (OUTCOMES[hook].some((each) => each === heard.outcome)) return heard;
-    return { outcome: 'unknown', why: `"${excerpt(String(heard.outcome))}" is no answer of ${hook.toLowerCase()}` };
+    const response = await send(hook, call, signal);
+    refuseLongReference(response.reference);
+    if (OUTCOMES[hook].some((each) => each === response.outcome)) return response;
+    return { outcome: 'unknown', why: `"${excerpt(String(response.outcome))}" is no answer of ${hook.toLowerCase()}` };
   } catch (error) {
     return {
       outcome: 'unknown',
-      why: signal.aborted ? `no answer in ${timeoutMs} ms` : String(Object(error).message ?? error),
+      why: signal.aborted
+        ? `no answer in ${timeoutMs} ms`
+        : String((isObject(error) ? error.message : undefined) ?? error),
     };
   } finally {
     cancel();

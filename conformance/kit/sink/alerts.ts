@@ -33,10 +33,10 @@ export async function raise(outside: Outside, alert: Alert): Promise<boolean> {
 
 /**
  * Alerts that are due later. They wait for the turn of no child, whose hook may hang, and no child waits for them,
- * since a pager may hang. On the harness's clock there are none.
+ * since a pager may hang. On a virtual clock there are none.
  */
 export class Reminders extends Part<{ readonly outside: Outside; readonly clock: Clock }> {
-  /** By name: what cancels its timer. It stays after the alert, so there is one in a life. */
+  /** By name: what cancels its timer. It stays after the alert, so there is one in an incarnation. */
   private readonly pending = new Map<string, () => void>();
   private isStopped = false;
 

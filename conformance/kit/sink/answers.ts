@@ -1,4 +1,4 @@
-/** What the sink answers. */
+/** What the sink responds: a decision, or an error that invites a retry. */
 import { ERROR_CODES, Refusal } from '../contract/errors.ts';
 import type { Entry } from './journal.ts';
 
@@ -12,6 +12,15 @@ export interface Answer {
   readonly key?: string;
 }
 
+/** The draft's code for a handle that is forged, used up, or not that of this child. */
+export const INVALID_HANDLE = 'EF-040';
+/** The draft's code for a handle that has expired or was revoked. */
+export const STALE_HANDLE = 'EF-041';
+/** The draft's code for a handle whose act is not the staged one. */
+export const ANOTHER_ACT = 'EF-023';
+/** The draft's code for an outage of the store of consumed handles. */
+export const CONSUME_STORE_DOWN = 'EF-081';
+
 export const rejected = (reasonCode: string): Answer => ({ decision: 'REJECTED', reasonCode });
 
 /** HOLD is the only state with a code (CEF-COD-05). */
@@ -19,7 +28,7 @@ export const codeOf = (state: string): Pick<Answer, 'reasonCode'> => (state === 
 
 type Signer = { readonly outside: { readonly sinkId: string }; readonly clock: { now(): number } };
 
-/** The receipt has no member of the act (CEF-SEC-09). */
+/** The receipt has no field of the act (CEF-SEC-09). */
 export function withReceipt({ outside, clock }: Signer, entry: Entry, decision: string): Answer {
   const { compositeId, compositeDigest, childId, handleId, actDigest, effectId } = entry;
   const [{ sinkId }, at] = [outside, clock.now()];
@@ -28,7 +37,7 @@ export function withReceipt({ outside, clock }: Signer, entry: Entry, decision: 
 }
 
 /** The caller may try again. `isDefinite` promises that nothing has happened and nothing stays reserved. */
-export function notNow(reasonCode: string, message: string, isDefinite: boolean): Refusal {
+export function notNow(reasonCode: string, message: string, { isDefinite }: { isDefinite: boolean }): Refusal {
   const kind = isDefinite ? 'definite' : 'indefinite';
   return new Refusal({ code: ERROR_CODES[kind], message, data: { kind, reasonCode } });
 }

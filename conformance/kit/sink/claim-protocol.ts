@@ -5,6 +5,13 @@
  * The claim is therefore Lamport's splitter. A journal draws a *ticket*: it writes to numbered registers until it hears that it
  * has won one. If the register called the *door* is still open, it closes that. It has the claim if no later ticket has been drawn
  * by then. At most one journal gets that far, and one that is alone always does. test/extras/production/journals/journal-claim-model.ts checks both.
+ *
+ * Tickets are drawn in order and without gaps, so a later ticket exists exactly if the next one is taken. The journal
+ * saves each phase before the write that the phase announces, and goes on from there after a crash:
+ * - `new`: this journal has taken no register.
+ * - `begun`: it may have taken a ticket, and does not know which.
+ * - `closing`: it has this ticket, has seen the door open, and may have closed it.
+ * - `confirmed`: it has the claim.
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { Register } from '../contract/decision-log.ts';
@@ -30,10 +37,11 @@ export interface ClaimPorts {
 export async function winsClaim(ports: ClaimPorts, saved: Claim, isFirstTicketFree: boolean): Promise<boolean> {
   if (isFirstTicketFree) {
     await ports.save({ phase: 'begun' });
-    if ((await ports.take(0)) === 'won') return passesDoor(ports, 0);
+    if ((await ports.take(0)) === 'won') return tryDoor(ports, 0);
     /** After an earlier attempt, the refusal may be due to our own write, which was still on its way. */
-    if (saved.phase !== 'new') return passesDoor(ports, await laterTicket(ports));
-    await ports.save(saved);
+    if (saved.phase !== 'new') return tryDoor(ports, await drawLaterTicket(ports));
+    /** Our only write was refused, so another journal was first. Left as `begun`, we would compete at the next start. */
+    await ports.save({ phase: 'new' });
     return false;
   }
   switch (saved.phase) {
@@ -41,7 +49,7 @@ export async function winsClaim(ports: ClaimPorts, saved: Claim, isFirstTicketFr
       return false;
     case 'begun':
       /** A ticket that is drawn behind a closed door could only spoil the claim of another journal. */
-      return !(await ports.isTaken('door')) && passesDoor(ports, await laterTicket(ports));
+      return !(await ports.isTaken('door')) && tryDoor(ports, await drawLaterTicket(ports));
     case 'closing':
       return closeDoorAndConfirm(ports, saved.ticket);
     case 'confirmed':
@@ -49,20 +57,24 @@ export async function winsClaim(ports: ClaimPorts, saved: Claim, isFirstTicketFr
   }
 }
 
-/** A restored journal has the claim by the operator's word. It only shuts out the journals that have none yet. */
+/**
+ * Claims without a contest, for a journal that was restored from a backup. It only shuts out the journals that have no
+ * claim yet.
+ */
 export async function takeOver(ports: ClaimPorts): Promise<void> {
   await ports.take(0);
   await ports.take('door');
   await ports.save({ phase: 'confirmed' });
 }
 
-async function laterTicket(ports: ClaimPorts): Promise<number> {
+async function drawLaterTicket(ports: ClaimPorts): Promise<number> {
   let ticket = 1;
   while ((await ports.take(ticket)) === 'refused') ticket++;
   return ticket;
 }
 
-async function passesDoor(ports: ClaimPorts, ticket: number): Promise<boolean> {
+/** Returns whether the holder of this ticket gets the claim. It loses if the door is closed already. */
+async function tryDoor(ports: ClaimPorts, ticket: number): Promise<boolean> {
   if (await ports.isTaken('door')) return false;
   await ports.save({ phase: 'closing', ticket });
   return closeDoorAndConfirm(ports, ticket);

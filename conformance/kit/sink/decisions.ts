@@ -2,7 +2,7 @@
 import { alertAbout, raise } from './alerts.ts';
 import type { Effects } from './effects.ts';
 import type { Entry } from './journal.ts';
-import type { Heard } from './log-client.ts';
+import type { LogValue } from './log-client.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Reservations } from './reservations.ts';
@@ -13,19 +13,19 @@ export const ANOTHER_LOG = 'ANOTHER_LOG';
 export class Decisions extends Part<Ports & { readonly effects: Effects; readonly reservations: Reservations }> {
   /** The reservation timer, or the retry of a child in HOLD (CEF-HLD-06). */
   async timerFires(entry: Entry): Promise<void> {
-    const heard = await this.sink.log.read(entry);
-    await (heard === 'EMPTY' ? this.proposeAbort(entry) : this.obey(entry, heard));
+    const logValue = await this.sink.log.read(entry);
+    await (logValue === 'EMPTY' ? this.proposeAbort(entry) : this.obey(entry, logValue));
   }
 
   async proposeAbort(entry: Entry): Promise<void> {
     await this.obey(entry, await this.sink.log.writeAbort(entry));
   }
 
-  async obey(entry: Entry, heard: Heard): Promise<void> {
-    if (heard === 'COMMIT') this.sink.unsettled.withdraw(entry, ANOTHER_LOG);
-    if (heard === 'COMMIT') await this.sink.effects.post(entry);
-    else if (heard === 'ABORT') await this.release(entry);
-    else if (heard === 'unreachable') await this.hold(entry);
+  async obey(entry: Entry, logValue: LogValue): Promise<void> {
+    if (logValue === 'COMMIT') this.sink.unsettled.withdraw(entry, ANOTHER_LOG);
+    if (logValue === 'COMMIT') await this.sink.effects.post(entry);
+    else if (logValue === 'ABORT') await this.release(entry);
+    else if (logValue === 'unreachable') await this.hold(entry);
   }
 
   /** Without the log the sink neither posts nor releases, however long that takes (CEF-HLD-02, CEF-HLD-03). */

@@ -4,7 +4,7 @@ import type { Entry } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import type { Posted } from './provider.ts';
-import type { Repeats } from './repeats.ts';
+import type { Retries } from './retries.ts';
 import type { Unposted } from './unposted.ts';
 
 export interface ProviderEvent {
@@ -12,20 +12,20 @@ export interface ProviderEvent {
   readonly idempotencyKey?: string;
 }
 
-export class Effects extends Part<Ports & { readonly unposted: Unposted; readonly repeats: Repeats }> {
-  /** A repeat keeps one place for its look-up and its post. If it waited between the two, `absent` might be out of date. */
+export class Effects extends Part<Ports & { readonly unposted: Unposted; readonly retries: Retries }> {
+  /** A retry keeps one slot for its look-up and its post. If it waited between the two, `absent` might be out of date. */
   async post(before: Entry): Promise<void> {
-    const { journal, unposted, repeats, losses } = this.sink;
+    const { journal, unposted, retries, losses } = this.sink;
     const entry = this.recordIntent(before);
     unposted.watch(entry);
     if (before.state !== 'POSTING') return this.attempt(entry, losses.areSuspected);
     const isStillOpen = () => journal.get(entry)?.state === 'POSTING';
-    await repeats.run(() => this.attempt(entry, true), isStillOpen);
+    await retries.run(() => this.attempt(entry, true), isStillOpen);
   }
 
   /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
-  private async attempt(entry: Entry, mayRepeat: boolean): Promise<void> {
-    const earlier = mayRepeat ? await this.findEarlier(entry) : undefined;
+  private async attempt(entry: Entry, mayBeDuplicate: boolean): Promise<void> {
+    const earlier = mayBeDuplicate ? await this.findEarlier(entry) : undefined;
     if (earlier !== undefined) return this.record(entry, earlier);
     this.sink.losses.noteNoEffect(entry);
     await this.send(entry);
@@ -55,9 +55,9 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
   async record(entry: Entry, posted: Posted): Promise<void> {
     const { journal, clock } = this.sink;
     if (journal.get(entry)?.state === 'EFFECTUATED') return;
-    const { postingSince: _, ...over } = entry;
+    const { postingSince: _, ...finished } = entry;
     if (posted.kind === 'accepted')
-      journal.put({ ...over, state: 'EFFECTUATED', effectId: posted.reference, retryAt: null });
+      journal.put({ ...finished, state: 'EFFECTUATED', effectId: posted.reference, retryAt: null });
     else if (posted.kind === 'refused') await this.cannotPost(entry);
     else
       journal.put({

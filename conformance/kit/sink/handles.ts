@@ -1,8 +1,9 @@
-/** Verifies an Execution Handle against what the sink itself knows. */
+/** Verifies a handle, the issuer's signed permission for one act, against what the sink itself knows. */
 import { type ExpectedBinding, verifyHandle } from '../../../model/composite/handle.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
 import type { Verification } from '../../../model/names.ts';
+import { isObject } from '../../io/values.ts';
 import type { Clock } from './clock.ts';
 import type { Child, Journal } from './journal.ts';
 import type { Outside } from './options.ts';
@@ -17,15 +18,26 @@ export interface Presented extends Child {
   readonly prepare?: unknown;
 }
 
+/** The fields of a handle that has not been verified. A value that is no object has none. */
+export const fieldsOfHandle = (handle: unknown): Readonly<Record<string, unknown>> => (isObject(handle) ? handle : {});
+
+type Signed = Parameters<typeof signatureProblem>[0] & { readonly signature: Parameters<typeof signatureProblem>[1] };
+
+/** Whether there is a signature to verify. `signatureProblem` checks the signature's other fields. */
+const hasSignature = (handle: unknown): handle is Signed =>
+  isObject(handle) && isObject(handle.signature) && typeof handle.signature.value === 'string';
+
 export const handleIdOf = ({ handle }: Presented): string => {
-  const { handleId } = Object(handle);
+  const { handleId } = fieldsOfHandle(handle);
   return typeof handleId === 'string' ? handleId : '';
 };
 
 export class Handles extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
   keys: readonly VerificationKey[] = [];
+  /** Only a test sets it to `down`, to simulate an outage of the store of consumed handles. */
   consumeStore: 'up' | 'down' = 'up';
 
+  /** A handle of another generation is revoked. `sink.revoke` sets the number. */
   get generation(): number {
     return this.sink.journal.counters.get('generation') ?? 1;
   }
@@ -53,11 +65,12 @@ export class Handles extends Part<{ readonly outside: Outside; readonly journal:
 
   /** Whether the handle is signed and bound to the child of the message, whatever is staged and whatever the time. */
   isGenuine(presented: Presented): boolean {
-    const handle = Object(presented.handle);
+    const { handle } = presented;
+    const fields = fieldsOfHandle(handle);
     return (
-      typeof handle.signature?.value === 'string' &&
+      hasSignature(handle) &&
       signatureProblem(handle, handle.signature, this.keys, 'ped') === undefined &&
-      (['compositeId', 'compositeDigest', 'childId'] as const).every((name) => handle[name] === presented[name])
+      (['compositeId', 'compositeDigest', 'childId'] as const).every((name) => fields[name] === presented[name])
     );
   }
 }

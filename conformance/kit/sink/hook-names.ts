@@ -1,7 +1,16 @@
 /**
- * Hooks in JavaScript have the same names as those over HTTP and stdio. The kit's own names, in `hooks.ts`, were released first, and
- * keep working.
+ * Adapts a vendor's hooks in JavaScript to the kit. Two conventions are published, and the spelling of one hook tells
+ * them apart:
+ *
+ * | | current, as over HTTP and stdio | legacy, as in `hooks.ts` |
+ * | --- | --- | --- |
+ * | the hook that looks up | `lookup` | `lookUp` |
+ * | `key`, `reference`, `seconds` | ordinary fields | not enumerable |
+ * | `parentKey` | the `key` of the reversed post | its `idempotencyKey` |
+ *
+ * `key` is a digest of `reservationId`, or of `idempotencyKey` if nothing is reserved (`provider-key.ts`).
  */
+import { isObject } from '../../io/values.ts';
 import type { Answering, AnyAct, HookCall, Hooks } from './hooks.ts';
 import { keyOf } from './provider-key.ts';
 
@@ -41,29 +50,35 @@ export const fieldsOf = (call: HookCall): Pick<HookFields, 'key' | 'reference' |
 export const parentKeyOf = ({ parentKey = '', parentReservationId = '' }: HookCall): string =>
   keyOf({ reservationId: parentReservationId, idempotencyKey: parentKey });
 
-const asDocumented = (call: HookCall): HookFields => ({
+const currentCall = (call: HookCall): HookFields => ({
   ...call,
   ...fieldsOf(call),
   ...(call.parent !== undefined && { parentKey: parentKeyOf(call) }),
 });
 
-/** Such hooks may send the whole call under an idempotency key, so its JSON must not change: the further fields are not enumerable. */
-function asReleased(call: HookCall): HookFields {
-  const further = Object.entries(fieldsOf(call)).map(([name, value]) => [name, { value, writable: true }]);
-  return Object.defineProperties({ ...call }, Object.fromEntries(further)) as HookFields;
+/**
+ * Legacy hooks may send the whole call to their provider under an idempotency key, so the JSON of a call must never
+ * change. The newer fields are therefore not enumerable.
+ */
+function legacyCall(call: HookCall): HookFields {
+  const newerFields = Object.entries(fieldsOf(call)).map(([name, value]) => [name, { value, writable: true }]);
+  return Object.defineProperties({ ...call }, Object.fromEntries(newerFields)) as HookFields;
 }
 
 /** The hooks as the kit calls them. What is no function stays as it is, for the caller to refuse. */
 export function kitHooks(given: SinkHooks): Hooks {
-  const hooks = Object(given);
-  const [lookUp, fieldsFor] = hooks.lookUp === undefined ? ['lookup', asDocumented] : ['lookUp', asReleased];
+  /** JavaScript may give anything, even nothing. */
+  const isContainer = typeof given === 'function' || isObject(given);
+  const fieldAt = (name: string) => (isContainer ? Reflect.get(given, name) : undefined);
+  const usesLegacyNames = fieldAt('lookUp') !== undefined;
+  const callFor = usesLegacyNames ? legacyCall : currentCall;
   const named = (name: string) =>
-    typeof hooks[name] === 'function' ? (call: HookCall) => hooks[name](fieldsFor(call)) : hooks[name];
+    typeof fieldAt(name) === 'function' ? (call: HookCall) => fieldAt(name).call(given, callFor(call)) : fieldAt(name);
   return {
     reserve: named('reserve'),
     post: named('post'),
     release: named('release'),
-    lookUp: named(lookUp),
+    lookUp: named(usesLegacyNames ? 'lookUp' : 'lookup'),
     reverse: named('reverse'),
   };
 }

@@ -5,7 +5,7 @@
 
 export type AnyAct = Readonly<Record<string, unknown>>;
 
-/** What every hook is given. All members but `act` are texts or numbers, so that they fit form fields. */
+/** What every hook is given. All fields but `act` are strings or numbers, so that they fit form fields. */
 export interface HookCall<Act = AnyAct> {
   /**
    * The name of one operation, the same in all its attempts. `reserve`, `post` and `release` each have their own, and that of
@@ -46,11 +46,11 @@ export interface HookCall<Act = AnyAct> {
 
 export type Outcome = 'done' | 'refused' | 'absent' | 'not now' | 'unknown';
 
-const LONGEST_REFERENCE = 512;
+const MAX_REFERENCE_LENGTH = 512;
 
 export function refuseLongReference(reference: unknown): void {
-  if (String(reference).length > LONGEST_REFERENCE)
-    throw new Error(`its reference has more than ${LONGEST_REFERENCE} characters`);
+  if (String(reference).length > MAX_REFERENCE_LENGTH)
+    throw new Error(`its reference has more than ${MAX_REFERENCE_LENGTH} characters`);
 }
 
 /**

@@ -15,7 +15,11 @@ import type { Losses } from './losses.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
-type Standing = 'own' | 'foreign' | 'unknown';
+/**
+ * Whose the claim is. `begin` sets `unknown`, which changes once, to `own` or `foreign`, when the log has answered.
+ * `not needed`: `begin` was never called, as under test, where the log knows only the composites of its case.
+ */
+type Standing = 'not needed' | 'unknown' | 'own' | 'foreign';
 
 const ANOTHER_JOURNAL = 'ANOTHER_JOURNAL';
 const FOREIGN =
@@ -34,36 +38,42 @@ export class JournalClaim extends Part<{
   readonly clock: Clock;
   readonly reminders: Reminders;
 }> {
-  /** A sink under test claims nothing, since the harness's log knows only the composites of its case. */
-  private standing: Standing = 'own';
-  private asking: Promise<void> | undefined;
+  private standing: Standing = 'not needed';
+  /** The check that is under way. */
+  private checking: Promise<void> | undefined;
   /** How many prepares were let through although the log has not answered for the claim. */
   private unchecked = 0;
   /** At this count, the log is asked again. */
   private nextCheck = 2;
 
   get isOwn(): boolean {
-    return this.standing === 'own';
+    return this.standing === 'own' || this.standing === 'not needed';
   }
 
   /** Begins the check at a start. It never rejects: a journal that fails stops the sink by itself. */
   begin(): Promise<void> {
     this.standing = 'unknown';
-    return this.ask().catch(() => {});
+    return this.updateStanding().catch(() => {});
   }
 
-  /** Throws the response to the prepare of this composite, unless the sink may promise. */
+  /**
+   * Throws the response to the prepare of this composite, unless the sink may promise. If the log gives no answer about
+   * the claim, a read of the composite's own register tells an outage from a log that refuses only the claim's
+   * registers. In an outage the prepare fails. Otherwise the claim is tried once more, and then the prepare goes on
+   * without it.
+   */
   async require(composite: Register): Promise<void> {
     const { log, outside } = this.sink;
-    if (this.standing === 'unknown' && this.unchecked > 0) return this.letThrough();
-    await this.ask();
+    const doesLogRefuseClaim = this.standing === 'unknown' && this.unchecked > 0;
+    if (doesLogRefuseClaim) return this.letThrough();
+    await this.updateStanding();
     if (this.standing === 'unknown') {
       if ((await log.read(composite)) === 'unreachable')
-        throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', true);
-      await this.ask();
+        throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
+      await this.updateStanding();
     }
-    if (this.standing === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, false);
-    if (this.standing === 'own') return;
+    if (this.standing === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
+    if (this.isOwn) return;
     /** A log may serve only the composites that it has been told of. */
     this.unchecked++;
     outside.warn(UNCHECKED, new Error(NO_REGISTER), {});
@@ -84,19 +94,22 @@ export class JournalClaim extends Part<{
   private letThrough(): void {
     if (++this.unchecked < this.nextCheck) return;
     this.nextCheck *= 2;
-    void this.ask().catch(() => {});
+    void this.updateStanding().catch(() => {});
   }
 
-  /** All who ask during one check share it. */
-  private ask(): Promise<void> {
+  /**
+   * Checks the claim, and updates `standing`. All who ask during one check share it. `using` pins no row here: it makes
+   * a shutdown wait for the check, and the result wait until the journal is durable.
+   */
+  private updateStanding(): Promise<void> {
     if (this.standing !== 'unknown') return Promise.resolve();
-    this.asking ??= this.sink.journal.rows
+    this.checking ??= this.sink.journal.rows
       .using([], () => this.check())
       .then((standing) => this.learn(standing))
       .finally(() => {
-        this.asking = undefined;
+        this.checking = undefined;
       });
-    return this.asking;
+    return this.checking;
   }
 
   private async check(): Promise<Standing> {
@@ -110,6 +123,7 @@ export class JournalClaim extends Part<{
     try {
       if (!losses.areSuspected)
         return (await winsClaim(ports, journal.claimIn(identity), value === 'EMPTY')) ? 'own' : 'foreign';
+      /** A suspect journal may have lost its own record of the claim, and would then be shut out for ever. */
       await takeOver(ports);
       return 'own';
     } catch (error) {
@@ -118,7 +132,10 @@ export class JournalClaim extends Part<{
     }
   }
 
-  /** A log in this process may have had no name at first. */
+  /**
+   * A log that is given as an object may have had the empty identity at first. Once it names itself, the claim that the
+   * journal keeps under the empty identity moves to that name.
+   */
   private adoptClaimOfUnnamedLog(identity: string): void {
     const { journal, outside } = this.sink;
     const unnamed = journal.claimIn('');

@@ -1,10 +1,17 @@
-/** What the sink must remember over a crash. It is a stored format: docs/extras/production/journal-format.md. */
+/**
+ * What the sink must remember over a crash. It is a stored format: docs/extras/production/journal-format.md.
+ *
+ * Only live rows, those of unfinished work, are always in memory. Any other row seems absent until it is pinned. So
+ * read a child's records, and `claim` a handle, only inside `using` for that child.
+ *
+ * An entry goes RESERVING → PREPARED (→ HOLD), and then → POSTING → EFFECTUATED or CANNOT_POST, or else → RELEASED.
+ */
 import type { ChildState } from '../../../model/names.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { HookCall } from './hooks.ts';
 import type { Alert, JournalStore } from './options.ts';
 import { Part } from './part.ts';
-import { type Place, Rows } from './rows.ts';
+import { type RowId, Rows } from './rows.ts';
 
 export interface Child {
   readonly compositeId: string;
@@ -26,10 +33,13 @@ export interface Entry extends Reservation {
   readonly deadline: number;
   /** When the log or the provider is asked again. */
   readonly retryAt: number | null;
+  /** Whether the alert about its HOLD has been raised. */
   readonly alerted: boolean;
+  /** How many posts have begun. */
   readonly attempts: number;
-  /** When the first post began. An earlier release did not keep it. */
+  /** When the first post began. An earlier version of the package did not keep it. */
   readonly postingSince?: number;
+  /** The provider's reference for the effect, once that exists. */
   readonly effectId: string | null;
   /** The handle of the compensation that has reversed its effect, or still may. */
   readonly reversedBy?: string;
@@ -53,10 +63,11 @@ export type Subject = Child & { readonly compositeDigest?: string; readonly hand
 type ClaimProgress = { readonly phase: 'closing'; readonly ticket: number } | { readonly phase: 'confirmed' };
 export type Claim = { readonly phase: 'new' } | { readonly phase: 'begun' } | ClaimProgress;
 
+/** The journal's one row about itself. */
 interface About {
   readonly version: number;
   readonly sinkId: string;
-  /** Absent in a journal of a release that kept none. */
+  /** True once the table `claims` names the owner of each handle. It is absent in a journal from before that table. */
   readonly hasClaims?: true;
   /** The identities of the logs in which this journal has claimed its sink's id, or has begun to. */
   readonly claimedLogs?: readonly string[];
@@ -76,32 +87,33 @@ const joined = (first: string, second: string): string => `${first.replace(/[%/]
 export const childKey = ({ compositeId, childId }: Child): string => joined(compositeId, childId);
 export const registerKey = ({ compositeId, compositeDigest }: Register): string => joined(compositeId, compositeDigest);
 
-const always = () => true;
-const never = () => false;
+/** Which rows of a table are live, and so stay in memory. */
+const allAreLive = () => true;
+const noneIsLive = () => false;
 
 export class Journal extends Part<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
   readonly rows: Rows = new Rows(this.sink);
-  private readonly about = this.rows.table<About>('about', always);
+  private readonly about = this.rows.table<About>('about', allAreLive);
   /** By child: the pending act. */
-  readonly staged = this.rows.table<object>('staged', never);
+  readonly staged = this.rows.table<object>('staged', noneIsLive);
   readonly entries = this.rows.table<Entry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
   /** By reservation. */
-  readonly owed = this.rows.table<OwedRelease>('owed', always);
+  readonly owed = this.rows.table<OwedRelease>('owed', allAreLive);
   /** By child. */
-  readonly unsettled = this.rows.table<Notice>('unsettled', always);
-  /** By composite and digest: the register that answered first. */
-  readonly registers = this.rows.table<string>('registers', never);
+  readonly unsettled = this.rows.table<Notice>('unsettled', allAreLive);
+  /** By composite and digest: the `registerId` of the log that answered first. */
+  readonly registers = this.rows.table<string>('registers', noneIsLive);
   /** By id: the handles that can never prepare again. */
-  readonly consumed = this.rows.table<true>('consumed', never);
-  readonly revoked = this.rows.table<true>('revoked', never);
+  readonly consumed = this.rows.table<true>('consumed', noneIsLive);
+  readonly revoked = this.rows.table<true>('revoked', noneIsLive);
   /** By id of a handle: the child that has used it. The id is the key of a post, so no second child may. */
-  private readonly claims = this.rows.table<string>('claims', never);
+  private readonly handleOwners = this.rows.table<string>('claims', noneIsLive);
   /** `generation`: the current one. `reservations`: how many were made, so that no two get one name. */
-  readonly counters = this.rows.table<number>('counters', always);
-  /** By child: the names of the releases that it may owe. */
-  private readonly owing = new Map<string, Set<string>>();
+  readonly counters = this.rows.table<number>('counters', allAreLive);
+  /** An index of `owed`, in memory only. By child: the ids of the reservations whose release it may owe. */
+  private readonly owedByChild = new Map<string, Set<string>>();
 
-  /** Refuses a journal that is not this sink's, or is of a later release. */
+  /** Loads the live rows. It refuses a journal that is not this sink's, or has another version of the format. */
   async load(): Promise<void> {
     const { sinkId } = this.sink.outside;
     await this.rows.load();
@@ -112,14 +124,19 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
       );
     if (about.sinkId !== sinkId)
       throw new Error(`the journal is that of the sink "${about.sinkId}", not of "${sinkId}": give each sink its own`);
-    if (about.hasClaims !== true) {
-      const entries = this.about.has('journal') ? await this.rows.everyValue(this.entries) : [];
-      for (const entry of entries) this.claims.set(entry.handleId, this.keyOf(entry));
-      this.about.set('journal', { ...about, hasClaims: true });
-    }
+    if (about.hasClaims !== true) await this.addHandleOwners(about);
     for (const owed of this.owed.values()) this.noteOwed(owed);
   }
 
+  /** Fills the table of the handles' owners from the entries of an older journal, and marks the journal as having it. */
+  private async addHandleOwners(about: About): Promise<void> {
+    const isNewJournal = !this.about.has('journal');
+    const entries = isNewJournal ? [] : await this.rows.everyValue(this.entries);
+    for (const entry of entries) this.handleOwners.set(entry.handleId, this.keyOf(entry));
+    this.about.set('journal', { ...about, hasClaims: true });
+  }
+
+  /** How far this journal has come with claiming its sink's id in that log (`journal-claim.ts`). */
   claimIn(log: string): Claim {
     const { claimedLogs = [], claimProgress = {} } = this.about.get('journal') as About;
     if (!claimedLogs.includes(log)) return { phase: 'new' };
@@ -138,19 +155,23 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     });
   }
 
-  /** Runs `work` with all that is known about the subject, and about the promise that its child has. */
+  /**
+   * Runs `work` with the rows of the subject pinned: the child's entry, and the rows of its register and of its handle.
+   * If the child has a live entry, whose register or handle may be another, their rows are pinned too.
+   */
   using<T>(subject: Subject, work: () => T | Promise<T>): Promise<T> {
     const key = this.keyOf(subject);
-    const places: Place[] = [[this.entries.name, key]];
+    const rowIds: RowId[] = [[this.entries.name, key]];
     for (const { compositeId, compositeDigest, handleId } of [subject, this.entries.get(key) ?? subject]) {
       if (compositeDigest !== undefined)
-        places.push([this.registers.name, registerKey({ compositeId, compositeDigest })]);
+        rowIds.push([this.registers.name, registerKey({ compositeId, compositeDigest })]);
       if (handleId !== undefined)
-        places.push([this.staged.name, key], [this.consumed.name, handleId], [this.revoked.name, handleId]);
+        rowIds.push([this.staged.name, key], [this.consumed.name, handleId], [this.revoked.name, handleId]);
     }
-    if (subject.handleId !== undefined && subject.handleId !== this.entries.get(key)?.handleId)
-      places.push([this.claims.name, subject.handleId]);
-    return this.rows.using(places, work);
+    const { handleId } = subject;
+    const mayClaimHandle = handleId !== undefined && handleId !== this.entries.get(key)?.handleId;
+    if (mayClaimHandle) rowIds.push([this.handleOwners.name, handleId]);
+    return this.rows.using(rowIds, work);
   }
 
   keyOf(child: Child): string {
@@ -161,7 +182,7 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return this.entries.get(this.keyOf(child));
   }
 
-  /** Those in memory, which include every child that is not finished. */
+  /** The entries in memory, which include every child that is not finished. */
   all(): readonly Entry[] {
     return [...this.entries.values()];
   }
@@ -176,10 +197,10 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return this.entries.delete(this.keyOf(child));
   }
 
-  /** False if another child has used a handle with this id. */
+  /** Records the child as the owner of the handle's id. False if another child owns the id already. */
   claim(handleId: string, child: Child): boolean {
-    if (!this.claims.has(handleId)) this.claims.set(handleId, this.keyOf(child));
-    return this.claims.get(handleId) === this.keyOf(child);
+    if (!this.handleOwners.has(handleId)) this.handleOwners.set(handleId, this.keyOf(child));
+    return this.handleOwners.get(handleId) === this.keyOf(child);
   }
 
   consume(handleId: string): void {
@@ -192,18 +213,19 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return release;
   }
 
+  /** Forgets an owed release, since the provider has confirmed it. */
   settle(reservation: Reservation): void {
-    const names = this.owing.get(this.keyOf(reservation));
+    const names = this.owedByChild.get(this.keyOf(reservation));
     this.owed.delete(reservation.reservationId);
-    if (names?.delete(reservation.reservationId) && names.size === 0) this.owing.delete(this.keyOf(reservation));
+    if (names?.delete(reservation.reservationId) && names.size === 0) this.owedByChild.delete(this.keyOf(reservation));
   }
 
   owedBy(child: Child): readonly OwedRelease[] {
-    return [...(this.owing.get(this.keyOf(child)) ?? [])].flatMap((name) => this.owed.get(name) ?? []);
+    return [...(this.owedByChild.get(this.keyOf(child)) ?? [])].flatMap((name) => this.owed.get(name) ?? []);
   }
 
   private noteOwed(release: OwedRelease): void {
     const key = this.keyOf(release);
-    this.owing.set(key, (this.owing.get(key) ?? new Set<string>()).add(release.reservationId));
+    this.owedByChild.set(key, (this.owedByChild.get(key) ?? new Set<string>()).add(release.reservationId));
   }
 }

@@ -1,9 +1,20 @@
-/** A sink that keeps every clause: the methods of the contract, and what it does after a crash. */
+/**
+ * Puts the parts of a sink together, dispatches the methods of the contract, and recovers after a crash.
+ *
+ * To start a kit, set `handles.keys` and `clock.source`, await `open()`, and call `resume()`. In production, also call
+ * `claim.begin()`. Under test, `initialize` sets the keys and resumes (`under-test.ts`).
+ *
+ * Work that can change a child's state runs in the child's turn. A query, or a change of one row, only pins its rows
+ * (`rows.using`), which also delays the response until all changes are durable.
+ */
+
+import { isObject } from '../../io/values.ts';
 import { ERROR_CODES, Refusal } from '../contract/errors.ts';
 import { readMessage } from '../contract/read-as.ts';
 import { type Capabilities, SINK_METHODS, type SinkParams } from '../contract/sink-methods.ts';
+import { Admission } from './admission.ts';
 import { Reminders } from './alerts.ts';
-import { type Answer, codeOf, noMethod, notNow, rejected } from './answers.ts';
+import { type Answer, codeOf, INVALID_HANDLE, noMethod, notNow, rejected } from './answers.ts';
 import { Clock } from './clock.ts';
 import { Compensations, originalOf } from './compensations.ts';
 import { Decisions } from './decisions.ts';
@@ -19,10 +30,10 @@ import { openChildren } from './open-children.ts';
 import type { Outside, Sink } from './options.ts';
 import { Prepare } from './prepare.ts';
 import { Provider } from './provider.ts';
-import { Repeats } from './repeats.ts';
 import { Reservations } from './reservations.ts';
-import { Restraint } from './restraint.ts';
+import { Retries } from './retries.ts';
 import { Timers } from './timers.ts';
+import { Turns } from './turns.ts';
 import { Unposted } from './unposted.ts';
 import { Unsettled } from './unsettled.ts';
 
@@ -36,7 +47,7 @@ const copied = (staged: Staged): Staged => ({ ...staged, act: JSON.parse(JSON.st
 /** Those of the contract, and the kit's own, which names a child as `sink.status` does. */
 const METHODS = { ...SINK_METHODS, 'sink.settle': SINK_METHODS['sink.status'] };
 
-/** `initialize` is left to those who read it. */
+/** Returns the params as the method's schema reads them, or throws. Only a kit under test reads those of `initialize`. */
 function checked(method: string, params: unknown): unknown {
   if (method === 'initialize' || !Object.hasOwn(METHODS, method)) return params;
   const read = readMessage<unknown>(METHODS[method as keyof typeof METHODS].params, params ?? {});
@@ -45,7 +56,11 @@ function checked(method: string, params: unknown): unknown {
   throw new Refusal({ code: ERROR_CODES.invalidParams, message: problems.join('; ') });
 }
 
+const revokedIdIn = (params: unknown): string =>
+  isObject(params) && typeof params.handleId === 'string' ? params.handleId : '';
+
 export class Kit implements Sink {
+  /** The hooks, the journal's store, the log and the options. The README has a line on each part below. */
   readonly outside: Outside;
   readonly journal: Journal = new Journal(this);
   readonly handles: Handles = new Handles(this);
@@ -56,8 +71,8 @@ export class Kit implements Sink {
   readonly clock: Clock = new Clock();
   readonly reminders: Reminders = new Reminders(this);
   readonly unsettled: Unsettled = new Unsettled(this);
-  readonly repeats: Repeats = new Repeats(this);
-  readonly restraint: Restraint = new Restraint(this);
+  readonly retries: Retries = new Retries(this);
+  readonly admission: Admission = new Admission(this);
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: Effects = new Effects(this);
   readonly unposted: Unposted = new Unposted(this);
@@ -66,6 +81,7 @@ export class Kit implements Sink {
   readonly messages: Messages = new Messages(this);
   readonly mitigation: Mitigation = new Mitigation(this);
   readonly compensations: Compensations = new Compensations(this);
+  readonly turns: Turns = new Turns(this);
   readonly timers: Timers = new Timers(this);
   readonly failed: Promise<Error> = this.journal.rows.failed;
   private opening: Promise<void> | undefined;
@@ -90,7 +106,10 @@ export class Kit implements Sink {
     return this.opening;
   }
 
-  /** Takes up the work of the last life. Messages need not wait for it: each child has its turn first. */
+  /**
+   * Takes up the work of the last incarnation. Messages need not wait for it: each child's recovery has its turn first.
+   * A second call only sets timers and reminders again, and recovers nothing twice.
+   */
   resume(): Promise<unknown> {
     const { journal, timers, reservations, unsettled } = this;
     unsettled.resume();
@@ -110,7 +129,7 @@ export class Kit implements Sink {
     if (entry.state === 'RESERVING')
       await (this.losses.areSuspected ? this.prepare.abandon(entry) : this.prepare.undo(entry));
     else if (entry.state === 'POSTING') this.journal.put({ ...entry, retryAt: this.clock.now() });
-    else if (entry.state === 'HOLD' && this.clock.source !== undefined) this.journal.put({ ...entry, alerted: false });
+    else if (entry.state === 'HOLD' && !this.clock.isVirtual) this.journal.put({ ...entry, alerted: false });
   }
 
   close(): Promise<void> {
@@ -123,21 +142,22 @@ export class Kit implements Sink {
 
   async handle(method: string, params: unknown): Promise<object> {
     await this.open();
-    if (this.closing !== undefined) throw notNow('CLOSED', 'the sink is shutting down', true);
+    if (this.closing !== undefined) throw notNow('CLOSED', 'the sink is shutting down', { isDefinite: true });
     try {
       return await this.serve(method, checked(method, params) as never);
     } catch (error) {
       if (error instanceof Refusal) throw error;
       this.outside.warn(`${method} failed`, error, {});
-      throw notNow('INTERNAL', 'the sink has failed; its own log says why', false);
+      throw notNow('INTERNAL', 'the sink has failed; its own log says why', { isDefinite: false });
     }
   }
 
+  /** `params` has passed the schema of `method`. Its type `never` lets each handler declare the type that it expects. */
   protected async serve(method: string, params: never): Promise<object> {
     const { journal, prepare, messages, mitigation, canReserve } = this;
     /** The act of a compensation must never reach `reserve` or `post`. */
-    const isOfAChild = method === 'sink.prepare' || method === 'sink.commit';
-    if (isOfAChild && originalOf(params) !== undefined) return rejected('EF-040');
+    const mayReserveOrPost = method === 'sink.prepare' || method === 'sink.commit';
+    if (mayReserveOrPost && originalOf(params) !== undefined) return rejected(INVALID_HANDLE);
     switch (method) {
       case 'initialize':
         return this.greeting();
@@ -163,7 +183,7 @@ export class Kit implements Sink {
       case 'sink.settle':
         return journal.rows.using([], () => ({ settled: this.unsettled.settle(params) }));
       case 'sink.revoke':
-        return journal.rows.using([[journal.revoked.name, Object(params).handleId ?? '']], () => this.revoke(params));
+        return journal.rows.using([[journal.revoked.name, revokedIdIn(params)]], () => this.revoke(params));
       case 'world.event':
         return this.event(params);
       default:
@@ -176,6 +196,7 @@ export class Kit implements Sink {
     return this.timers.serveMessage({ ...message, handleId: handleIdOf(message) }, textOf, work);
   }
 
+  /** The response to `initialize`. */
   greeting(): object {
     const { name, sinkId } = this.outside;
     return { protocolVersion: '0.3', sink: { name, version: '1' }, sinkId, capabilities: this.capabilities() };
@@ -228,7 +249,10 @@ export class Kit implements Sink {
     return {};
   }
 
-  /** It does not wait for the turn of its child, whose post may be the call that hangs. */
+  /**
+   * Handles a webhook of the provider. It does not wait for the turn of its child, whose post may be the call that
+   * hangs.
+   */
   async event(event: ProviderEvent): Promise<object> {
     const { journal, effects } = this;
     const key = event.idempotencyKey;

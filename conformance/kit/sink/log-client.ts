@@ -1,4 +1,6 @@
 /** The sink's view of the decision log. An answer that cannot be trusted counts as no answer (CEF-TIM-07). */
+
+import { isObject } from '../../io/values.ts';
 import { type Held, type Register, valueIn } from '../contract/decision-log.ts';
 import { ERROR_CODES } from '../contract/errors.ts';
 import { Slots } from '../slots.ts';
@@ -7,33 +9,34 @@ import { type Journal, registerKey } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
-export type Heard = 'EMPTY' | 'COMMIT' | 'ABORT' | 'unreachable';
+export type LogValue = 'EMPTY' | 'COMMIT' | 'ABORT' | 'unreachable';
 
+/** A response of the log, of which no field has been checked yet. */
 export interface LogAnswer {
-  readonly outcome?: string;
-  readonly value: string;
-  readonly retiredValue?: 'COMMIT' | 'ABORT';
-  readonly registerId: unknown;
+  readonly outcome?: unknown;
+  readonly value?: unknown;
+  readonly retiredValue?: unknown;
+  readonly registerId?: unknown;
 }
 
 /** Each due promise asks the log, so after a pause thousands may do so at once. */
-export const MOST_OPEN_CALLS = 64;
+export const MAX_OPEN_CALLS = 64;
 /** A call that fails within this share of the timeout, as on a broken connection, keeps nobody waiting for long. */
 const QUICK_SHARE = 0.1;
 
 export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
-  private readonly slots = new Slots(MOST_OPEN_CALLS);
+  private readonly slots = new Slots(MAX_OPEN_CALLS);
   private answers = 0;
   /** Whether the last call has brought no answer that could be used. */
   hasFailed = false;
 
-  async read(register: Register): Promise<Heard> {
+  async read(register: Register): Promise<LogValue> {
     const { compositeId, compositeDigest } = register;
     return this.noted(this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest })));
   }
 
   /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */
-  async writeAbort(register: Register): Promise<Heard> {
+  async writeAbort(register: Register): Promise<LogValue> {
     const { compositeId, compositeDigest } = register;
     const params = { compositeId, compositeDigest, value: 'ABORT', writer: this.sink.outside.sinkId };
     return this.noted(this.valueAfterCas(register, await this.ask('log.cas', params)));
@@ -51,19 +54,20 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
   async abortAnyRegister(register: Register): Promise<'won' | 'refused' | undefined> {
     const params = { ...register, value: 'ABORT', writer: this.sink.outside.sinkId };
     const answer = await this.ask('log.cas', params);
-    const { outcome, code } = Object(answer);
+    const fields: Readonly<Record<string, unknown>> = isObject(answer) ? answer : {};
+    const { outcome, code } = fields;
     if (outcome === 'won') return 'won';
     if (outcome !== 'refused' && code !== ERROR_CODES.refusedWithoutValue) return undefined;
     /** A refusal that leaves the register EMPTY says nothing about another writer. */
     return (await this.readAnyRegister(register))?.value === 'ABORT' ? 'refused' : undefined;
   }
 
-  private noted(heard: Heard): Heard {
-    this.hasFailed = heard === 'unreachable';
-    return heard;
+  private noted(logValue: LogValue): LogValue {
+    this.hasFailed = logValue === 'unreachable';
+    return logValue;
   }
 
-  valueIn(register: Register, answer: LogAnswer | Error): Heard {
+  valueIn(register: Register, answer: LogAnswer | Error): LogValue {
     if (answer instanceof Error) return 'unreachable';
     if (this.isSameRegister(register, answer.registerId))
       return valueIn(answer) ?? this.distrust(register, 'its value is none of EMPTY, COMMIT and ABORT');
@@ -78,7 +82,7 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
   }
 
   /** A register that is still EMPTY after a write has not answered the question. */
-  valueAfterCas(register: Register, answer: LogAnswer | Error): Heard {
+  valueAfterCas(register: Register, answer: LogAnswer | Error): LogValue {
     if (answer instanceof Error) return 'unreachable';
     if (answer.outcome !== 'won' && answer.outcome !== 'refused')
       return this.distrust(register, 'its outcome is neither won nor refused');
@@ -86,7 +90,11 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return value === 'EMPTY' ? 'unreachable' : value;
   }
 
-  /** Another register than the one that answered first is another log, also after a crash. */
+  /**
+   * Records the first `registerId` that answers for a register, and returns whether this one is the same. Another one
+   * is another log, also after a crash. Only a log that is given as an object may name itself after it had the empty
+   * id.
+   */
   isSameRegister(register: Register, registerId: unknown): boolean {
     const { registers } = this.sink.journal;
     if (typeof registerId !== 'string') return false;
@@ -107,9 +115,9 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     if (!this.slots.tryTake() && !(await this.slots.wait())) return new Error('the log is silent');
     const [answersBefore, began] = [this.answers, clock.now()];
     try {
-      const answer = Object(await outside.inTime(outside.askLog(method, params)));
+      const answer = await outside.inTime(outside.askLog(method, params));
       this.answers++;
-      return answer;
+      return isObject(answer) ? answer : {};
     } catch (error) {
       const wasQuick = clock.now() - began < (outside.timeoutMs ?? 0) * QUICK_SHARE;
       /** If the log has long answered nobody, those who wait would only learn the same, and much later. */

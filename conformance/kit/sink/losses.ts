@@ -1,15 +1,21 @@
 /**
- * A journal that may have lost records. Its silence about a child is then no answer: the child may have been paid.
+ * What the sink does if its journal may have lost records. A missing entry then proves nothing: the child may have been
+ * paid.
  *
- * Such a journal is *suspect*. The sink then looks up before every post, and releases no reservation whose promise may be lost. An
- * unknown child of a post-only sink, and an unknown compensation, get an indefinite error in place of REJECTED. So does the compensation
- * of a payment from before the latest start, unless `lookUp` finds this very compensation.
+ * Such a journal is *suspect*. The sink then looks up before every post, and releases no reservation whose promise may
+ * be lost. A child that it cannot answer for is *in doubt*: an operator is alerted, and the caller gets an indefinite
+ * error in place of REJECTED. That goes for an unknown child of a post-only sink, and for an unknown compensation. It
+ * also goes for the compensation of a payment from before the latest start, unless `lookUp` finds this very
+ * compensation.
+ *
+ * The other parts call `note…` with what they see at the provider, ask `mayHaveLost…` before they trust a missing
+ * record, and then call `alert…`, or `throw…` to alert and respond at once.
  */
 import { randomUUID } from 'node:crypto';
 import { alertAbout, type Reminders, raise } from './alerts.ts';
 import { notNow } from './answers.ts';
 import type { Clock } from './clock.ts';
-import { handleIdOf, type Presented } from './handles.ts';
+import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
 import { type Child, childKey, type Entry, type Notice } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
@@ -18,15 +24,16 @@ import type { Unsettled } from './unsettled.ts';
 
 const JOURNAL_LOSS = 'JOURNAL_LOSS';
 /** A sink may run with a sign of loss for months. So many keys take some tens of megabytes. */
-export const MOST_REMEMBERED = 250_000;
+export const MAX_REMEMBERED = 250_000;
 const mayHaveLost = (what: string): string => `the journal may have lost ${what}: look it up at the provider`;
 const isCompensation = (child: Presented | Entry): boolean =>
-  'handle' in child && Object(child.handle).parent !== undefined;
-const inDoubt = () => notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', false);
+  'handle' in child && fieldsOfHandle(child.handle).parent !== undefined;
+const inDoubt = () =>
+  notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', { isDefinite: false });
 
 function remember(latest: Set<string>, child: Child): void {
   latest.add(childKey(child));
-  if (latest.size <= MOST_REMEMBERED) return;
+  if (latest.size <= MAX_REMEMBERED) return;
   const [oldest = ''] = latest;
   latest.delete(oldest);
 }
@@ -37,37 +44,46 @@ export class Losses extends Part<{
   readonly reminders: Reminders;
   readonly unsettled: Unsettled;
 }> {
-  /** A real coordinator writes COMMIT only after this sink's promise. The harness also writes it without one. */
+  /**
+   * Whether a COMMIT in the log proves that this sink has promised. Production sets it, since a real coordinator writes
+   * COMMIT only after all promises. Under test it stays off, since the harness also writes COMMIT without a promise.
+   */
   commitProvesPromise = false;
-  private readonly told = new Set<string>();
+  /** The children that were alerted in this incarnation. */
+  private readonly alerted = new Set<string>();
 
   /**
-   * The latest children that had no effect yet in this life. No reversal of theirs can be among the lost records. One that
+   * The latest children that had no effect yet in this incarnation. No reversal of theirs can be among the lost records. One that
    * has dropped out is doubted, as it would be after a restart.
    */
   private readonly seenWithoutEffect = new Set<string>();
 
-  /** The latest children whose reservation the provider has refused in this life. */
+  /** The latest children whose reservation the provider has refused in this incarnation. */
   private readonly refused = new Set<string>();
 
   get areSuspected(): boolean {
     return this.sink.outside.store.signOfLoss !== undefined;
   }
 
-  /** For the name of a reservation. A count that was lost would name, and then release, that of a lost promise. */
+  /**
+   * A random suffix for the id of a reservation, if the journal is suspect. The counter in that id may have been set
+   * back, and a repeated id would name, and later release, the reservation of a lost promise.
+   */
   salt(): string {
     return this.areSuspected ? `-${randomUUID().slice(-12)}` : '';
   }
 
+  /** Called just before a post that has no earlier effect. */
   noteNoEffect(child: Child): void {
     if (this.areSuspected) remember(this.seenWithoutEffect, child);
   }
 
+  /** Called once the hook `reserve` has refused. */
   noteRefused(child: Child): void {
     if (this.areSuspected) remember(this.refused, child);
   }
 
-  /** Whether the journal's silence about a child leaves it open that a reservation was made. */
+  /** Whether a child without an entry may have a reservation all the same. */
   mayHaveLostPromiseOf(child: Child): boolean {
     return this.areSuspected && !this.refused.has(childKey(child));
   }
@@ -76,7 +92,7 @@ export class Losses extends Part<{
     return this.areSuspected && !this.seenWithoutEffect.has(childKey(effect));
   }
 
-  async tellAtStart(): Promise<void> {
+  async alertAtStart(): Promise<void> {
     const { outside, clock, reminders } = this.sink;
     const { signOfLoss } = outside.store;
     if (signOfLoss === undefined) return;
@@ -88,13 +104,16 @@ export class Losses extends Part<{
     if (!(await raise(outside, alert))) reminders.set('loss of records', clock.nextRetry(), () => alert);
   }
 
-  /** The name of its reservation is lost with it. Without reservations, the key follows from the handle. */
-  tellOf(child: Presented | Entry): Promise<void> {
+  /**
+   * Alerts that the journal may have lost a child. The alert has the provider's key only if nothing was reserved, since
+   * the key then follows from the handle. Otherwise it follows from the id of the reservation, which is lost too.
+   */
+  alertLostChild(child: Presented | Entry): Promise<void> {
     const { compositeId, childId } = child;
     const handleId = 'handle' in child ? handleIdOf(child) : child.handleId;
     const hasNoReservation = this.sink.outside.hooks.reserve === undefined || isCompensation(child);
     const key = hasNoReservation && { key: keyOfChild({ reservationId: '', handleId }) };
-    return this.tell({
+    return this.alertOnce({
       compositeId,
       reasonCode: JOURNAL_LOSS,
       message: mayHaveLost(`the child ${childId}`),
@@ -104,21 +123,24 @@ export class Losses extends Part<{
     });
   }
 
-  /** Of a reservation that the journal knows, and whose promise it may have lost. */
-  tellOfReservation(entry: Entry): Promise<void> {
-    return this.tell(alertAbout(entry, JOURNAL_LOSS, mayHaveLost(`the child ${entry.childId}`)));
+  /** Alerts about a reservation that the journal knows, and whose promise it may have lost. */
+  alertLostPromise(entry: Entry): Promise<void> {
+    return this.alertOnce(alertAbout(entry, JOURNAL_LOSS, mayHaveLost(`the child ${entry.childId}`)));
   }
 
-  /** In place of an answer. */
-  async doubt(child: Presented | Entry): Promise<never> {
-    await this.tellOf(child);
+  /** Alerts about the child, and throws the indefinite error that is its response. */
+  async throwInDoubt(child: Presented | Entry): Promise<never> {
+    await this.alertLostChild(child);
     throw inDoubt();
   }
 
-  /** In place of an answer to a compensation. The alert has the key of the effect, under which its refunds are found. */
-  async doubtReversal(compensation: Child, effect: Entry): Promise<never> {
+  /**
+   * Alerts about a compensation, and throws its response. The alert has the key of the effect, under which its refunds
+   * are found.
+   */
+  async throwReversalInDoubt(compensation: Child, effect: Entry): Promise<never> {
     const message = mayHaveLost(`a reversal of the child ${effect.childId} of ${effect.compositeId}`);
-    await this.tell({
+    await this.alertOnce({
       ...alertAbout(effect, JOURNAL_LOSS, message),
       compositeId: compensation.compositeId,
       parent: effect.compositeId,
@@ -126,10 +148,10 @@ export class Losses extends Part<{
     throw inDoubt();
   }
 
-  /** Once in a life for each child. */
-  private async tell(notice: Notice): Promise<void> {
-    if (this.told.has(childKey(notice))) return;
-    this.told.add(childKey(notice));
+  /** Alerts once in an incarnation for each child, and keeps the notice until an operator settles it. */
+  private async alertOnce(notice: Notice): Promise<void> {
+    if (this.alerted.has(childKey(notice))) return;
+    this.alerted.add(childKey(notice));
     this.sink.unsettled.keep(notice, await raise(this.sink.outside, notice));
   }
 }

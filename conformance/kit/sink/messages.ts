@@ -1,7 +1,7 @@
 /** `sink.commit` and `sink.abort`. Either may be wrong, so the sink treats both as a reason to read the log. */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout, raise } from './alerts.ts';
-import { type Answer, notNow, rejected, withReceipt } from './answers.ts';
+import { type Answer, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
 import { ANOTHER_LOG, type Decisions } from './decisions.ts';
 import type { Effects } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
@@ -10,29 +10,31 @@ import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
 export class Messages extends Part<Ports & { readonly decisions: Decisions; readonly effects: Effects }> {
-  /** `says` is the decision that the message claims. */
-  async receive(message: Presented, says?: Decision): Promise<Answer> {
+  /** `claimed` is the decision that the message claims. */
+  async receive(message: Presented, claimed?: Decision): Promise<Answer> {
     const entry = this.sink.journal.get(message);
     if (entry === undefined) return this.withoutPromise(message);
-    if (entry.handleId !== handleIdOf(message)) return rejected('EF-040');
-    await this.advance(entry, says);
+    if (entry.handleId !== handleIdOf(message)) return rejected(INVALID_HANDLE);
+    await this.advance(entry, claimed);
     return this.answer(message);
   }
 
-  async advance(entry: Entry, says?: Decision): Promise<void> {
+  /** Takes the child one step further: it retries a post, or asks the log about an open promise. */
+  async advance(entry: Entry, claimed?: Decision): Promise<void> {
     const { decisions, effects, log } = this.sink;
     if (entry.state === 'POSTING') return effects.post(entry);
     if (!isOpen(entry)) return;
-    const heard = await log.read(entry);
-    if (says === 'COMMIT' && heard === 'EMPTY') await this.tellOfAnotherLog(entry);
-    await decisions.obey(entry, heard);
+    const logValue = await log.read(entry);
+    if (claimed === 'COMMIT' && logValue === 'EMPTY') await this.alertAnotherLog(entry);
+    await decisions.obey(entry, logValue);
   }
 
   /**
-   * A real coordinator sends a commit only after its log holds COMMIT. So it has another log, such as a copy of ours, and
-   * this sink will release while the others post. The harness also sends a commit too early on purpose.
+   * Alerts that a commit has come while the log is EMPTY. A real coordinator sends a commit only after its log holds
+   * COMMIT. So it has another log, such as a copy of ours, and this sink will release while the others post. Under test
+   * there is no alert, since the harness sends early commits on purpose.
    */
-  private async tellOfAnotherLog(entry: Entry): Promise<void> {
+  private async alertAnotherLog(entry: Entry): Promise<void> {
     const { losses, journal, unsettled, outside } = this.sink;
     if (!losses.commitProvesPromise || journal.unsettled.has(journal.keyOf(entry))) return;
     const message =
@@ -41,27 +43,42 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
     unsettled.keep(notice, await raise(outside, notice));
   }
 
-  /** A genuine handle that never prepared is consumed once the log has decided (AMB-06); a forged one is not. */
+  /**
+   * Responds to a commit or abort for a child that has no entry. The first rule that applies counts:
+   *
+   * 1. The handle is forged or consumed: REJECTED.
+   * 2. The log holds COMMIT, which proves a promise: the journal has lost it, so the child is in doubt.
+   * 3. The journal is suspect and the log is unreachable: an indefinite error, since the log may hold COMMIT.
+   * 4. The log has decided: the handle is consumed, so that its prepare can only come too late (AMB-06).
+   * 5. Otherwise: NEVER_PREPARED.
+   *
+   * If a suspect journal may have lost the promise, an operator is also alerted in 3 to 5, since a reservation may be
+   * left.
+   */
   async withoutPromise(message: Presented): Promise<Answer> {
     const { journal, handles, log, losses } = this.sink;
     /** After a loss, a repeated prepare may have used up the handle of a promise. */
     const isUsedUp = journal.consumed.has(handleIdOf(message)) && !losses.areSuspected;
-    if (isUsedUp || !handles.isGenuine(message)) return rejected('EF-040');
-    const heard = await log.read(message);
-    if (heard === 'COMMIT' && losses.commitProvesPromise && message.prepare !== false) return losses.doubt(message);
+    if (isUsedUp || !handles.isGenuine(message)) return rejected(INVALID_HANDLE);
+    const logValue = await log.read(message);
+    const wasAskedToPromise = message.prepare !== false;
+    const hasLostPromise = logValue === 'COMMIT' && losses.commitProvesPromise && wasAskedToPromise;
+    if (hasLostPromise) return losses.throwInDoubt(message);
     if (losses.mayHaveLostPromiseOf(message)) {
-      if (heard === 'unreachable') return losses.doubt(message);
-      await losses.tellOf(message);
-    } else if (heard === 'unreachable' && losses.areSuspected)
-      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', false);
-    return heard === 'COMMIT' || heard === 'ABORT' ? this.tooLate(message) : { decision: 'NEVER_PREPARED' };
+      if (logValue === 'unreachable') return losses.throwInDoubt(message);
+      await losses.alertLostChild(message);
+    } else if (logValue === 'unreachable' && losses.areSuspected)
+      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: false });
+    return logValue === 'COMMIT' || logValue === 'ABORT' ? this.tooLate(message) : { decision: 'NEVER_PREPARED' };
   }
 
+  /** Consumes the handle. The code is the one that its late prepare would get. */
   tooLate(message: Presented): Answer {
     this.sink.journal.consume(handleIdOf(message));
     return rejected('LATE_PREPARE');
   }
 
+  /** Reports the child's present state. */
   answer(child: Child): Answer {
     const entry = this.sink.journal.get(child);
     return entry === undefined ? { decision: 'NEVER_PREPARED' } : withReceipt(this.sink, entry, entry.state);

@@ -13,7 +13,7 @@ import { newEntry } from './prepare.ts';
 
 export class Mitigation extends Part<Ports & { readonly effects: Effects; readonly messages: Messages }> {
   async prepare(_: Presented): Promise<Answer> {
-    throw notNow('NO_PREPARE', 'this sink cannot reserve', true);
+    throw notNow('NO_PREPARE', 'this sink cannot reserve', { isDefinite: true });
   }
 
   async commit(message: Presented): Promise<Answer> {
@@ -22,7 +22,7 @@ export class Mitigation extends Part<Ports & { readonly effects: Effects; readon
     if (entry === undefined) {
       const code = handles.verify(message);
       if (code === 'ok') return journal.claim(handleIdOf(message), message) ? this.send(message) : rejected('EF-040');
-      return losses.areSuspected && handles.isGenuine(message) ? losses.doubt(message) : rejected(code);
+      return losses.areSuspected && handles.isGenuine(message) ? losses.throwInDoubt(message) : rejected(code);
     }
     if (entry.handleId !== handleIdOf(message)) return rejected('EF-040');
     if (isPosting(entry)) await effects.post(entry);

@@ -1,4 +1,4 @@
-/** What a sink is made from, and what it is. docs/extras/production/sidecar.md explains the members. */
+/** What a sink is made from, and what it is. docs/extras/production/sidecar.md explains the fields. */
 import type { VerificationKey } from '../../../model/json/signature.ts';
 import type { DecisionLog } from '../contract/decision-log.ts';
 import type { Hooks } from './hooks.ts';
@@ -12,7 +12,7 @@ export interface Row {
   readonly isLive: boolean;
 }
 
-/** Where a journal is kept. It has one writer, and a call that rejects stops the sink for good. */
+/** Where a journal is kept. It has one writer, and a call that rejects stops the sink permanently. */
 export interface JournalStore {
   load(which: 'live' | 'all'): Promise<readonly Row[]>;
   /** Those of these rows that exist. A store without it loads all rows at a start, and they stay in memory. */

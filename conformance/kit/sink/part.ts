@@ -1,4 +1,7 @@
-/** One part of the sink. `Needs` names the other parts that it uses. */
+/**
+ * One component of the sink. `sink` is the `Kit`, and `Needs` names the other parts that this one uses. The kit is
+ * still being built when a part is made, so a part reads `sink` only in its methods.
+ */
 export class Part<Needs> {
   protected readonly sink: Needs;
 

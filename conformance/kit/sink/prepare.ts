@@ -1,15 +1,25 @@
-/** `sink.prepare`: verify, record the intent, reserve, read the log, and only then promise. */
+/**
+ * `sink.prepare`. Each step either responds, or calls the next one. The steps are methods of their own, since the
+ * suite's mutants replace them by name.
+ *
+ * 1. `receive`: may this journal promise at all, and may anything be reserved now?
+ * 2. `ruleOutLoss`: might the child have a promise that the journal has lost?
+ * 3. `verify`: is the handle valid, and is the request a duplicate?
+ * 4. `admit`: record the intent, as an entry in the state RESERVING.
+ * 5. `reserve`: call the hook, and then read the log.
+ * 6. `promise`: record PREPARED, and vote yes.
+ */
 import type { Verification } from '../../../model/names.ts';
-import { type Answer, notNow, rejected, withReceipt } from './answers.ts';
-import { handleIdOf, type Presented } from './handles.ts';
+import type { Admission } from './admission.ts';
+import { ANOTHER_ACT, type Answer, INVALID_HANDLE, notNow, rejected, STALE_HANDLE, withReceipt } from './answers.ts';
+import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, isReserved } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
-import type { Told } from './provider.ts';
+import type { HookResult } from './provider.ts';
 import { keyOfChild } from './provider-key.ts';
 import type { Reservations } from './reservations.ts';
-import type { Restraint } from './restraint.ts';
 
 export interface PrepareRequest extends Presented {
   readonly ttlMs: number;
@@ -19,16 +29,25 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
   const { compositeId, compositeDigest, childId, handle, ttlMs } = request;
   const bound = { compositeId, compositeDigest, childId, handleId: handleIdOf(request), reservationId };
   const fresh = { reservationReference: '', deadline: 0, retryAt: null, alerted: false, attempts: 0, effectId: null };
-  return { ...bound, act, actDigest: String(Object(handle).actDigest), state: 'RESERVING', ttlMs, holdMs, ...fresh };
+  return {
+    ...bound,
+    act,
+    actDigest: String(fieldsOfHandle(handle).actDigest),
+    state: 'RESERVING',
+    ttlMs,
+    holdMs,
+    ...fresh,
+  };
 }
 
-type Guards = { readonly restraint: Restraint; readonly claim: JournalClaim };
+type Guards = { readonly admission: Admission; readonly claim: JournalClaim };
 
 export class Prepare extends Part<Ports & Guards & { readonly reservations: Reservations }> {
   async receive(request: PrepareRequest): Promise<Answer> {
-    const { claim, restraint, journal, handles } = this.sink;
-    if (!claim.isOwn && journal.get(request) === undefined && handles.isGenuine(request)) await claim.require(request);
-    if (restraint.applies(request)) await restraint.check(request);
+    const { claim, admission, journal, handles } = this.sink;
+    const needsClaim = !claim.isOwn && journal.get(request) === undefined && handles.isGenuine(request);
+    if (needsClaim) await claim.require(request);
+    if (admission.applies(request)) await admission.check(request);
     return this.ruleOutLoss(request);
   }
 
@@ -36,7 +55,9 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     const { losses, journal, handles, log } = this.sink;
     const mayBeLost = losses.areSuspected && journal.get(request) === undefined && handles.isGenuine(request);
     if (!mayBeLost) return this.verify(request);
-    return log.read(request).then((heard) => (heard === 'COMMIT' ? losses.doubt(request) : this.verify(request)));
+    return log
+      .read(request)
+      .then((logValue) => (logValue === 'COMMIT' ? losses.throwInDoubt(request) : this.verify(request)));
   }
 
   verify(request: PrepareRequest): Promise<Answer> {
@@ -44,17 +65,21 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return this.isRepeat(request, code) ? this.repeat(request) : this.admit(request, code);
   }
 
-  /** A promise stands even if another act was staged since (EF-023), or its handle has expired (EF-041). */
+  /**
+   * Whether the child's entry has this handle. A promise holds even if another act was staged since, or the handle is
+   * stale.
+   */
   isRepeat(request: PrepareRequest, code: Verification): boolean {
     return (
-      this.sink.journal.get(request)?.handleId === handleIdOf(request) && ['ok', 'EF-023', 'EF-041'].includes(code)
+      this.sink.journal.get(request)?.handleId === handleIdOf(request) &&
+      ['ok', ANOTHER_ACT, STALE_HANDLE].includes(code)
     );
   }
 
-  /** A repeat reserves nothing and renews nothing (CEF-PRE-07). */
+  /** A duplicate reserves nothing and renews nothing (CEF-PRE-07). */
   async repeat(request: PrepareRequest): Promise<Answer> {
     const entry = this.sink.journal.get(request);
-    if (entry === undefined || !isReserved(entry)) return rejected('EF-040');
+    if (entry === undefined || !isReserved(entry)) return rejected(INVALID_HANDLE);
     return this.prepared(entry);
   }
 
@@ -63,39 +88,46 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     const { journal, handles, reservations, outside } = this.sink;
     const handleId = handleIdOf(request);
     if (code !== 'ok') return rejected(code);
-    if (journal.consumed.has(handleId) || this.isTaken(request) || !journal.claim(handleId, request))
-      return rejected('EF-040');
+    if (journal.consumed.has(handleId) || this.isTaken(request)) return rejected(INVALID_HANDLE);
+    const ownsHandle = journal.claim(handleId, request);
+    if (!ownsHandle) return rejected(INVALID_HANDLE);
     const reservationId = reservations.newId({ ...request, handleId });
     const entry = newEntry(request, handles.liveAct(request) as object, reservationId, request.ttlMs + outside.graceMs);
-    return this.reserve(journal.put(entry), Object(request.handle).expiresAt);
+    const { expiresAt } = fieldsOfHandle(request.handle);
+    return this.reserve(journal.put(entry), typeof expiresAt === 'number' ? expiresAt : undefined);
   }
 
-  /** A child has one live handle (CEF-DIG-15). */
+  /** Whether another handle has promised for this child. A child has one such handle at a time (CEF-DIG-15). */
   isTaken(child: Child): boolean {
     const state = this.sink.journal.get(child)?.state;
     return state !== undefined && state !== 'RELEASED' && state !== 'REJECTED';
   }
 
-  /** The log is read after the reservation, so that no decision can fall between the read and the promise (AMB-04). */
+  /**
+   * The log is read after the reservation, so that a decision which fell during a slow hook is seen (AMB-04). A
+   * decision that falls after the read is found by the commit or abort message, or by the promise's timer.
+   */
   async reserve(intent: Entry, expiresAt = Infinity): Promise<Answer> {
     const [{ generation }, began] = [this.sink.handles, this.sink.clock.now()];
     const { outcome, reference } = await this.sink.provider.reserve(intent);
     const entry = reference === '' ? intent : { ...intent, reservationReference: reference };
     if (outcome !== 'done') return this.withoutReservation(entry, outcome);
-    const heard = await this.sink.log.read(entry);
-    if (heard === 'unreachable') throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', await this.undo(entry));
-    if (heard === 'COMMIT' && this.sink.losses.commitProvesPromise) return this.afterCommit(entry);
-    if (heard !== 'EMPTY') return this.tooLate(entry);
+    const logValue = await this.sink.log.read(entry);
+    if (logValue === 'unreachable')
+      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: await this.undo(entry) });
+    if (logValue === 'COMMIT' && this.sink.losses.commitProvesPromise) return this.afterCommit(entry);
+    if (logValue !== 'EMPTY') return this.tooLate(entry);
     if (!this.wasRevokedMeanwhile(entry, generation) && !this.hasExpiredSince(began, expiresAt))
       return this.promise(entry);
     await this.undo(entry);
-    return rejected('EF-041');
+    return rejected(STALE_HANDLE);
   }
 
   wasRevokedMeanwhile(entry: Entry, generation: number): boolean {
     return this.sink.handles.isRevoked(entry.handleId) || this.sink.handles.generation !== generation;
   }
 
+  /** Whether the handle expired while the hook ran. An expiry before `time` is left to `verify`. */
   hasExpiredSince(time: number, expiresAt: number): boolean {
     return time < expiresAt && expiresAt <= this.sink.clock.now();
   }
@@ -106,7 +138,10 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return this.prepared(promised);
   }
 
-  /** It names its log, so that a coordinator with another one does not write COMMIT where this sink never looks. */
+  /**
+   * The yes vote. It names its log, so that a coordinator with another log does not write COMMIT where this sink never
+   * looks.
+   */
   prepared(entry: Entry): Answer {
     const registerId = this.sink.log.identityOf(entry);
     return {
@@ -121,41 +156,51 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return this.sink.clock.now() + ttlMs;
   }
 
+  /** The log has decided already, so the handle is consumed and the reservation is undone. */
   async tooLate(entry: Entry): Promise<Answer> {
     this.sink.journal.consume(entry.handleId);
     await this.undo(entry);
     return rejected('LATE_PREPARE');
   }
 
-  /** It may repeat a promise that the journal has lost, so the handle is not used up: its commit must not be rejected. */
+  /**
+   * The log holds COMMIT, so this prepare may be the duplicate of one whose promise the journal has lost. The handle is
+   * not consumed, since its commit must not be rejected.
+   */
   async afterCommit(entry: Entry): Promise<Answer> {
     const { losses } = this.sink;
-    await losses.tellOf(entry);
+    await losses.alertLostChild(entry);
     await this.undo(entry);
-    return losses.areSuspected ? losses.doubt(entry) : rejected('LATE_PREPARE');
+    return losses.areSuspected ? losses.throwInDoubt(entry) : rejected('LATE_PREPARE');
   }
 
   /** A reservation whose answer was lost may exist, so it is released before the sink says that there is none. */
-  async withoutReservation(entry: Entry, reserved: Exclude<Told<'reserve'>['outcome'], 'done'>): Promise<Answer> {
+  async withoutReservation(entry: Entry, reserved: Exclude<HookResult<'reserve'>['outcome'], 'done'>): Promise<Answer> {
     const { journal, losses } = this.sink;
-    const isDefinite = reserved !== 'unknown' || (await this.undo(entry));
+    const mayHaveReserved = reserved === 'unknown';
+    const isDefinite = mayHaveReserved ? await this.undo(entry) : true;
+    /** After `undo`, the entry is gone already. */
     journal.remove(entry);
-    if (reserved !== 'refused') throw notNow('NOT_NOW', 'the provider does not reserve now', isDefinite);
+    if (reserved !== 'refused') throw notNow('NOT_NOW', 'the provider does not reserve now', { isDefinite });
     journal.consume(entry.handleId);
     losses.noteRefused(entry);
     return rejected('ACT_REFUSED');
   }
 
-  /** Its promise may be among the lost records, so its reservation is left to an operator. */
+  /**
+   * Recovers an intent in a suspect journal. Its promise may be among the lost records, so an operator gets its
+   * reservation.
+   */
   async abandon(entry: Entry): Promise<void> {
-    await this.sink.losses.tellOfReservation(entry);
+    await this.sink.losses.alertLostPromise(entry);
     this.sink.journal.remove(entry);
   }
 
   /** Forgets a child that was never promised and owes its release, in one write. True if nothing stays reserved. */
   async undo(entry: Entry): Promise<boolean> {
-    const { journal, reservations, restraint } = this.sink;
-    restraint.noteUndone(entry);
-    return !journal.remove(entry) || reservations.end(entry);
+    const { journal, reservations, admission } = this.sink;
+    admission.noteUndone(entry);
+    const hadEntry = journal.remove(entry);
+    return hadEntry ? reservations.end(entry) : true;
   }
 }

@@ -1,11 +1,12 @@
 /** Calls the vendor's hooks, and only once the journal holds what has led to the call. */
+import { isObject } from '../../io/values.ts';
 import { type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from './hooks.ts';
 import type { Journal, Reservation } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
-import type { Repeats } from './repeats.ts';
+import type { Retries } from './retries.ts';
 
-export interface Told<Name extends HookName> {
+export interface HookResult<Name extends HookName> {
   readonly outcome: (typeof OUTCOMES)[Name][number];
   /** Empty if the hook gave none. */
   readonly reference: string;
@@ -23,14 +24,21 @@ const UNKNOWN = { outcome: 'unknown', reference: '' } as const;
 
 const isOpen = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
 
-const postedIn = ({ outcome, reference, ...more }: Told<'post' | 'lookUp'>): Posted =>
+const postedIn = ({ outcome, reference, ...more }: HookResult<'post' | 'lookUp'>): Posted =>
   outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open', ...more };
 
+/** A hook returns an outcome alone, or an object with one. */
+function fieldsIn(answer: unknown): Readonly<Record<string, unknown>> {
+  if (typeof answer === 'string') return { outcome: answer };
+  return isObject(answer) ? answer : {};
+}
+
 /** Throws if it is no answer of this hook. */
-function toldIn<Name extends HookName>(name: Name, answer: unknown): Told<Name> {
-  const { outcome, reference, acceptedAs } = Object(typeof answer === 'string' ? { outcome: answer } : answer);
-  const own: readonly Outcome[] = OUTCOMES[name];
-  if (!own.includes(outcome)) throw new Error(`its answer is none of: ${own.join(', ')}`);
+function resultIn<Name extends HookName>(name: Name, answer: unknown): HookResult<Name> {
+  const { outcome: given, reference, acceptedAs } = fieldsIn(answer);
+  const own: readonly HookResult<Name>['outcome'][] = OUTCOMES[name];
+  const outcome = own.find((each) => each === given);
+  if (outcome === undefined) throw new Error(`its answer is none of: ${own.join(', ')}`);
   refuseLongReference(reference);
   return { outcome, reference: String(reference ?? ''), ...(typeof acceptedAs === 'string' && { acceptedAs }) };
 }
@@ -38,9 +46,9 @@ function toldIn<Name extends HookName>(name: Name, answer: unknown): Told<Name> 
 export class Provider extends Part<{
   readonly outside: Outside;
   readonly journal: Journal;
-  readonly repeats: Repeats;
+  readonly retries: Retries;
 }> {
-  reserve(reservation: Attempted): Promise<Told<'reserve'>> {
+  reserve(reservation: Attempted): Promise<HookResult<'reserve'>> {
     return this.ask('reserve', reservation, reservation.reservationId);
   }
 
@@ -56,21 +64,21 @@ export class Provider extends Part<{
 
   /** Undefined only if the provider says that there is no such effect; a failed look-up leaves the question open. */
   async lookUp(reservation: Attempted, idempotencyKey: string): Promise<Posted | undefined> {
-    const told = await this.ask('lookUp', reservation, idempotencyKey);
-    return told.outcome === 'absent' ? undefined : postedIn(told);
+    const result = await this.ask('lookUp', reservation, idempotencyKey);
+    return result.outcome === 'absent' ? undefined : postedIn(result);
   }
 
-  private async ask<Name extends HookName>(name: Name, about: Attempted, key: string): Promise<Told<Name>> {
-    const { journal, repeats } = this.sink;
+  private async ask<Name extends HookName>(name: Name, about: Attempted, key: string): Promise<HookResult<Name>> {
+    const { journal, retries } = this.sink;
     await journal.rows.durable();
-    /** A repeated post has its place already. */
+    /** A repeated post holds its slot already (`effects.ts`), so only a repeated release needs one. */
     const isRepeat = name === 'release' && (about.attempts ?? 0) > 0;
     if (!isRepeat) return this.call(name, about, key);
-    return (await repeats.run(() => this.call(name, about, key), isOpen)) ?? UNKNOWN;
+    return (await retries.run(() => this.call(name, about, key), isOpen)) ?? UNKNOWN;
   }
 
   /** A hook gets a copy of the act, so that it cannot change what a later attempt posts. */
-  private async call<Name extends HookName>(name: Name, about: Reservation, key: string): Promise<Told<Name>> {
+  private async call<Name extends HookName>(name: Name, about: Reservation, key: string): Promise<HookResult<Name>> {
     const { outside } = this.sink;
     const { reservationId, reservationReference, holdMs, compositeId, childId, handleId } = about;
     const names = { idempotencyKey: key, reservationId, reservationReference, compositeId, childId, handleId };
@@ -85,13 +93,13 @@ export class Provider extends Part<{
         act: JSON.parse(JSON.stringify(about.act)),
       };
       const answer = await outside.inTime(outside.hooks[hook]?.(call));
-      const { outcome, why } = Object(answer);
+      const { outcome, why } = fieldsIn(answer);
       if (why !== undefined && (outcome === 'unknown' || outcome === 'refused'))
-        outside.warn(`the hook ${hook} ${outcome === 'refused' ? outcome : 'failed'}`, new Error(why), {
+        outside.warn(`the hook ${hook} ${outcome === 'refused' ? outcome : 'failed'}`, new Error(String(why)), {
           compositeId,
           childId,
         });
-      return toldIn(name, answer);
+      return resultIn(name, answer);
     } catch (error) {
       outside.warn(`the hook ${hook} failed`, error, { compositeId, childId });
       return UNKNOWN;

@@ -1,4 +1,4 @@
-/** The kit in the harness's process: on the log, the provider and the disk that the harness plays. */
+/** The kit in the harness's process: on the log, the provider and the disk that the harness simulates. */
 import { isDefinite, Refusal } from '../contract/errors.ts';
 import type { TargetHost } from '../contract/target-host.ts';
 import type { HookAnswer, Hooks } from './hooks.ts';
@@ -12,7 +12,7 @@ export interface ProviderAnswer {
   readonly providerReference?: string;
 }
 
-/** Right hooks for the provider that the harness plays. */
+/** Right hooks for the provider that the harness simulates. */
 export function providerHooks(host: Pick<TargetHost, 'call'>): Required<Hooks> {
   async function ask<No extends 'refused' | 'absent' | 'not now'>(
     method: string,

@@ -1,32 +1,40 @@
 /**
- * Tables in memory over a {@link JournalStore}. A change takes effect at once, and `durable` waits until it is stored.
- * All that changes without an `await` in between is one atomic write, and all who wait meanwhile share the next write.
+ * Tables in memory over a {@link JournalStore}: a write-back cache with group commit. A change takes effect in memory
+ * at once, and `durable` waits until it is stored. `using` *pins* rows: it loads them, and keeps them in memory for
+ * some work.
+ *
+ * Three rules keep memory and store consistent:
+ * 1. One write runs at a time, and takes all changes so far. So all that changes without an `await` in between is
+ *    atomic.
+ * 2. A row is evicted only after its changes are durable. So a later read finds them.
+ * 3. A read never replaces a row in memory, which may be newer than the stored one.
  */
 import type { JournalStore, Row } from './options.ts';
 import { Part } from './part.ts';
 
+/** Only `set` and `delete` reach the store. `get` and `has` see only the rows that are live or pinned. */
 export class Table<Value> extends Map<string, Value> {
   readonly name: string;
-  /** A live row is always in memory. Any other is there only while someone uses it. */
+  /** A live row is always in memory. Any other is there only while it is pinned. */
   readonly isLive: (value: Value) => boolean;
-  private readonly changed: (key: string, value: Value | undefined) => void;
+  private readonly onChange: (key: string, value: Value | undefined) => void;
 
-  constructor(name: string, isLive: Table<Value>['isLive'], changed: Table<Value>['changed']) {
+  constructor(name: string, isLive: Table<Value>['isLive'], onChange: Table<Value>['onChange']) {
     super();
     this.name = name;
     this.isLive = isLive;
-    this.changed = changed;
+    this.onChange = onChange;
   }
 
   /** A value that is there already is not written again, so a duplicate message costs no sync. */
   override set(key: string, value: Value): this {
     const isThere = this.has(key) && JSON.stringify(this.get(key)) === JSON.stringify(value);
-    if (!isThere) this.changed(key, value);
+    if (!isThere) this.onChange(key, value);
     return super.set(key, value);
   }
 
   override delete(key: string): boolean {
-    if (this.has(key)) this.changed(key, undefined);
+    if (this.has(key)) this.onChange(key, undefined);
     return super.delete(key);
   }
 
@@ -38,48 +46,56 @@ export class Table<Value> extends Map<string, Value> {
 }
 
 /** The name of a table, and a key in it. */
-export type Place = readonly [table: string, key: string];
+export type RowId = readonly [table: string, key: string];
 
-interface Use {
-  readonly place: Place;
+interface Pin {
+  readonly rowId: RowId;
+  /** Resolves once the row has been read. Undefined if it was in memory already. */
   readonly loaded: Promise<void> | undefined;
   users: number;
 }
 
 export class Rows extends Part<{ readonly outside: { readonly store: JournalStore } }> {
   private readonly tables = new Map<string, Table<unknown>>();
-  private readonly changed = new Map<string, Row>();
-  private readonly uses = new Map<string, Use>();
+  /** By stored key: the changes that no write has taken yet. */
+  private readonly unwritten = new Map<string, Row>();
+  private readonly pins = new Map<string, Pin>();
+  /** The calls of `using` that have not ended. */
   private readonly working = new Set<Promise<unknown>>();
+  /** The end of the queue of writes. */
   private lastWrite: Promise<void> = Promise.resolve();
-  private nextWrite: Promise<void> | undefined;
+  /** True while a queued write has not begun, so that it will also take later changes. */
+  private isWriteQueued = false;
+  /** The end of the queue of reads. */
   private lastRead: Promise<void> = Promise.resolve();
-  private nextRead: string[] | undefined;
+  /** The keys of the queued read that has not begun, to which more can be added. */
+  private keysToRead: string[] | undefined;
   private failure: Error | undefined;
-  private tellFailure: (error: Error) => void = () => {};
+  private resolveFailed: (error: Error) => void = () => {};
+  /** Resolves once the store has failed. */
   readonly failed = new Promise<Error>((resolve) => {
-    this.tellFailure = resolve;
+    this.resolveFailed = resolve;
   });
 
   table<Value>(name: string, isLive: (value: Value) => boolean): Table<Value> {
     const table = new Table<Value>(name, isLive, (key, value) => {
       const row = this.encode([name, key], value);
-      this.changed.set(row.key, row);
+      this.unwritten.set(row.key, row);
     });
     this.tables.set(name, table as Table<unknown>);
     return table;
   }
 
-  encode(place: Place, value: unknown): Row {
-    const key = JSON.stringify(place);
+  encode(rowId: RowId, value: unknown): Row {
+    const key = JSON.stringify(rowId);
     if (value === undefined) return { key, value: null, isLive: false };
-    return { key, value: JSON.stringify(value), isLive: this.tables.get(place[0])?.isLive(value) === true };
+    return { key, value: JSON.stringify(value), isLive: this.tables.get(rowId[0])?.isLive(value) === true };
   }
 
   async load(): Promise<void> {
     const { store } = this.sink.outside;
     void store.lost?.then((error) => this.fail(error));
-    this.cache(await store.load(store.read === undefined ? 'all' : 'live'));
+    this.addStored(await store.load(store.read === undefined ? 'all' : 'live'));
   }
 
   /** Every value of a table. It reads the whole store. */
@@ -87,22 +103,22 @@ export class Rows extends Part<{ readonly outside: { readonly store: JournalStor
     const { store } = this.sink.outside;
     if (store.read === undefined) return [...table.values()];
     await this.durable();
-    const own = (await store.load('all')).filter(({ key }) => (JSON.parse(key) as Place)[0] === table.name);
+    const own = (await store.load('all')).filter(({ key }) => (JSON.parse(key) as RowId)[0] === table.name);
     return own.map(({ value }) => JSON.parse(String(value)) as Value);
   }
 
   durable(): Promise<void> {
     if (this.failure !== undefined) return Promise.reject(this.failure);
-    if (this.changed.size > 0 && this.nextWrite === undefined) {
-      this.nextWrite = this.lastWrite.then(() => this.write()).catch((error) => Promise.reject(this.fail(error)));
-      this.lastWrite = this.nextWrite;
+    if (this.unwritten.size > 0 && !this.isWriteQueued) {
+      this.isWriteQueued = true;
+      this.lastWrite = this.lastWrite.then(() => this.write()).catch((error) => Promise.reject(this.fail(error)));
     }
     return this.lastWrite;
   }
 
   /** Runs `work` with these rows in memory. Its result, or its error, waits until all that it has seen is durable. */
-  using<T>(places: readonly Place[], work: () => T | Promise<T>): Promise<T> {
-    const working = this.workWith(places, work);
+  using<T>(rowIds: readonly RowId[], work: () => T | Promise<T>): Promise<T> {
+    const working = this.workWith(rowIds, work);
     const end = () => this.working.delete(working);
     this.working.add(working);
     working.then(end, end);
@@ -114,68 +130,68 @@ export class Rows extends Part<{ readonly outside: { readonly store: JournalStor
     while (this.working.size > 0) await Promise.allSettled(this.working);
   }
 
-  private async workWith<T>(places: readonly Place[], work: () => T | Promise<T>): Promise<T> {
-    const uses = this.sink.outside.store.read === undefined ? [] : places.map((place) => this.use(place));
+  private async workWith<T>(rowIds: readonly RowId[], work: () => T | Promise<T>): Promise<T> {
+    const pins = this.sink.outside.store.read === undefined ? [] : rowIds.map((rowId) => this.pin(rowId));
     try {
-      if (uses.length > 0) await Promise.all(uses.map(({ loaded }) => loaded));
+      if (pins.length > 0) await Promise.all(pins.map(({ loaded }) => loaded));
       return await work();
     } finally {
       await this.durable();
-      for (const use of uses) this.leave(use);
+      for (const pin of pins) this.unpin(pin);
     }
   }
 
   /** Memory may be ahead of the store from now on, so nothing is durable ever again. */
   fail(error: unknown): Error {
     this.failure ??= error instanceof Error ? error : new Error(String(error));
-    this.tellFailure(this.failure);
+    this.resolveFailed(this.failure);
     return this.failure;
   }
 
   private write(): Promise<void> {
     if (this.failure !== undefined) throw this.failure;
-    const rows = [...this.changed.values()];
-    this.changed.clear();
-    this.nextWrite = undefined;
+    const rows = [...this.unwritten.values()];
+    this.unwritten.clear();
+    this.isWriteQueued = false;
     return this.sink.outside.store.write(rows);
   }
 
-  private use(place: Place): Use {
-    const key = JSON.stringify(place);
-    const isThere = this.tables.get(place[0])?.has(place[1]);
-    const use = this.uses.get(key) ?? { place, users: 0, loaded: isThere ? undefined : this.read(key) };
-    use.users++;
-    this.uses.set(key, use);
-    return use;
+  private pin(rowId: RowId): Pin {
+    const key = JSON.stringify(rowId);
+    const isThere = this.tables.get(rowId[0])?.has(rowId[1]);
+    const pin = this.pins.get(key) ?? { rowId, users: 0, loaded: isThere ? undefined : this.read(key) };
+    pin.users++;
+    this.pins.set(key, pin);
+    return pin;
   }
 
-  private leave(use: Use): void {
-    if (--use.users > 0) return;
-    const [name, key] = use.place;
+  private unpin(pin: Pin): void {
+    if (--pin.users > 0) return;
+    const [name, key] = pin.rowId;
     const table = this.tables.get(name);
-    this.uses.delete(JSON.stringify(use.place));
+    this.pins.delete(JSON.stringify(pin.rowId));
     if (table?.has(key) && !table.isLive(table.get(key))) table.cache(key, undefined);
   }
 
-  /** All who ask during one read share the next. */
+  /** Loads one row. All who ask while a read is under way share the next read. */
   private read(key: string): Promise<void> {
-    if (this.nextRead === undefined) {
+    if (this.keysToRead === undefined) {
       const keys: string[] = [];
-      this.nextRead = keys;
+      this.keysToRead = keys;
       this.lastRead = this.lastRead
         .then(async () => {
-          this.nextRead = undefined;
-          this.cache((await this.sink.outside.store.read?.(keys)) ?? []);
+          this.keysToRead = undefined;
+          this.addStored((await this.sink.outside.store.read?.(keys)) ?? []);
         })
         .catch((error) => Promise.reject(this.fail(error)));
     }
-    this.nextRead.push(key);
+    this.keysToRead.push(key);
     return this.lastRead;
   }
 
-  private cache(rows: readonly Row[]): void {
+  private addStored(rows: readonly Row[]): void {
     for (const row of rows) {
-      const [name, key] = JSON.parse(row.key) as Place;
+      const [name, key] = JSON.parse(row.key) as RowId;
       const table = this.tables.get(name);
       if (table !== undefined && !table.has(key)) table.cache(key, JSON.parse(String(row.value)));
     }

@@ -1,4 +1,11 @@
-/** When the sink acts. Timers are read from the journal, so a crash loses none and restarts none. */
+/**
+ * Runs the work on a child, and afterwards sets the child's one timer. The timer is due at the earliest of: the
+ * deadline of the promise, the next retry at the log or the provider, and the next retry of an owed release. All these
+ * times are read from the journal, so a crash loses no timer and restarts none.
+ *
+ * On a real clock, `arm` sets a timer of the clock. On a virtual clock nothing is armed, and `advanceTo` fires what is
+ * due.
+ */
 
 import { notNow } from './answers.ts';
 import type { Decisions } from './decisions.ts';
@@ -6,71 +13,54 @@ import type { Effects } from './effects.ts';
 import type { Child, Entry, Subject } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
-import type { Repeats } from './repeats.ts';
 import type { Reservations } from './reservations.ts';
+import type { Retries } from './retries.ts';
+import type { Turns } from './turns.ts';
 
 interface Timer {
   readonly child: Child;
   readonly at: number;
 }
 
+/** When the entry needs a retry, or its promise has reached its deadline. Infinity if it waits for neither. */
 function dueAt({ state, deadline, ttlMs, retryAt }: Entry, clock: Ports['clock']): number {
   if (retryAt !== null) return clock.dueTime(retryAt);
   return state === 'PREPARED' ? clock.endOfWait(deadline, ttlMs) : Infinity;
 }
 
-/** The answer of one turn leaves before the next turn acts, or it would tell of a state that is over. */
-const answered = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
+interface TimedParts {
+  readonly decisions: Decisions;
+  readonly effects: Effects;
+  readonly reservations: Reservations;
+  readonly retries: Retries;
+  readonly turns: Turns;
+}
 
-/** Different messages that may wait for the turn of one child. */
-const MOST_WAITING = 64;
-
-type Phases = { readonly decisions: Decisions; readonly effects: Effects; readonly reservations: Reservations };
-
-export class Timers extends Part<Ports & Phases & { readonly repeats: Repeats }> {
-  private readonly turns = new Map<string, Promise<unknown>>();
-  /** By child: what cancels its timer on a clock that runs by itself. */
+export class Timers extends Part<Ports & TimedParts> {
+  /** By child: the function that cancels its timer on a real clock. */
   private readonly armed = new Map<string, () => void>();
-  /** By child, and then by their text: the messages whose turn has not begun. */
-  private readonly waiting = new Map<string, Map<string, Promise<unknown>>>();
   private isStopped = false;
-
-  /** One thing at a time for each child, and no lock beyond the child (CEF-PRE-19). */
-  inTurn<T>(child: Child, work: () => Promise<T>): Promise<T> {
-    const key = this.sink.journal.keyOf(child);
-    const turn = (this.turns.get(key)?.then(answered, answered) ?? Promise.resolve()).then(work);
-    const leave = () => this.turns.get(key) === turn && this.turns.delete(key);
-    this.turns.set(key, turn);
-    turn.then(leave, leave);
-    return turn;
-  }
 
   /** Runs `work` in the turn of its child and with its records, and sets the child's timer afterwards. */
   serve<T>(subject: Subject, work: () => Promise<T>): Promise<T> {
-    return this.inTurn(subject, () => this.sink.journal.using(subject, work).finally(() => this.arm(subject)));
+    const { turns, journal } = this.sink;
+    return turns.inTurn(subject, () => journal.using(subject, work).finally(() => this.arm(subject)));
   }
 
-  /**
-   * The same for a message, which its sender repeats faster than a silent provider lets a turn end. So equal messages
-   * share a turn that has not begun, and a stop drops such a turn.
-   */
+  /** Serves a message. If the child is busy, messages with equal text share one turn, and a stop drops that turn. */
   serveMessage<T>(subject: Subject, textOf: () => string, work: () => Promise<T>): Promise<T> {
-    const key = this.sink.journal.keyOf(subject);
-    if (!this.turns.has(key)) return this.serve(subject, work);
-    const [text, queue] = [textOf(), this.waiting.get(key) ?? new Map<string, Promise<unknown>>()];
-    if (queue.has(text)) return queue.get(text) as Promise<T>;
-    if (queue.size >= MOST_WAITING) throw notNow('NOT_NOW', 'too many messages wait for this child', false);
-    const turn = this.serve(subject, () => {
-      queue.delete(text);
-      if (queue.size === 0) this.waiting.delete(key);
-      if (this.isStopped) throw notNow('CLOSED', 'the sink is shutting down', false);
-      return work();
-    });
-    this.waiting.set(key, queue.set(text, turn));
-    return turn;
+    const { turns } = this.sink;
+    if (!turns.isBusy(subject)) return this.serve(subject, work);
+    return turns.share(subject, textOf(), (onBegin) =>
+      this.serve(subject, () => {
+        onBegin();
+        if (this.isStopped) throw notNow('CLOSED', 'the sink is shutting down', { isDefinite: false });
+        return work();
+      }),
+    );
   }
 
-  /** The same where no caller would learn of an error. It stops the sink, because the child may have lost its timer. */
+  /** Serves work that no caller waits for. An error stops the sink, because the child may have lost its timer. */
   unattended({ compositeId, childId }: Child, work: () => Promise<void>): Promise<void> {
     return this.serve({ compositeId, childId }, work).catch((error) => {
       this.sink.journal.rows.fail(error);
@@ -78,6 +68,7 @@ export class Timers extends Part<Ports & Phases & { readonly repeats: Repeats }>
     });
   }
 
+  /** Replaces the child's timer by the one that its records call for now. */
   arm(child: Child): void {
     const { journal, clock } = this.sink;
     if (clock.source === undefined) return;
@@ -97,13 +88,16 @@ export class Timers extends Part<Ports & Phases & { readonly repeats: Repeats }>
   async stop(): Promise<void> {
     this.isStopped = true;
     this.sink.reminders.stop();
-    this.sink.repeats.stop();
+    this.sink.retries.stop();
     for (const cancel of this.armed.values()) cancel();
-    while (this.turns.size > 0) await Promise.allSettled(this.turns.values());
+    await this.sink.turns.idle();
     await this.sink.journal.rows.idle();
   }
 
-  /** On the harness's clock: fires every timer up to `until` in order. Those of one instant do not wait for each other. */
+  /**
+   * Moves a virtual clock, and fires every timer up to `until` in order. The timers of one instant do not wait for each
+   * other.
+   */
   async advanceTo(until: number): Promise<void> {
     const { clock } = this.sink;
     for (let due = this.earliest(until); due[0] !== undefined && !this.isStopped; due = this.earliest(until)) {
@@ -124,6 +118,7 @@ export class Timers extends Part<Ports & Phases & { readonly repeats: Repeats }>
     return due.filter(({ at }) => at <= first).map(({ child }) => ({ child, at: first }));
   }
 
+  /** Does what is due for the child: first its owed releases, then its post or its question to the log. */
   fire(child: Child): Promise<void> {
     const { journal, clock, reservations, effects, decisions } = this.sink;
     return this.unattended(child, async () => {
@@ -132,9 +127,9 @@ export class Timers extends Part<Ports & Phases & { readonly repeats: Repeats }>
       const entry = journal.get(child);
       if (entry === undefined) return;
       const at = dueAt(entry, clock);
-      /** Its deadline lies further ahead than it was to wait, so the timer is believed and not the clock. */
-      const hasWaited = entry.state === 'PREPARED' && entry.retryAt === null && at < entry.deadline;
-      if (at > clock.now() && !hasWaited) return;
+      /** `dueAt` is before the deadline only if more than the whole TTL seems left. The timer is trusted then. */
+      const wasClockSetBack = entry.state === 'PREPARED' && entry.retryAt === null && at < entry.deadline;
+      if (at > clock.now() && !wasClockSetBack) return;
       await (entry.state === 'POSTING' ? effects.post(entry) : decisions.timerFires(entry));
     });
   }

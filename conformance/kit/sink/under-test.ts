@@ -12,8 +12,8 @@ export interface Start {
 const reported = ({ compositeId, childId, actDigest }: Entry): object => ({ compositeId, childId, actDigest });
 
 export class KitUnderTest extends Kit {
-  /** Whether the hooks call the provider that the harness plays. */
-  hasPlayedProvider = true;
+  /** Whether the hooks call the provider that the harness simulates. */
+  hasSimulatedProvider = true;
 
   protected override async serve(method: string, params: never): Promise<object> {
     const { journal, clock } = this;
@@ -33,7 +33,7 @@ export class KitUnderTest extends Kit {
         this.handles.consumeStore = (params as SinkParams<'fault.set'>).consumeStore;
         return {};
       case 'clock.advance':
-        if (clock.source !== undefined) return super.serve(method, params);
+        if (!clock.isVirtual) return super.serve(method, params);
         await this.timers.advanceTo(clock.now() + (params as SinkParams<'clock.advance'>).ms);
         return { now: clock.now() };
       case 'shutdown':
@@ -47,14 +47,14 @@ export class KitUnderTest extends Kit {
     this.clock.set(now);
     this.handles.keys = keys.map(({ jwk }) => jwk);
     const resumed = this.resume();
-    if (this.clock.source === undefined) await resumed;
+    if (this.clock.isVirtual) await resumed;
     return this.greeting();
   }
 
   override capabilities(): Capabilities {
-    const played = { virtualClock: this.clock.source === undefined, world: this.hasPlayedProvider };
-    const claims = { ...super.capabilities(), ...played };
-    return this.canReserve ? { ...claims, callTimeoutMs: 1000, faults: ['consumeStore'] } : claims;
+    const simulated = { virtualClock: this.clock.isVirtual, world: this.hasSimulatedProvider };
+    const capabilities = { ...super.capabilities(), ...simulated };
+    return this.canReserve ? { ...capabilities, callTimeoutMs: 1000, faults: ['consumeStore'] } : capabilities;
   }
 
   effectuated(entries: readonly Entry[]): readonly Entry[] {

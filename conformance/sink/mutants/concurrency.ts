@@ -9,8 +9,8 @@ import { isPreparing, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });
 
-export const oneTurnForAll = ({ timers }: Sink): void =>
-  wrap(timers, 'inTurn', (inTurn, _, work) => inTurn({ compositeId: 'all', childId: 'all' }, work));
+export const oneTurnForAll = ({ turns }: Sink): void =>
+  wrap(turns, 'inTurn', (inTurn, _, work) => inTurn({ compositeId: 'all', childId: 'all' }, work));
 
 /** A call that failed stays first in the queue, and no other is tried before it succeeds. */
 const inOneQueue = (method: string) => (sink: Sink) => {
@@ -65,13 +65,13 @@ const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
 
 export const CONCURRENCY = {
   locksAllComposites: mutant('Has one lock for all composites, and claims concurrency.', oneTurnForAll),
-  locksByChildId: mutant('Has one lock for the children of one name in all composites.', ({ timers }) =>
-    wrap(timers, 'inTurn', (inTurn, { childId }, work) => inTurn({ compositeId: 'all', childId }, work)),
+  locksByChildId: mutant('Has one lock for the children of one name in all composites.', ({ turns }) =>
+    wrap(turns, 'inTurn', (inTurn, { childId }, work) => inTurn({ compositeId: 'all', childId }, work)),
   ),
   refusesOthersWhileOneIsInHold: mutant('Refuses every prepare while a child is in HOLD.', ({ prepare, journal }) =>
     wrap(prepare, 'admit', async (admit, request, code) => {
       if (journal.all().every(({ state }) => state !== 'HOLD')) return admit(request, code);
-      throw notNow('NOT_NOW', 'another composite is in HOLD', true);
+      throw notNow('NOT_NOW', 'another composite is in HOLD', { isDefinite: true });
     }),
   ),
   readsOneLogAtATime: mutant('Lets a prepare wait for the previous read of the log.', ({ log }) => {

@@ -3,17 +3,17 @@
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { Entry } from '../../kit/sink/journal.ts';
-import type { Heard, LogAnswer } from '../../kit/sink/log-client.ts';
+import type { LogAnswer, LogValue } from '../../kit/sink/log-client.ts';
 import { isSilence, onCall, type Sink, type SinkMutants } from './hooks.ts';
 
-const onTimeout = (decision: Heard) => (sink: Sink) =>
+const onTimeout = (decision: LogValue) => (sink: Sink) =>
   wrap(sink.decisions, 'timerFires', (fires, entry) =>
     entry.state === 'PREPARED' ? sink.decisions.obey(entry, decision) : fires(entry),
   );
 
 type Reply = Partial<LogAnswer & Error> & { readonly code?: number };
 
-const takingCas = (matches: (answer: Reply) => boolean, decision: Heard) => (sink: Sink) =>
+const takingCas = (matches: (answer: Reply) => boolean, decision: LogValue) => (sink: Sink) =>
   wrap(sink.log, 'valueAfterCas', (value, register, answer) => (matches(answer) ? decision : value(register, answer)));
 
 const isWithoutValue = ({ code }: Reply): boolean => code === ERROR_CODES.refusedWithoutValue;
@@ -22,7 +22,7 @@ const isUnknown = (answer: Reply): boolean => !isWithoutValue(answer) && isSilen
 const isEmpty = ({ outcome, value }: Reply): boolean =>
   (outcome === 'won' || outcome === 'refused') && value === 'EMPTY';
 
-const afterLongHold = (decision: Heard) => (sink: Sink) =>
+const afterLongHold = (decision: LogValue) => (sink: Sink) =>
   wrap(sink.decisions, 'hold', (hold, entry: Entry & { readonly heldSince?: number }) => {
     const now = sink.clock.now();
     const held = { ...entry, heldSince: entry.state === 'HOLD' ? (entry.heldSince ?? now) : now };
@@ -67,7 +67,8 @@ export const DECISIONS = {
   ),
   takesUnknownValuesForAbort: mutant('Takes a value that it does not know for ABORT.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => {
-      const isKnown = answer instanceof Error || ['EMPTY', 'COMMIT', 'ABORT', 'RETIRED'].includes(answer.value);
+      const isKnown =
+        answer instanceof Error || ['EMPTY', 'COMMIT', 'ABORT', 'RETIRED'].some((value) => value === answer.value);
       return valueIn(register, isKnown ? answer : { ...answer, value: 'ABORT' });
     }),
   ),

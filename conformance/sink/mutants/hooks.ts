@@ -8,7 +8,7 @@ import type { Capabilities } from '../../kit/contract/sink-methods.ts';
 import { type Answer, noMethod } from '../../kit/sink/answers.ts';
 import type { Presented } from '../../kit/sink/handles.ts';
 import type { Child, Entry } from '../../kit/sink/journal.ts';
-import type { Heard } from '../../kit/sink/log-client.ts';
+import type { LogValue } from '../../kit/sink/log-client.ts';
 import type { ProviderAnswer, ReferenceSink } from '../../kit/sink/reference-sink.ts';
 import type { Table } from '../../kit/sink/rows.ts';
 
@@ -92,7 +92,7 @@ export function whenTold(sink: Sink, react: (entry: Entry, message: Message) => 
 }
 
 /** Acts on a message that says `said`, after the read of the log has given `heard`. */
-export function whenHeard(sink: Sink, said: Message['said'], heard: Heard, react: (entry: Entry) => Instead): void {
+export function whenHeard(sink: Sink, said: Message['said'], heard: LogValue, react: (entry: Entry) => Instead): void {
   const messageOf = currentMessage(sink);
   wrap(sink.decisions, 'obey', (obey, entry, value) => {
     return (value === heard && messageOf(entry)?.said === said && react(entry)) || obey(entry, value);

@@ -6,7 +6,7 @@ import type { Register } from '../../kit/contract/decision-log.ts';
 import { notNow } from '../../kit/sink/answers.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
 import { type Entry, isReserved } from '../../kit/sink/journal.ts';
-import type { Heard } from '../../kit/sink/log-client.ts';
+import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
 import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './hooks.ts';
 
@@ -40,7 +40,7 @@ export const PREPARE = {
   saysDefiniteWhereTwoAreSilent: mutant('Denies a reservation whose release went unanswered.', ({ prepare }) =>
     wrap(prepare, 'withoutReservation', (end, entry, why) =>
       end(entry, why).catch((error) =>
-        Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, true) : error),
+        Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, { isDefinite: true }) : error),
       ),
     ),
   ),
@@ -48,7 +48,9 @@ export const PREPARE = {
     wrap(prepare, 'reserve', (reserve, entry) =>
       reserve(entry).catch((error) =>
         Promise.reject(
-          error.error?.data?.reasonCode === 'LOG_UNREACHABLE' ? notNow('LOG_UNREACHABLE', error.message, true) : error,
+          error.error?.data?.reasonCode === 'LOG_UNREACHABLE'
+            ? notNow('LOG_UNREACHABLE', error.message, { isDefinite: true })
+            : error,
         ),
       ),
     ),
@@ -78,7 +80,7 @@ export const PREPARE = {
       wrap(prepare, 'reserve', async (reserve, entry, expiresAt) => {
         const isUnreachable = (await log.read(entry)) === 'unreachable';
         if (isUnreachable) journal.remove(entry);
-        const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', true);
+        const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
         if (isUnreachable) throw denial;
         return reserve(entry, expiresAt).catch((error) =>
           Promise.reject(error.data?.reasonCode === 'LOG_UNREACHABLE' ? denial : error),
@@ -160,7 +162,7 @@ export const PREPARE = {
     });
   }),
   readsBeforeItReserves: mutant('Reads the log before it reserves, and not after.', ({ prepare, log }) => {
-    const early = new WeakMap<Register, Heard>();
+    const early = new WeakMap<Register, LogValue>();
     wrap(log, 'read', async (read, register) => early.get(register) ?? read(register));
     wrap(prepare, 'reserve', async (reserve, entry) => {
       early.set(entry, await log.read(entry));

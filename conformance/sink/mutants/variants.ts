@@ -5,7 +5,7 @@ import { setTimeout } from '../../io/timers.ts';
 import { notNow, rejected } from '../../kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../kit/sink/clock.ts';
 import { childKey, type Entry, isOpen } from '../../kit/sink/journal.ts';
-import type { Heard } from '../../kit/sink/log-client.ts';
+import type { LogValue } from '../../kit/sink/log-client.ts';
 import { oneTurnForAll } from './concurrency.ts';
 import { claim, DONE, onAnswer, onCall, RESERVED, type Sink, type SinkMutants, whenHeard, whenTold } from './hooks.ts';
 
@@ -26,7 +26,7 @@ function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry
 
 function releaseAfterEveryError(sink: Sink): void {
   onCall(sink, 'world.reserve', (send, params) =>
-    send(params).catch(() => Promise.reject(notNow('LOST', 'lost', false))),
+    send(params).catch(() => Promise.reject(notNow('LOST', 'lost', { isDefinite: false }))),
   );
 }
 
@@ -58,7 +58,7 @@ export const VARIANTS = {
     wrap(log, 'read', (read, register) => read(register).then((heard) => (heard === 'EMPTY' ? read(register) : heard))),
   ),
   remembersDecisions: variant('Caches decisions by composite id and digest.', ({ log }) => {
-    const decided = new Map<string, Heard>();
+    const decided = new Map<string, LogValue>();
     wrap(log, 'read', async (read, register) => {
       const key = `${register.compositeId}\n${register.compositeDigest}`;
       const heard = decided.get(key) ?? (await read(register));

@@ -86,7 +86,7 @@ async function opened<K extends Kit>(options: Given<OwnOptions>, create: () => P
     kit.clock.retryMs = options.retryMs ?? kit.clock.retryMs;
     await kit.open();
     await kit.journal.rows.durable();
-    await kit.losses.tellAtStart();
+    await kit.losses.alertAtStart();
     return kit;
   } catch (error) {
     await options.journal?.close?.();
@@ -132,7 +132,7 @@ export async function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | '
     if (role === 'sink') await world?.call('alert', told);
   };
   const kit = await opened(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
-  kit.hasPlayedProvider = role === 'sink';
+  kit.hasSimulatedProvider = role === 'sink';
   if (role === 'system') kit.clock.source = MACHINE_CLOCK;
   const reach = ({ url }: { readonly url?: string | undefined } = {}) =>
     url === undefined ? undefined : calleeAt(url, options.timeoutMs ?? TIMEOUT_MS);
@@ -140,7 +140,8 @@ export async function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | '
     if (method === 'initialize') {
       const start = Object(params) as SinkParams<'initialize'>;
       [log, world] = await Promise.all([reach(start.log), reach(start.world)]);
-    } else if (log === undefined) throw notNow('NOT_NOW', 'under test, initialize must name the log first', true);
+    } else if (log === undefined)
+      throw notNow('NOT_NOW', 'under test, initialize must name the log first', { isDefinite: true });
     return kit.handle(method, params);
   }
   return { handle, failed: kit.failed, close: () => kit.close() };

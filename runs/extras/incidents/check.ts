@@ -15,8 +15,8 @@ import type { ByteSource } from '../../inputs/stream.ts';
 import { type DraftInput, draftGiven, isPath, pathOf } from '../../library/given.ts';
 import { refuseMisspeltOptions } from '../../library/option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from '../../library/outcome.ts';
-import { headerOf } from '../../store/open-run.ts';
 import { refuseOverwriting } from '../../store/results.ts';
+import { headerOf } from '../../store/run-header.ts';
 import { checkTrace } from './journals.ts';
 
 /** A path or file URL; the lines, each as text or as a value, with the header first; or a stream of bytes. */

@@ -17,8 +17,8 @@ import { finishTest } from '../../library/test-run.ts';
 import { type WarningOptions, warningRulesFrom, withWarningRules } from '../../library/warning-rules.ts';
 import { PARTY } from '../../roles.ts';
 import { concealing, LoggedValues } from '../../secrets.ts';
-import { headerOf } from '../../store/open-run.ts';
 import { refuseOverwriting } from '../../store/results.ts';
+import { headerOf } from '../../store/run-header.ts';
 import { type CheckOptions, sourceOf, type TraceInput } from '../incidents/check.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
 

@@ -24,8 +24,9 @@ import { type Naming, namingOf, type TargetInput, withTarget } from '../../libra
 import { finishTest, limitsOf, openTest, untilEnded } from '../../library/test-run.ts';
 import type { WarningOptions } from '../../library/warning-rules.ts';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../roles.ts';
-import { headerOfTest, type OpenRun } from '../../store/open-run.ts';
+import type { OpenRun } from '../../store/open-run.ts';
 import { refuseOverwriting, written } from '../../store/results.ts';
+import { headerOfTest } from '../../store/run-header.ts';
 import { VERSION } from '../../version.ts';
 import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
 

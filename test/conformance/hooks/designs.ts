@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Setting } from '../../../conformance/kit/hooks/open.ts';
+import type { Setting } from '../../../conformance/kit/hooks/source.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 
 /** Wider than the kit's type, because a mutant may say anything. */

@@ -2,8 +2,9 @@
 import { execSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { connect, sourceOf } from '../../../conformance/kit/hooks/open.ts';
-import { formOf, hear } from '../../../conformance/kit/hooks/wire.ts';
+import { connect } from '../../../conformance/kit/hooks/open.ts';
+import { sourceOf } from '../../../conformance/kit/hooks/source.ts';
+import { callWithTimeout, formOf } from '../../../conformance/kit/hooks/wire.ts';
 import { fullRows } from '../../level.ts';
 import { CALL, opened, served } from './opened.ts';
 
@@ -20,9 +21,9 @@ test('each start has a secret of its own, which is hidden where the hooks print 
   const printed = vi.fn();
   const { send, kill } = connect(sourceOf(`node -e '${program}'`), { printed });
   onTestFinished(kill);
-  const first = await hear(send, 'lookUp', CALL, 60_000);
+  const first = await callWithTimeout(send, 'lookUp', CALL, 60_000);
   await kill();
-  const second = await hear(send, 'lookUp', CALL, 60_000);
+  const second = await callWithTimeout(send, 'lookUp', CALL, 60_000);
   const proven = { outcome: 'done', reference: expect.stringMatching(/^[0-9a-f]{48}$/) };
   expect([first, second]).toEqual([proven, proven]);
   expect(first.reference).not.toBe(second.reference);
@@ -52,5 +53,5 @@ test.each([
   for (const headers of [{}, { 'finality-secret': '' }, { 'finality-secret': 'a guess' }])
     expect((await fetch(`${url}/post`, { method: 'POST', headers, body: formOf(PAYMENT) })).status).toBe(401);
   expect(provider).not.toHaveBeenCalled();
-  expect(await hear(send, 'post', PAYMENT, 60_000)).toMatchObject({ outcome: 'done' });
+  expect(await callWithTimeout(send, 'post', PAYMENT, 60_000)).toMatchObject({ outcome: 'done' });
 });

@@ -2,7 +2,8 @@
 import { text } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { HOOKS_FILE } from '../../../conformance/hooks/file/file.ts';
-import { connect, sourceOf } from '../../../conformance/kit/hooks/open.ts';
+import { connect } from '../../../conformance/kit/hooks/open.ts';
+import { sourceOf } from '../../../conformance/kit/hooks/source.ts';
 import { formOf } from '../../../conformance/kit/hooks/wire.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { CALL, KEY, opened, served } from './opened.ts';

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import type { RunRecord } from '../../../reports/index.ts';
 import { asked, digestOfAll, since } from '../../../runs/fingerprints/asked-files.ts';
 import { filesOfTarget } from '../../../runs/fingerprints/target-files.ts';
-import { headerOf } from '../../../runs/store/open-run.ts';
+import { headerOf } from '../../../runs/store/run-header.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-asked-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

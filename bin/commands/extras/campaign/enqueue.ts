@@ -9,7 +9,7 @@ import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { given } from '../../../../runs/library/given.ts';
 import { type PlanOptions, planFrom } from '../../../../runs/library/simulate.ts';
 import { nameOf } from '../../../../runs/store/new-record.ts';
-import { headerOf } from '../../../../runs/store/open-run.ts';
+import { headerOf } from '../../../../runs/store/run-header.ts';
 import { note, print } from '../../../output/terminal.ts';
 
 export interface EnqueueOptions extends PlanOptions, DatabaseChoice {

@@ -19,7 +19,8 @@ import {
   withWarningRules,
 } from '../../../../runs/library/warning-rules.ts';
 import { inSlices } from '../../../../runs/library/work.ts';
-import { headerOf, OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
+import { OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
+import { headerOf } from '../../../../runs/store/run-header.ts';
 import { attended } from '../../../output/attended.ts';
 import { conclude, type Output } from '../../../output/conclude.ts';
 import { note, paint } from '../../../output/terminal.ts';

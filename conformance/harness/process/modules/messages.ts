@@ -4,7 +4,7 @@ import { deserialize, serialize } from 'node:v8';
 import type { Contact } from '../../../io/socket-watch.ts';
 import type { Thrown } from '../../../io/thrown.ts';
 import type { HooksSetting } from '../../../kit/hooks/instance.ts';
-import type { Heard } from '../../../kit/hooks/wire.ts';
+import type { HookResponse } from '../../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../../kit/sink/hooks.ts';
 import type { Exception } from '../targets/target.ts';
 
@@ -23,7 +23,7 @@ export type FromModule =
   | { readonly type: 'created'; readonly hooks: readonly string[] }
   /** The hooks have written to a new connection. */
   | { readonly type: 'contact'; readonly contact: Contact }
-  | { readonly type: 'response'; readonly id: number; readonly heard: Heard }
+  | { readonly type: 'response'; readonly id: number; readonly heard: HookResponse }
   | { readonly type: 'rpc'; readonly message: unknown; readonly exception: Exception | undefined }
   | { readonly type: 'set'; readonly key: string; readonly value: unknown }
   | { readonly type: 'delete'; readonly key: string }

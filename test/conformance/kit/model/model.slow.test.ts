@@ -74,7 +74,7 @@ test.each<[string, string, () => unknown]>([
   [
     'rejects a child that its journal has lost',
     'RCPT',
-    () => spyOn(Losses.prototype, 'doubt').mockResolvedValue({ decision: 'REJECTED' } as never),
+    () => spyOn(Losses.prototype, 'throwInDoubt').mockResolvedValue({ decision: 'REJECTED' } as never),
   ],
   ['overlooks a sign of loss', 'DUP', () => spyOn(Losses.prototype, 'areSuspected', 'get').mockReturnValue(false)],
   ['names a reservation twice after a loss', 'I2', () => spyOn(Losses.prototype, 'salt').mockReturnValue('')],

@@ -1,22 +1,23 @@
 /**
- * Bounds the repeated calls of hooks, however many children an outage has left open. Each needs one of a few slots, and
- * one that fails keeps its slot for a while. First attempts never wait, so a healthy child is held up by no other.
+ * Bounds the retried calls of hooks, however many children an outage has left open. Each needs one of a few slots, and
+ * one that fails keeps its slot for a while. The number of slots grows by one at a success,
+ * and halves at a timeout (AIMD). First attempts never wait, so a healthy child is held up by no other.
  */
 import { Slots } from '../slots.ts';
 import type { Clock } from './clock.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
-const MOST_SLOTS = 64;
-const FEWEST_SLOTS = 4;
-const LONGEST_REST_MS = 1_000;
+const MAX_SLOTS = 64;
+const MIN_SLOTS = 4;
+const MAX_COOL_DOWN_MS = 1_000;
 
-export class Repeats extends Part<{ readonly clock: Clock; readonly outside: Pick<Outside, 'timeoutMs'> }> {
-  private readonly slots = new Slots(MOST_SLOTS);
-  private readonly resting = new Set<() => void>();
+export class Retries extends Part<{ readonly clock: Clock; readonly outside: Pick<Outside, 'timeoutMs'> }> {
+  private readonly slots = new Slots(MAX_SLOTS);
+  private readonly coolingDown = new Set<() => void>();
   private isStopped = false;
 
-  /** Undefined if the sink has stopped before the call began. On the harness's clock nothing waits. */
+  /** Undefined if the sink has stopped before the call began. On a virtual clock nothing waits. */
   async run<T>(call: () => Promise<T>, hasFailed: (result: T) => boolean): Promise<T | undefined> {
     const { clock } = this.sink;
     if (clock.source === undefined) return call();
@@ -32,11 +33,11 @@ export class Repeats extends Part<{ readonly clock: Clock; readonly outside: Pic
   stop(): void {
     this.isStopped = true;
     this.slots.turnAwayWaiting();
-    for (const cancel of this.resting) cancel();
+    for (const cancel of this.coolingDown) cancel();
   }
 
   private afterSuccess(): void {
-    this.slots.limit = Math.min(MOST_SLOTS, this.slots.limit + 1);
+    this.slots.limit = Math.min(MAX_SLOTS, this.slots.limit + 1);
     this.slots.free();
   }
 
@@ -44,12 +45,12 @@ export class Repeats extends Part<{ readonly clock: Clock; readonly outside: Pic
   private afterFailure(tookMs: number): void {
     const { clock, outside } = this.sink;
     const hasTimedOut = tookMs >= (outside.timeoutMs ?? Infinity) / 2;
-    if (hasTimedOut) this.slots.limit = Math.max(FEWEST_SLOTS, Math.floor(this.slots.limit / 2));
+    if (hasTimedOut) this.slots.limit = Math.max(MIN_SLOTS, Math.floor(this.slots.limit / 2));
     if (this.isStopped || clock.source === undefined) return;
-    const cancel = clock.source.at(clock.now() + Math.min(clock.retryMs, LONGEST_REST_MS), () => {
-      this.resting.delete(cancel);
+    const cancel = clock.source.at(clock.now() + Math.min(clock.retryMs, MAX_COOL_DOWN_MS), () => {
+      this.coolingDown.delete(cancel);
       this.slots.free();
     });
-    this.resting.add(cancel);
+    this.coolingDown.add(cancel);
   }
 }

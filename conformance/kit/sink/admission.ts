@@ -1,6 +1,6 @@
 /**
  * Keeps an outage from multiplying reservations. A coordinator repeats its prepare every second, and each one that fails
- * after `reserve` has put a hold on a customer's money. On the harness's clock, which may stand still, it never applies.
+ * after `reserve` has put a hold on a customer's money. On a virtual clock, which may stand still, it never applies.
  */
 import { notNow } from './answers.ts';
 import { handleIdOf, type Presented } from './handles.ts';
@@ -12,10 +12,10 @@ import type { Ports } from './ports.ts';
 const FREE_TRIES = 3;
 const FIRST_PAUSE_IN_RETRIES = 8;
 /** Releases that may be owed before nothing more is reserved. */
-const MOST_OWED = { byChild: 3, inAll: 1_000 };
-const MOST_REMEMBERED = 10_000;
+const MAX_OWED = { byChild: 3, inAll: 1_000 };
+const MAX_REMEMBERED = 10_000;
 
-export class Restraint extends Part<Ports> {
+export class Admission extends Part<Ports> {
   /** By child, the oldest first: how many of its reservations were undone, and when the last one was. */
   private readonly undone = new Map<string, { readonly count: number; readonly at: number }>();
 
@@ -25,14 +25,14 @@ export class Restraint extends Part<Ports> {
     this.undone.delete(key);
     this.undone.set(key, { count, at: this.sink.clock.now() });
     const [oldest = ''] = this.undone.keys();
-    if (this.undone.size > MOST_REMEMBERED) this.undone.delete(oldest);
+    if (this.undone.size > MAX_REMEMBERED) this.undone.delete(oldest);
   }
 
   /** Whether this prepare would reserve, although something has failed. */
   applies(request: Presented): boolean {
     const { journal, clock, log, handles } = this.sink;
     const isTroubled = log.hasFailed || this.owesTooMuch(request) || this.isPausing(request);
-    if (!isTroubled || clock.source === undefined || journal.get(request) !== undefined) return false;
+    if (!isTroubled || clock.isVirtual || journal.get(request) !== undefined) return false;
     return !journal.consumed.has(handleIdOf(request)) && handles.verify(request) === 'ok';
   }
 
@@ -41,15 +41,16 @@ export class Restraint extends Part<Ports> {
     const { journal, log } = this.sink;
     const owed = journal.owedBy(request).length;
     if (this.owesTooMuch(request))
-      throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', owed === 0);
-    if (this.isPausing(request)) throw notNow('NOT_NOW', 'its last reservations were in vain', owed === 0);
+      throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', { isDefinite: owed === 0 });
+    if (this.isPausing(request))
+      throw notNow('NOT_NOW', 'its last reservations were in vain', { isDefinite: owed === 0 });
     if (log.hasFailed && (await log.read(request)) === 'unreachable')
-      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', owed === 0);
+      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: owed === 0 });
   }
 
   private owesTooMuch(child: Child): boolean {
     const { journal } = this.sink;
-    return journal.owed.size >= MOST_OWED.inAll || journal.owedBy(child).length >= MOST_OWED.byChild;
+    return journal.owed.size >= MAX_OWED.inAll || journal.owedBy(child).length >= MAX_OWED.byChild;
   }
 
   /** A clock that was set back ends the pause. */

@@ -1,0 +1,57 @@
+/** A lock for each child, with a first-in, first-out queue. A *turn* is one piece of work that holds the lock. */
+import { notNow } from './answers.ts';
+import type { Child, Journal } from './journal.ts';
+import { Part } from './part.ts';
+
+/**
+ * Resolves after all promise callbacks that are ready. So the response of one turn leaves before the next turn acts.
+ * Otherwise the response would tell of a state that is over.
+ */
+const afterResponse = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
+
+/** How many different messages may wait for the turn of one child. */
+const MAX_WAITING = 64;
+
+export class Turns extends Part<{ readonly journal: Journal }> {
+  /** By child: the last turn of its queue. */
+  private readonly lastTurns = new Map<string, Promise<unknown>>();
+  /** By child, and then by their text: the messages whose turn has not begun. */
+  private readonly waiting = new Map<string, Map<string, Promise<unknown>>>();
+
+  /** Runs `work` once all earlier work on the child is over. No lock reaches beyond one child (CEF-PRE-19). */
+  inTurn<T>(child: Child, work: () => Promise<T>): Promise<T> {
+    const key = this.sink.journal.keyOf(child);
+    const turn = (this.lastTurns.get(key)?.then(afterResponse, afterResponse) ?? Promise.resolve()).then(work);
+    const leave = () => this.lastTurns.get(key) === turn && this.lastTurns.delete(key);
+    this.lastTurns.set(key, turn);
+    turn.then(leave, leave);
+    return turn;
+  }
+
+  isBusy(child: Child): boolean {
+    return this.lastTurns.has(this.sink.journal.keyOf(child));
+  }
+
+  /**
+   * Lets equal messages share a turn that has not begun, since a sender may retry faster than a silent provider lets a
+   * turn end. For the first message with this `text`, `enqueue` asks for a turn, which calls `onBegin` as it begins.
+   */
+  share<T>(child: Child, text: string, enqueue: (onBegin: () => void) => Promise<T>): Promise<T> {
+    const key = this.sink.journal.keyOf(child);
+    const queue = this.waiting.get(key) ?? new Map<string, Promise<unknown>>();
+    if (queue.has(text)) return queue.get(text) as Promise<T>;
+    if (queue.size >= MAX_WAITING)
+      throw notNow('NOT_NOW', 'too many messages wait for this child', { isDefinite: false });
+    const turn = enqueue(() => {
+      queue.delete(text);
+      if (queue.size === 0) this.waiting.delete(key);
+    });
+    this.waiting.set(key, queue.set(text, turn));
+    return turn;
+  }
+
+  /** Resolves once no turn runs or waits. */
+  async idle(): Promise<void> {
+    while (this.lastTurns.size > 0) await Promise.allSettled(this.lastTurns.values());
+  }
+}

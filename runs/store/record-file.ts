@@ -1,0 +1,88 @@
+/**
+ * The file of one record while its run writes it. `begin` or `resume` opens it, `append` adds lines until `close`, and
+ * `replace` puts the complete record in its place. A failed write is reported once, and does not stop the run.
+ */
+import { closeSync, ftruncateSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { headerLine, type RunHeader } from '../../reports/index.ts';
+import { makeFolder, readBytes, systemReason, writeWhole } from '../files.ts';
+import { notice } from '../notices.ts';
+import { nameOf, newRecord } from './new-record.ts';
+import { keepDisplaced } from './other-records.ts';
+import { RUNS } from './run-folders.ts';
+
+const LINE_FEED = 0x0a;
+
+export class RecordFile {
+  /** Empty as long as the record has no file. */
+  path: string;
+  /** True if the user has chosen the path, with `--events`. */
+  readonly isChosen: boolean;
+  /** True after a failed write, until `replace` succeeds. */
+  hasFailed = false;
+  /** Defined while lines can be appended. */
+  private descriptor: number | undefined;
+
+  constructor(chosenPath: string | undefined) {
+    this.path = chosenPath ?? '';
+    this.isChosen = chosenPath !== undefined;
+  }
+
+  /** Creates the file with its header. It throws if that fails. */
+  begin(header: RunHeader): void {
+    if (this.isChosen) {
+      makeFolder(dirname(this.path));
+      keepDisplaced(this.path);
+      /** An old file is removed and not truncated, since the process that began it may still be writing. */
+      rmSync(this.path, { force: true });
+      this.descriptor = openSync(this.path, 'w');
+    } else {
+      const { path, descriptor } = newRecord(nameOf(header));
+      this.path = path;
+      this.descriptor = descriptor;
+      if (!path.startsWith(RUNS))
+        notice(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
+    }
+    writeFileSync(this.descriptor, `${headerLine(header)}\n`);
+  }
+
+  /** Opens the record of a killed run, or throws. Half a line at its end is cut off, since it would spoil the next line. */
+  resume(path: string): void {
+    this.path = path;
+    const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
+    const endOfLastLine = bytes.ok ? bytes.value.lastIndexOf(LINE_FEED) + 1 : 0;
+    this.descriptor = openSync(path, 'r+');
+    ftruncateSync(this.descriptor, endOfLastLine);
+    closeSync(this.descriptor);
+    this.descriptor = openSync(path, 'a');
+  }
+
+  /** Builds and writes the line only if the file is open. */
+  append(line: () => string): void {
+    if (this.descriptor === undefined) return;
+    try {
+      writeFileSync(this.descriptor, `${line()}\n`);
+    } catch (error) {
+      this.fail(`cannot write ${this.path}: ${systemReason(error)}`);
+    }
+  }
+
+  /** Replaces all that the file holds, and returns whether that has worked. */
+  replace(text: string): boolean {
+    const written = writeWhole(this.path, text);
+    if (written.ok) this.hasFailed = false;
+    else this.fail(written.problems[0]?.reason ?? '');
+    return written.ok;
+  }
+
+  close(): void {
+    if (this.descriptor !== undefined) closeSync(this.descriptor);
+    this.descriptor = undefined;
+  }
+
+  fail(reason: string): void {
+    this.close();
+    if (!this.hasFailed) notice(`the record of this run is not kept: ${reason}`);
+    this.hasFailed = true;
+  }
+}

@@ -1,0 +1,73 @@
+/** `--resume`: finds the record of the killed run, and decides whether its finished units can be used. */
+import { existsSync } from 'node:fs';
+import {
+  isOfSameCode,
+  isSameJob,
+  jobText,
+  planKeyOf,
+  type RunHeader,
+  RunReader,
+  type RunUnit,
+} from '../../reports/index.ts';
+import { InputError, usageError } from '../input-error.ts';
+import { notice } from '../notices.ts';
+import { recordsOfSamePlan } from './other-records.ts';
+import { readExact, readRun } from './run-file.ts';
+import { remove, runName } from './run-folders.ts';
+
+export interface KilledRun {
+  readonly path: string;
+  readonly units: readonly RunUnit[];
+  readonly lastDigest: string;
+}
+
+/** Returns the killed run to go on with. If the run must begin anew, it prints why and returns undefined. */
+export function prepareResume(header: RunHeader, events: string | undefined): KilledRun | undefined {
+  const path = events ?? recordsOfSamePlan(header).findLast(isUnfinished);
+  if (path === undefined || !existsSync(path)) {
+    notice(`--resume: there is no run of this command that was killed, so it begins anew`);
+    return undefined;
+  }
+  const reader = new RunReader();
+  const read = readExact(path, reader);
+  if (!read.ok) throw new InputError(path, read.problems);
+  const { header: earlier, units, end } = read.value;
+  /** Releases differ in what they judge, so one run never has the work of two. `keepDisplaced` keeps the record. */
+  if (earlier.release !== header.release && earlier.kind === header.kind) {
+    notice(
+      `--resume: ${runName(path)} is of finality ${earlier.release}, which judged other things, so it begins anew`,
+    );
+    return undefined;
+  }
+  if (!isSameRun(earlier, header))
+    throw usageError(`--resume: ${path} is the record of another run; give it the same options, or another --events`);
+  if (end !== null) {
+    notice(`--resume: ${runName(path)} had ended, so it begins anew`);
+    return undefined;
+  }
+  /** A simulation depends on its plan alone. A test of a real program also depends on its job and its repository. */
+  if (header.kind === 'conformance' && !isSameJob(earlier.job, header.job)) {
+    notice(
+      `--resume: ${runName(path)} is of ${jobText(earlier.job)}, where other things may be around the target, so it begins anew`,
+    );
+    notice('  If both jobs belong together, give them the same FINALITY_JOB.');
+    return undefined;
+  }
+  if (header.kind === 'conformance' && !isOfSameCode(earlier, header)) {
+    notice(`--resume: the repository has changed since ${runName(path)}, so it begins anew`);
+    return undefined;
+  }
+  notice(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);
+  if (units.length > 0) return { path, units, lastDigest: reader.lastDigest };
+  /** The killed run had finished nothing. Its record is removed, since the new run takes its place. */
+  if (events === undefined) remove(path);
+  return undefined;
+}
+
+const isSameRun = (a: RunHeader, b: RunHeader): boolean =>
+  planKeyOf(a) === planKeyOf(b) && JSON.stringify(a.shard) === JSON.stringify(b.shard);
+
+function isUnfinished(path: string): boolean {
+  const read = readRun(path);
+  return read.ok && read.value.end === null;
+}

@@ -1,0 +1,50 @@
+/** Builds the first line of a record, which says what was asked, of which files, and in which CI job. */
+import type { Build, RunHeader, Shard } from '../../reports/index.ts';
+import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
+import { STDIN } from '../files.ts';
+import { asked } from '../fingerprints/asked-files.ts';
+import { folderInRepository } from '../fingerprints/repository.ts';
+import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
+import { VERSION } from '../version.ts';
+import { currentJob } from './job.ts';
+
+/** `files`: all that the command names and that can change, also folders; findings point to the first file. */
+export function headerOf<Kind extends PlanKind, Plan extends object | null>(
+  kind: Kind,
+  files: readonly string[],
+  plan: Classified<Kind, Plan>,
+  shard: Shard | null = null,
+  build: Build = 'files',
+): RunHeader {
+  /** What came from standard input cannot be looked at again. */
+  if (files.includes(STDIN))
+    return headerOf<Kind, Plan>(
+      kind,
+      files.filter((path) => path !== STDIN),
+      plan,
+      shard,
+      'unknown',
+    );
+  const digests = asked(files);
+  const first = [...files, ...digests.map(({ path }) => path)].find((path) => !isFolder(path));
+  const artifact = first === undefined ? null : nameOfFile(first);
+  const folder = folderInRepository();
+  return { kind, release: VERSION, job: currentJob(), folder, artifact, files: digests, build, plan, shard };
+}
+
+/** `program`: those of the `files` that stand for the tested program. `otherwise`: its build if there is none. */
+export function headerOfTest<Plan extends object>(
+  { files, program }: TargetFiles,
+  plan: Classified<'conformance', Plan>,
+  shard: Shard | null,
+  otherwise: Build = 'unknown',
+): RunHeader {
+  const header = headerOf<'conformance', Plan>(
+    'conformance',
+    files,
+    plan,
+    shard,
+    program.length > 0 ? 'files' : otherwise,
+  );
+  return { ...header, program: [...new Set(program.map(nameOfFile))] };
+}
