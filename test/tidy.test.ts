@@ -148,6 +148,7 @@ const RULES: readonly Rule[] = [
       file('extras/sagas/a.ts', `import { check } from '../incidents/trace-checker/check.ts';`),
       file('extras/incidents/a.ts', `import { promela } from '../spin/promela.ts';`),
       file('extras/production/log/a.ts', `import type { Trial } from '../../../conformance/harness/trial.ts';`),
+      file('extras/production/log/a.ts', `import { TcpProxy } from '../conformance/tcp-proxy.ts';`),
       file('extras/production/log/a.ts', `import { LOG } from '../conformance/log/role.ts';`),
       file('extras/a2a/a.ts', `import { VERSION } from '../../runs/version.ts';`),
       file('bin/a.ts', `import { ACT } from '../test/sims/fixture.ts';`),
@@ -290,17 +291,19 @@ const RULES: readonly Rule[] = [
     ],
   },
   {
-    name: 'what runs in production has no proxy',
+    name: 'the sidecar has no proxy',
     because: 'the proxy injects faults, and its port lets any local user into a store',
     offences: (source) =>
-      /^(conformance\/(kit|io)\/|extras\/production\/(?!conformance\/)|runs\/extras\/sidecar\/)/.test(source.path)
+      source.path.startsWith('runs/extras/sidecar/')
         ? imports(source).flatMap((each) =>
-            target(source, each) === 'conformance/io/tcp-proxy.ts' ? ['imports the proxy'] : [],
+            target(source, each) === 'extras/production/conformance/tcp-proxy.ts' ? ['imports the proxy'] : [],
           )
         : [],
     offenders: [
-      file('conformance/kit/a.ts', `import { TcpProxy } from '../io/tcp-proxy.ts';`),
-      file('extras/production/log/a.ts', `import { TcpProxy } from '../../../conformance/io/tcp-proxy.ts';`),
+      file(
+        'runs/extras/sidecar/a.ts',
+        `import { TcpProxy } from '../../../extras/production/conformance/tcp-proxy.ts';`,
+      ),
     ],
   },
   {

@@ -3,10 +3,16 @@ import { breathe, preciseTime, sleep } from '../../io/clock.ts';
 import { procFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../effects-file/lengths.ts';
 import type { SharedClock, Sleep } from './shared-clock.ts';
-import type { Timer } from './sleep-loops.ts';
 import { Strays } from './strays.ts';
 import { isAwake, Thread, threadIdsOf } from './threads.ts';
 import { isParkedIn } from './unseen-waits.ts';
+
+/** A sleep of a thread of the program. */
+export interface Timer {
+  readonly tid: number;
+  readonly dueInMs: number;
+  readonly lengthMs: number;
+}
 
 /** Processes that keep waking each other for so many looks are as much at rest as they get. */
 const MAX_LOOKS = 400;

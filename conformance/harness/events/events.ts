@@ -7,8 +7,10 @@
 
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { Verb } from '../effects-file/spec.ts';
-import type { Field } from './content.ts';
 import type { Money } from './money.ts';
+
+/** A part of a path, or an argument of a command, has no name. */
+export type Field = readonly [name: string, value: string];
 
 /** The parties that every run may have. The others are the services, the database and Redis, by their names. */
 export const PROGRAM = 'program';

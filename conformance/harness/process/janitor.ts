@@ -5,7 +5,27 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { attempt, newTag, type Tag } from '../../io/launch/tree.ts';
 import { removeUnlessMounted } from '../../io/mounts.ts';
-import { JANITOR } from '../effects-file/scripts.ts';
+
+/**
+ * Runs if the harness was killed: it ends the processes that carry a tag of a site, and removes the search's folder,
+ * unless something is mounted in it (see conformance/io/mounts.ts).
+ */
+export const JANITOR = String.raw`
+const fs = require('node:fs');
+const folder = process.argv[1];
+const read = (path) => { try { return fs.readFileSync(path, 'latin1'); } catch { return ''; } };
+const tags = new Set(fs.readdirSync(folder).flatMap((site) => read(folder + '/' + site + '/tags').split('\n')));
+const inLimit = (pid) => /^Max resident set +(\d{16}) /m.exec(read('/proc/' + pid + '/limits'))?.[1];
+const inVariable = (pid) => /(?:^|\0)FINALITY_TAG=(\d{13})\0/.exec(read('/proc/' + pid + '/environ'))?.[1].replace(/.+/, (kib) => kib * 1024);
+const isTagged = (pid) => tags.has(inLimit(pid) ?? inVariable(pid));
+for (let round = 0; round < 3 && fs.existsSync('/proc'); round++)
+  for (const pid of fs.readdirSync('/proc').filter(Number).filter(isTagged)) try { process.kill(Number(pid), 'SIGKILL'); } catch {}
+const decoded = (path = '') => Buffer.from(path.replace(/\\([0-7]{3})/g, (_, octal) => String.fromCharCode(parseInt(octal, 8))), 'latin1').toString();
+const mountPoints = read('/proc/self/mountinfo').split('\n').map((line) => decoded(line.split(' ')[4]));
+if (mountPoints.some((path) => (path + '/').startsWith(fs.realpathSync(folder) + '/'))) process.exit();
+require('node:child_process').spawnSync('chmod', ['-R', 'u+rwX', folder]);
+fs.rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+`;
 
 /** A program may leave folders that are read-only, as Go's module cache does. What cannot be removed costs no verdict. */
 export function removeFolder(folder: string): void {

@@ -1,6 +1,16 @@
 /** One run's side of the search: it numbers the calls, says which fault is due, and records what was reached. */
 import type { FaultName, FaultSchedule, Injection } from './faults.ts';
-import type { Point } from './tree.ts';
+
+/** A moment of a run at which a fault can strike. */
+export interface Point<Name extends string = FaultName> {
+  /** The same in every run that gets this far. */
+  readonly id: string;
+  /** The same for all tries of one call. */
+  readonly call: string;
+  readonly faults: readonly Name[];
+  /** No further fault follows one at this point, and it is no part of the run's shape. */
+  readonly isAlone?: true | undefined;
+}
 
 export class Injector<Known extends string = FaultName> {
   readonly points: Point<Known>[] = [];

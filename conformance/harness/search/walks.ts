@@ -5,7 +5,7 @@
  */
 import { Dice } from './dice.ts';
 import { type FaultKind, type FaultSchedule, type Injection, scheduleText } from './faults.ts';
-import type { Point } from './tree.ts';
+import type { Point } from './injector.ts';
 
 /** The calls of a run that passed, and in which all its faults struck. */
 export interface Calls {

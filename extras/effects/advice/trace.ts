@@ -6,7 +6,6 @@
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
-import { shownValues } from '../../../conformance/harness/events/content.ts';
 import {
   type CallEvent,
   type Change,
@@ -25,6 +24,7 @@ import {
 import { moneyText } from '../../../conformance/harness/events/money.ts';
 import { hasLookalike, isBookkeeping, responseText } from '../../../conformance/harness/events/statements.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { shownValues } from '../history/content.ts';
 import type { Lane } from '../history/lanes.ts';
 import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
 import { faultText } from './failure-context.ts';

@@ -1,6 +1,5 @@
 /** The two ways in which time can pass for a program: on a clock that the harness moves, or in real time. */
-import type { Followers } from '../../../conformance/harness/clock/followers.ts';
-import type { Timer } from '../../../conformance/harness/clock/sleep-loops.ts';
+import type { Followers, Timer } from '../../../conformance/harness/clock/followers.ts';
 
 export interface Pace {
   readonly isVirtual: boolean;

@@ -7,12 +7,12 @@
  * for the waits of the newest hold. The client's waits belong to no hold, so they go on when all holds are over.
  */
 
-import { type Sleeping, SleepLoops } from '../../../conformance/harness/clock/sleep-loops.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { breathe, preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { clockStep } from '../history/time.ts';
 import type { Pace } from './pace.ts';
+import { type Sleeping, SleepLoops } from './sleep-loops.ts';
 import { Stretch, type Wait } from './stretch.ts';
 
 /** What it needs of the run. */

@@ -4,7 +4,7 @@ import type { Lookups } from '../../../conformance/harness/effects-file/lookups.
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Access, Branch, CallEvent, Event, Phase } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
 import type { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Scheduler } from '../clock/scheduler.ts';

@@ -3,13 +3,13 @@
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
-import { fieldsIn } from '../../../conformance/harness/events/content.ts';
 import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
 import { removeFolder } from '../../../conformance/harness/process/janitor.ts';
 import { redisCarriesOut, startRedis } from '../../../conformance/harness/stores/redis-server.ts';
 import { passRedis, type Request, type Words } from '../../../conformance/harness/stores/redis-wire.ts';
 import { nameOf } from '../../../conformance/harness/stores/statements.ts';
 import type { Process } from '../../../conformance/io/launch/process.ts';
+import { fieldsIn } from '../history/content.ts';
 import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
 import type { Instance } from '../sandbox/instance.ts';

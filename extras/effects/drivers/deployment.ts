@@ -12,10 +12,8 @@ import { isComputing } from '../../../conformance/harness/clock/threads.ts';
 import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
 import { instanceNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
-import type { Machine } from '../../../conformance/harness/power/machine.ts';
 import { removeFolder } from '../../../conformance/harness/process/janitor.ts';
 import { killFound, pidsFrom } from '../../../conformance/io/launch/tree.ts';
-import type { SqliteWatch } from '../../../conformance/io/power/sqlite-watch.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { Database } from '../database/database.ts';
 import type { InstalledServer } from '../database/store.ts';
@@ -26,6 +24,8 @@ import { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { Credentials } from './credentials.ts';
+import type { Machine } from './shared-power.ts';
+import type { SqliteWatch } from './sqlite-watch.ts';
 
 /** Every run under the clock moves it further ahead. Beyond this, a new deployment is started. */
 const MAX_CLOCK_OFFSET_MS = 100 * DAY;

@@ -4,7 +4,7 @@ import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import type { LastingWrite } from '../history/edges.ts';
 import type { Gaps } from '../history/gaps.ts';
 import type { JobTimes } from '../history/job-times.ts';

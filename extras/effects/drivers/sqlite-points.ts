@@ -6,12 +6,12 @@
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { procFile } from '../../../conformance/io/launch/tree.ts';
-import type { SqliteStep } from '../../../conformance/io/power/sqlite-watch.ts';
 import { placeOfTransaction } from '../history/points.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { hasUnreadRequest } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { RunContext } from './run-context.ts';
+import type { SqliteStep } from './sqlite-watch.ts';
 
 /** So many transactions of one scope are points, and so many of those may come in the background, where a heartbeat has no end. */
 export const MAX_TRANSACTIONS = 24;

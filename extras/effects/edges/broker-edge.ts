@@ -2,13 +2,13 @@
 import type { Socket } from 'node:net';
 import { threadIdsOf } from '../../../conformance/harness/clock/threads.ts';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
-import { fieldsIn } from '../../../conformance/harness/events/content.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { withDescendants } from '../../../conformance/io/launch/tree.ts';
 import type { Broker, BrokerMessage } from '../brokers/broker.ts';
 import type { InstalledServer } from '../database/store.ts';
+import { fieldsIn } from '../history/content.ts';
 import type { Transport } from '../messages/message.ts';
 import { passOnEdge, shapeOfName } from './edge-messages.ts';
 import type { Host } from './host.ts';

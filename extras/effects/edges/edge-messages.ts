@@ -3,8 +3,7 @@
  * protocol. What a service sends again and again before the first request is its routine, and gets none.
  */
 import { createHash } from 'node:crypto';
-import type { Field } from '../../../conformance/harness/events/content.ts';
-import type { CallEvent, MessageSort } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent, Field, MessageSort } from '../../../conformance/harness/events/events.ts';
 import type { MessageFault } from '../../../conformance/harness/search/faults.ts';
 import { WAITS, type Wait } from '../clock/time.ts';
 import { shapeOfKey } from '../database/commands.ts';

@@ -1,7 +1,6 @@
 /** What a history shows of the edges of a system: which service made a call, and what it did while it handled a message. */
 import * as z from 'zod';
 import { isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { meaningOf } from '../../../conformance/harness/events/content.ts';
 import { type CallEvent, callsIn, type Event, isOwnCall, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import {
   hasFoundNothing,
@@ -9,6 +8,7 @@ import {
   quotedWithStates,
   shareTable,
 } from '../../../conformance/harness/events/statements.ts';
+import { meaningOf } from './content.ts';
 import type { Lane } from './lanes.ts';
 import { edgeAt } from './points.ts';
 import { sentAt, timeOf } from './time.ts';

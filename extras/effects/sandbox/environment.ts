@@ -2,10 +2,10 @@
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { BRIDGE, PRELOAD, PYTHON_PRELOAD } from '../../../conformance/harness/effects-file/scripts.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { shellWord } from '../../../conformance/io/launch/shell.ts';
 import { TRUST_STORE_PASSWORD } from './certificates.ts';
+import { BRIDGE, PRELOAD, PYTHON_PRELOAD } from './scripts.ts';
 import type { Site } from './site.ts';
 
 export type Environment = Readonly<Record<string, string>>;

@@ -5,9 +5,9 @@ import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writ
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
-import { KEEPER } from '../../../conformance/harness/effects-file/scripts.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { KEEPER } from './scripts.ts';
 
 export interface Network {
   /** Words before a command that make it run there. */

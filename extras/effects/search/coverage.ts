@@ -6,7 +6,6 @@
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, isInternal } from '../../../conformance/harness/events/events.ts';
-import type { Node } from '../../../conformance/harness/search/tree.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
 import type { History } from '../history/history.ts';
@@ -15,6 +14,7 @@ import { timeOf } from '../history/time.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { hasSeenTransactions, type Run, type Writer } from './run.ts';
+import type { Node } from './tree/tree.ts';
 
 /** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
 export function writersIn(

@@ -14,7 +14,7 @@ import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import { isBookkeeping } from '../../../conformance/harness/events/statements.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { isDurable } from '../../../conformance/harness/stores/statements.ts';
 import { isDefaultWait } from '../clock/time.ts';
 import type { RunContext } from '../drivers/run-context.ts';

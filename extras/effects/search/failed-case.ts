@@ -1,8 +1,6 @@
 /** Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`: its shortest schedule, cause, fix and trace. */
 import { createHash } from 'node:crypto';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { isRace, type Node } from '../../../conformance/harness/search/tree.ts';
-import type { TreeFailure } from '../../../conformance/harness/search/tree-search.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { followsFrom } from '../advice/reasons.ts';
 import { markOf } from '../advice/rows.ts';
@@ -11,6 +9,8 @@ import { parseCaseId, RULE } from '../check/rules/index.ts';
 import { besideNearest } from './nearest.ts';
 import { ROLE } from './plan.ts';
 import { findingFor, type Run } from './run.ts';
+import { isRace, type Node } from './tree/tree.ts';
+import type { TreeFailure } from './tree/tree-search.ts';
 
 /** It names the file of a saved failure. Two rules that one schedule breaks share that file. */
 export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {

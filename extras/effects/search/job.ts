@@ -6,10 +6,8 @@
 
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
 import { faultedPortsOf } from '../../../conformance/harness/effects-file/spec.ts';
-import { Machine } from '../../../conformance/harness/power/machine.ts';
 import type { Control, Cut } from '../../../conformance/harness/power/supply.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { hasSqliteDatabase, SqliteWatch } from '../../../conformance/io/power/sqlite-watch.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
 import { Deployment, type OpenableServer } from '../drivers/deployment.ts';
@@ -17,7 +15,9 @@ import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
 import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
+import { Machine } from '../drivers/shared-power.ts';
 import { SqlitePoints } from '../drivers/sqlite-points.ts';
+import { hasSqliteDatabase, SqliteWatch } from '../drivers/sqlite-watch.ts';
 import type { Watchdog } from '../drivers/watchdog.ts';
 import { reportIdleNames } from '../file/idle-names.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';

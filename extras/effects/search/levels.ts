@@ -5,11 +5,11 @@
  */
 
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { isReached, type Node } from '../../../conformance/harness/search/tree.ts';
-import type { Level } from '../../../conformance/harness/search/tree-search.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { exchangeAt, isAtTransaction, parsePoint } from '../history/points.ts';
 import { hasPassed, type Run } from './run.ts';
+import { isReached, type Node } from './tree/tree.ts';
+import type { Level } from './tree/tree-search.ts';
 
 /** Why the search ended early; null if it did not. A time budget is the user's choice, so it may leave pairs and triples out. */
 export type Stop = { readonly why: string; readonly isBudget: boolean } | null;

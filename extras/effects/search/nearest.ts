@@ -3,9 +3,9 @@
  * names the writes and effects in which they differ: "charge took effect once there, and twice here".
  */
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { isReached, type Node } from '../../../conformance/harness/search/tree.ts';
 import { parsePoint } from '../history/points.ts';
 import { hasPassed, type Run } from './run.ts';
+import { isReached, type Node } from './tree/tree.ts';
 
 const MAX_DIFFERENCES = 3;
 

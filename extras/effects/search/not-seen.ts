@@ -1,5 +1,5 @@
 /** The lines under "Not seen": those of the plan, corrected by what the runs have shown, and those that the runs have added. */
-import type { Node } from '../../../conformance/harness/search/tree.ts';
+
 import { MAX_IN_BACKGROUND, MAX_TRANSACTIONS } from '../drivers/sqlite-points.ts';
 import { exchangeAt, parsePoint } from '../history/points.ts';
 import { type Unseen, type UnseenCode, unseen, unseenOfText } from '../history/unseen.ts';
@@ -7,6 +7,7 @@ import { isAtOneTransaction, isUnreached } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
 import type { Run } from './run.ts';
 import { hasSeenTransactions } from './run.ts';
+import type { Node } from './tree/tree.ts';
 
 /** `nodes` begins with the run without faults. */
 export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly Unseen[] {

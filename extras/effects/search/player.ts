@@ -17,7 +17,6 @@ import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { removeFolder, startJanitor } from '../../../conformance/harness/process/janitor.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
-import type { Purpose } from '../../../conformance/harness/search/tree-search.ts';
 import { within } from '../../../conformance/io/clock.ts';
 import { killStrays } from '../../../conformance/io/launch/process.ts';
 import { realProcess } from '../../../conformance/io/real-process.ts';
@@ -39,6 +38,7 @@ import { hasPassed, type Run } from './run.ts';
 import { playWithSequels } from './sequels.ts';
 import { SqliteSupport } from './sqlite.ts';
 import { stallTimeOf, unlessStalled } from './stalls.ts';
+import type { Purpose } from './tree/tree-search.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;

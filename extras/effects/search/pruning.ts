@@ -1,9 +1,9 @@
 /**
  * Leaves out single faults at the SQL statements of an action that sends many, where they can show nothing new. `--all` turns this
- * off. The pruning of pairs is in `conformance/harness/search/tree.ts`.
+ * off. The pruning of pairs is in `extras/effects/search/tree/tree.ts`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { parsePoint, statementAt } from '../history/points.ts';
 import type { Run } from './run.ts';
 

@@ -11,8 +11,6 @@ import { type Miss, missedIn } from '../../../conformance/harness/effects-file/l
 import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
 import { clausesOf } from '../../../conformance/harness/runner/clause-results.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
-import type { Node } from '../../../conformance/harness/search/tree.ts';
-import type { Level, TreeResult } from '../../../conformance/harness/search/tree-search.ts';
 import {
   distinctRemarks,
   isWarning,
@@ -40,6 +38,8 @@ import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { hasPassed, type Run } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
+import type { Node } from './tree/tree.ts';
+import type { Level, TreeResult } from './tree/tree-search.ts';
 import { isExplained, remarkOnUnrepeated, sightingText, traceOf } from './unconfirmed.ts';
 
 export interface EffectsResult {

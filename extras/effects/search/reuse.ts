@@ -6,7 +6,7 @@
 
 import { type Action, databasesOf, isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
-import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { advise } from '../advice/reasons.ts';

@@ -6,8 +6,8 @@
 import { undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Miss, missedIn } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { pooled } from '../../../conformance/harness/search/pooled.ts';
-import { type Point, shapeOf } from '../../../conformance/harness/search/tree.ts';
 import { hasResponses } from '../../../conformance/harness/stores/transactions.ts';
 import { pointerOf } from '../../../model/input.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -17,6 +17,7 @@ import { parsePoint } from '../history/points.ts';
 import { unseen } from '../history/unseen.ts';
 import { doesNotWork, type Play, playAtBaseGaps, testedActionsOf, withLaterGaps } from './gap-search.ts';
 import { hasPassed, type Run } from './run.ts';
+import { shapeOf } from './tree/tree.ts';
 
 interface RootOptions {
   readonly gaps?: Gaps;

@@ -1,6 +1,6 @@
 /**
  * A `Run` is what the search keeps of one run, once its history has been checked. Beside the fields below, it has those that every
- * search needs (`Played` in `conformance/harness/search/tree.ts`):
+ * search needs (`Played` in `extras/effects/search/tree/tree.ts`):
  * - `points`: the moments at which a fault could be injected;
  * - `struck`: for each fault that was injected, the index of its point;
  * - `broken`: the ids of the cases that it has violated;
@@ -10,7 +10,6 @@
 import * as z from 'zod';
 import { lookedUpSchema } from '../../../conformance/harness/effects-file/lookups.ts';
 import { totalsSchema } from '../../../conformance/harness/power/coverage.ts';
-import { playedSchema } from '../../../conformance/harness/search/tree.ts';
 import { storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
 import { FAULTS } from '../../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
@@ -20,6 +19,7 @@ import { lastingWriteSchema } from '../history/edges.ts';
 import { gapsSchema } from '../history/gaps.ts';
 import { isAtTransaction } from '../history/points.ts';
 import { unseenSchema } from '../history/unseen.ts';
+import { playedSchema } from './tree/tree.ts';
 
 /** A call or a statement that has made an effect. */
 const writerSchema = z.object({

@@ -7,9 +7,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { DriverOptions } from '../../../conformance/harness/search/driver.ts';
 import { type Injection, scheduleText } from '../../../conformance/harness/search/faults.ts';
-import { type Shard, withFailuresOf } from '../../../conformance/harness/search/shards.ts';
-import type { Node } from '../../../conformance/harness/search/tree.ts';
-import { searchTree, type TreeOptions } from '../../../conformance/harness/search/tree-search.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
 import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
@@ -26,6 +23,9 @@ import { type EffectsResult, resultOf } from './result.ts';
 import { caseIdOf, type Run, runSchema } from './run.ts';
 import { hasFaultsForSqlite } from './sqlite.ts';
 import { traced } from './tracing.ts';
+import { type Shard, withFailuresOf } from './tree/shards.ts';
+import type { Node } from './tree/tree.ts';
+import { searchTree, type TreeOptions } from './tree/tree-search.ts';
 
 export interface SearchOptions extends Required<DriverOptions> {
   readonly spec: Spec;

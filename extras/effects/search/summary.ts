@@ -14,7 +14,7 @@ import {
   hasWritten,
   quotedWithStates,
 } from '../../../conformance/harness/events/statements.ts';
-import type { Point } from '../../../conformance/harness/search/tree.ts';
+import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { explain } from '../advice/explanation.ts';

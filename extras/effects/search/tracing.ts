@@ -6,9 +6,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Driver, type DriverOptions } from '../../../conformance/harness/search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
-import type { TreeResult } from '../../../conformance/harness/search/tree-search.ts';
 import { withJump } from './jumps.ts';
 import { findingFor, type Run, runSchema } from './run.ts';
+import type { TreeResult } from './tree/tree-search.ts';
 
 type Play = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
 

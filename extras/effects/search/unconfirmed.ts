@@ -1,13 +1,13 @@
 /** A failure that was seen, and was not confirmed, fails no case. But its case tells of it, and has its run. */
 
-import type { Sighting } from '../../../conformance/harness/search/confirmations.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
-import type { Node } from '../../../conformance/harness/search/tree.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { stepsOf, timelineOf } from '../advice/timeline.ts';
 import { parseCaseId, type RuleId } from '../check/rules/index.ts';
 import { findingFor, type Run } from './run.ts';
+import type { Sighting } from './tree/confirmations.ts';
+import type { Node } from './tree/tree.ts';
 
 /** The report says already that it follows from another failure, or that the program works only in real time. */
 export function isExplained({ label, schedule, run }: Sighting<Run>, nodes: readonly Node<Run>[]): boolean {

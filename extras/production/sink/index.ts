@@ -5,7 +5,6 @@ import { notNow } from '../../../conformance/kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../../conformance/kit/sink/clock.ts';
 import { kitHooks, type SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
 import { type AnyAct, OUTCOMES } from '../../../conformance/kit/sink/hooks.ts';
-import { checkedKeys } from '../../../conformance/kit/sink/keys.ts';
 import { Kit } from '../../../conformance/kit/sink/kit.ts';
 import {
   ALERT_AFTER_MS,
@@ -17,14 +16,15 @@ import {
 } from '../../../conformance/kit/sink/options.ts';
 import { KitUnderTest } from '../../../conformance/kit/sink/under-test.ts';
 import { idSchema } from '../../../model/composite/handle-format.ts';
+import { checkedKeys } from './keys.ts';
 import { type Callee, calleeAt, reachLog } from './logs.ts';
 
 export type { HookFields, SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
 export type { HookAnswer, HookCall, Hooks, Outcome } from '../../../conformance/kit/sink/hooks.ts';
-export { keysSchema } from '../../../conformance/kit/sink/keys.ts';
 export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from '../../../conformance/kit/sink/options.ts';
 export type { VerificationKey } from '../../../model/json/signature.ts';
 export { openJournal } from '../journals/open-journal.ts';
+export { keysSchema } from './keys.ts';
 
 /** What a sink under test is not given by the harness. */
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock'> & Partial<Pick<SinkOptions, 'alert'>>;

@@ -1,6 +1,5 @@
 /** A system or a protocol that the user has written in code, and the drafts of composites that add roles or properties. */
 
-import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import { OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
@@ -16,6 +15,7 @@ import { compositeFrom } from '../../inputs/composite-file.ts';
 import { isOwnModel } from '../../inputs/drafts/draft-file.ts';
 import type { GenericEngine, ModelKind } from '../../kinds/kind.ts';
 import { notice } from '../../notices.ts';
+import { someTrySucceeds } from './bounded-tries.ts';
 import { ownSystemFrom } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
 

@@ -1,6 +1,5 @@
 /** The searches of a system or a protocol of one's own, and of a draft that adds roles or properties. */
 
-import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
 import { systemOfSaved } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { verifyingOpenDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
@@ -33,6 +32,7 @@ import {
 import { type Given, refuseIdle } from '../../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
+import { someTrySucceeds } from './bounded-tries.ts';
 import { genericRuns, genericSearch } from './generic-searches.ts';
 import { compareOpenDrafts, setupsOf } from './open-comparison.ts';
 import { ownFrom, ownSystemFrom } from './own-system.ts';

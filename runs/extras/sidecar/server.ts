@@ -3,11 +3,11 @@
  * alone, and their errors are problem+json (RFC 9457, CEF-COD-08), as is every refusal before a method is reached.
  */
 import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:http';
-import { hasCallerGone } from '../../../conformance/io/caller-gone.ts';
 import { losesDigits } from '../../../conformance/io/exact-json.ts';
 import { MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
 import { isTooDeep, MAX_NESTING } from '../../../conformance/io/values.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../../conformance/kit/contract/errors.ts';
+import { hasCallerGone } from './caller-gone.ts';
 import { type Callers, mayCall, recognising } from './callers.ts';
 
 type Members = Readonly<Record<string, unknown>>;

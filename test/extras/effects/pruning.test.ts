@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Injector } from '../../../conformance/harness/search/injector.ts';
-import { childrenOf } from '../../../conformance/harness/search/tree.ts';
 import { kindOf, shapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
 import { prunedSingles } from '../../../extras/effects/search/pruning.ts';
 import type { Run } from '../../../extras/effects/search/run.ts';
+import { childrenOf } from '../../../extras/effects/search/tree/tree.ts';
 import { seedOr } from '../../search.ts';
 
 const tablesIn = (text: string) => tablesOf(shapeOf(text), kindOf(shapeOf(text)) === 'read' ? 'read' : 'write');

@@ -1,7 +1,7 @@
 /** Which faults are tried, in which order, and how long that is said to take. */
 import { expect, test } from 'vitest';
-import { inTurns, steadiestFirst } from '../../../conformance/harness/search/tree.ts';
 import { comesLast, secondsLeft } from '../../../extras/effects/search/search.ts';
+import { inTurns, steadiestFirst } from '../../../extras/effects/search/tree/tree.ts';
 import { script, tester } from './tested.ts';
 
 const { tested } = tester();

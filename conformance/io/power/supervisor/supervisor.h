@@ -1,6 +1,6 @@
 /* supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND...: runs a command under a seccomp filter, and tells the harness
  * of every system call that changes or syncs a file, before the kernel carries it out. ../calls.ts reads the lines.
- * supervisor --sqlite FOLDER COMMAND... tells it only of the transactions of SQLite, and ../sqlite-watch.ts reads those lines. */
+ * supervisor --sqlite FOLDER COMMAND... tells it only of the transactions of SQLite, and extras/effects/drivers/sqlite-watch.ts reads them. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>

@@ -1,6 +1,6 @@
 /** Lies between one process and one store. It knows no protocol: a request is a call if its bytes have a given text. */
 import type { Socket } from 'node:net';
-import { type Relay, TcpProxy } from '../../../../conformance/io/tcp-proxy.ts';
+import { type Relay, TcpProxy } from '../tcp-proxy.ts';
 import type { Member } from './member.ts';
 
 /** When the store is killed: before it gets the request, while it works on it, or when its reply begins. */

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { JANITOR } from '../../../../conformance/harness/effects-file/scripts.ts';
+import { JANITOR } from '../../../../conformance/harness/process/janitor.ts';
 import { COMMAND } from '../../../command.ts';
 import { inRepository, user } from './user.ts';
 

@@ -3,9 +3,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
-import { childrenOf } from '../../../../conformance/harness/search/tree.ts';
 import { prunedSingles } from '../../../../extras/effects/search/pruning.ts';
 import { type Run, runSchema } from '../../../../extras/effects/search/run.ts';
+import { childrenOf } from '../../../../extras/effects/search/tree/tree.ts';
 import type { EffectsOptions, EffectsTested } from '../../../../runs/extras/effects.ts';
 import { EFFECTS } from '../../../../runs/roles.ts';
 import type { Journal } from '../../../../sims/run/campaign/journal.ts';
@@ -13,7 +13,7 @@ import { failedIn, flat, tester } from '../tested.ts';
 import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin, withPorts } from './batches.ts';
 import { type Caught, caughtBy, savedFailureOf } from './caught-by.ts';
 
-/** The key of a run in the journal of `conformance/harness/search/tree-search.ts`. */
+/** The key of a run in the journal of `extras/effects/search/tree/tree-search.ts`. */
 const keyOfFirstRun = (schedule: FaultSchedule): string => `play 0 of ${scheduleText(schedule)}`;
 
 const journalIn = (runs: Map<string, Run>): Journal => ({

@@ -1,7 +1,7 @@
 /** What the harness loads into a program to make it cheaper must not change what the program does. */
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { PYTHON_PRELOAD } from '../../../../conformance/harness/effects-file/scripts.ts';
+import { PYTHON_PRELOAD } from '../../../../extras/effects/sandbox/scripts.ts';
 import { tester } from '../tested.ts';
 
 const { folder, written } = tester();

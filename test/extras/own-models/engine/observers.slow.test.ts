@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { and, assign, createMachine, enqueueActions, or, raise } from 'xstate';
-import { someTrySucceeds } from '../../../../conformance/io/bounded-tries.ts';
 import { always, traceOfRun, verify } from '../../../../index.ts';
 import { changesOf } from '../../../../reports/policy/test-changes.ts';
+import { someTrySucceeds } from '../../../../runs/extras/own-models/bounded-tries.ts';
 import { formOfDefinition } from '../../../../runs/fingerprints/system-form.ts';
 import { send, simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 

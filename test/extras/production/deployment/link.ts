@@ -1,6 +1,6 @@
 /** The network between the parties and one endpoint of their log. */
 import type { Socket } from 'node:net';
-import { type Relay, TcpProxy } from '../../../../conformance/io/tcp-proxy.ts';
+import { type Relay, TcpProxy } from '../../../../extras/production/conformance/tcp-proxy.ts';
 
 export class Link extends TcpProxy {
   /** While it is down, every new connection is closed at once. */

@@ -6,7 +6,6 @@ import { inProcessTarget } from '../../../../../conformance/harness/process/targ
 import type { Target } from '../../../../../conformance/harness/process/targets/target.ts';
 import { preciseTime, sleep } from '../../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../../conformance/io/could-not-run.ts';
-import { TcpProxy } from '../../../../../conformance/io/tcp-proxy.ts';
 import type { Setting } from '../../../../../conformance/kit/contract/decision-log.ts';
 import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
 import { CannotConnect, Connector } from '../../../log/connector.ts';
@@ -14,6 +13,7 @@ import { STORES } from '../../../log/index.ts';
 import { messageOf, type Store } from '../../../log/store.ts';
 import { readTls, tlsText } from '../../../log/tls.ts';
 import { readUrl } from '../../../log/url.ts';
+import { TcpProxy } from '../../tcp-proxy.ts';
 import { type Introduced, logTarget } from '../log-target.ts';
 import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';

@@ -1,10 +1,10 @@
 /** A trial on made-up states ends, whatever the author's code does with them. */
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import { someTrySucceeds } from '../../../conformance/io/bounded-tries.ts';
 import { always } from '../../../model/system/definition.ts';
 import type { World } from '../../../model/system/model.ts';
-import { verified } from '../../extras/own-models/engine/fixture.ts';
+import { someTrySucceeds } from '../../../runs/extras/own-models/bounded-tries.ts';
+import { verified } from './engine/fixture.ts';
 
 test('a property that follows made-up pointers in a circle gets its warning', () => {
   const rooted = always(({ tree }: World) => {

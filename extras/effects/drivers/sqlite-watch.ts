@@ -2,9 +2,9 @@
 import { closeSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { SUPERVISIONS } from '../launch/supervision.ts';
-import { attempt } from '../launch/tree.ts';
-import { readLines } from './calls.ts';
+import { SUPERVISIONS } from '../../../conformance/io/launch/supervision.ts';
+import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { readLines } from '../../../conformance/io/power/calls.ts';
 
 /** A thread waits at one end of its transaction. */
 export interface SqliteStep {

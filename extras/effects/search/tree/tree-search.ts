@@ -1,11 +1,11 @@
 /** The strategy that searches a tree of faults breadth first: no fault, every single fault, pairs, then seeded samples of three. */
 import { setImmediate } from 'node:timers/promises';
 import type * as z from 'zod';
+import { Driver, type DriverOptions, type Strategy } from '../../../../conformance/harness/search/driver.ts';
+import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
+import type { Schedule } from '../../../../conformance/harness/search/saved.ts';
+import { shrunkSchedule } from '../../../../conformance/harness/search/shrink.ts';
 import { type ConfirmationOptions, Confirmations, type Sighting } from './confirmations.ts';
-import { Driver, type DriverOptions, type Strategy } from './driver.ts';
-import { type FaultSchedule, scheduleText } from './faults.ts';
-import type { Schedule } from './saved.ts';
-import { shrunkSchedule } from './shrink.ts';
 import {
   type ComesLast,
   childrenOf,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withFailuresOf } from '../../../../conformance/harness/search/shards.ts';
+import { withFailuresOf } from '../../../../extras/effects/search/tree/shards.ts';
 
 const run = (struck: number[], broken: string[]) => ({
   points: [],

@@ -1,8 +1,8 @@
 /** The values of a message: those that a trace shows, and those that tell it from another. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fieldsIn, meaningOf, shownValues } from '../../../../conformance/harness/events/content.ts';
-import { seedOr } from '../../../search.ts';
+import { fieldsIn, meaningOf, shownValues } from '../../../extras/effects/history/content.ts';
+import { seedOr } from '../../search.ts';
 
 const shown = (label: string, ...parts: string[]) => shownValues(label, parts.flatMap(fieldsIn));
 

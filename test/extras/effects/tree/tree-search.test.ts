@@ -4,13 +4,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FaultName, type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
-import { type Played, playedSchema } from '../../../../conformance/harness/search/tree.ts';
+import { type Played, playedSchema } from '../../../../extras/effects/search/tree/tree.ts';
 import {
   type Purpose,
   searchTree,
   type TreeOptions,
   type TreeResult,
-} from '../../../../conformance/harness/search/tree-search.ts';
+} from '../../../../extras/effects/search/tree/tree-search.ts';
 import type { Journal } from '../../../../sims/run/campaign/journal.ts';
 import { seedOr } from '../../../search.ts';
 

@@ -8,16 +8,10 @@
  * During the jump of `time-passes`, only an exact run follows any, and only for the length of a horizon.
  */
 
-import { nearHorizonOf } from '../effects-file/horizon.ts';
-import { type Grain, SECOND } from '../effects-file/lengths.ts';
-import type { Spec } from '../effects-file/spec.ts';
-
-/** A sleep of a thread of the program. */
-export interface Timer {
-  readonly tid: number;
-  readonly dueInMs: number;
-  readonly lengthMs: number;
-}
+import type { Timer } from '../../../conformance/harness/clock/followers.ts';
+import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 export interface Sleeping {
   readonly spec: Spec;

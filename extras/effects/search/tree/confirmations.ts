@@ -3,7 +3,7 @@
  * schedules. So the first schedule with each *cause* is played once more with all care, and that play stands in place of the first.
  * Later schedules with a confirmed cause are only counted.
  */
-import type { FaultSchedule } from './faults.ts';
+import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { isReached, isTimed, type Node, type Played } from './tree.ts';
 
 export interface ConfirmationOptions<Run extends Played> {

@@ -1,5 +1,5 @@
 /** Every shard of a tree search plays the schedules from which its own grow, so a merge has several runs of those. */
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { Journal } from '../../../../sims/run/campaign/journal.ts';
 import { playedSchema } from './tree.ts';
 
 export interface Shard {

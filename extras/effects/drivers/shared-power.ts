@@ -1,8 +1,9 @@
 /** The power of several programs that share one data folder. A kill is a cut if it leaves none of them running. */
-import { Disk, type SyncPoint } from '../../io/power/disk.ts';
-import { SYNC_FAULTS, type SyncFaultName } from '../search/faults.ts';
-import { PowerCoverage } from './coverage.ts';
-import type { Commitment, Control, Cut } from './supply.ts';
+
+import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
+import type { Commitment, Control, Cut } from '../../../conformance/harness/power/supply.ts';
+import { SYNC_FAULTS, type SyncFaultName } from '../../../conformance/harness/search/faults.ts';
+import { Disk, type SyncPoint } from '../../../conformance/io/power/disk.ts';
 
 export interface Powered {
   /** It has not ended, and was not killed. */

@@ -1,7 +1,8 @@
 /** Which sleeps the steps of the clock follow. */
 import { expect, test } from 'vitest';
-import { type Sleeping, SleepLoops, type Timer } from '../../../../conformance/harness/clock/sleep-loops.ts';
+import type { Timer } from '../../../../conformance/harness/clock/followers.ts';
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
+import { type Sleeping, SleepLoops } from '../../../../extras/effects/clock/sleep-loops.ts';
 
 const LONG_STEP_MS = 100_000;
 const spec = { limits: { settleMs: 500, repairMs: 10_000 } } as Spec;

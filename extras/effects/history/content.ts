@@ -1,8 +1,7 @@
 /** What a message of a system says beyond its label: which values a trace may show, and whether two messages say the same. */
-import { isObject, isTooDeep, jsonIn, leavesOf } from '../../io/values.ts';
 
-/** A part of a path, or an argument of a command, has no name. */
-export type Field = readonly [name: string, value: string];
+import type { Field } from '../../../conformance/harness/events/events.ts';
+import { isObject, isTooDeep, jsonIn, leavesOf } from '../../../conformance/io/values.ts';
 
 const MAX_PARSED_BYTES = 65_536;
 const MAX_SHOWN_FIELDS = 6;

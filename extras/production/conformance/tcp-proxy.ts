@@ -4,7 +4,7 @@
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import type { Address, TcpAddress } from './address.ts';
+import type { Address, TcpAddress } from '../../../conformance/io/address.ts';
 
 export type Relay = (bytes: Buffer, into: Socket) => void;
 

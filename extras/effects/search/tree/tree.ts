@@ -3,7 +3,6 @@
  * learnt from the program. Nothing here plays anything.
  */
 import * as z from 'zod';
-import { SeededChoices } from '../../../sims/run/choices.ts';
 import {
   FAULT_NAMES,
   type FaultName,
@@ -12,18 +11,9 @@ import {
   faultNameSchema,
   type Injection,
   scheduleText,
-} from './faults.ts';
-
-/** A moment of a run at which a fault can strike. */
-export interface Point<Name extends string = FaultName> {
-  /** The same in every run that gets this far. */
-  readonly id: string;
-  /** The same for all tries of one call. */
-  readonly call: string;
-  readonly faults: readonly Name[];
-  /** No further fault follows one at this point, and it is no part of the run's shape. */
-  readonly isAlone?: true | undefined;
-}
+} from '../../../../conformance/harness/search/faults.ts';
+import type { Point } from '../../../../conformance/harness/search/injector.ts';
+import { SeededChoices } from '../../../../sims/run/choices.ts';
 
 /** What the search needs to know of a run. A role adds what its report needs. */
 export interface Played {
