@@ -1,84 +1,67 @@
 /**
- * Lines of UTF-8 out of chunks of bytes, none longer than it may be; what is too long or no text is reported, once per
- * line.
+ * Reads the output of a program as numbered lines of UTF-8. Blank lines are counted and skipped. A line that is too long, is not UTF-8 or
+ * is cut off by the end of the output is reported once, and the reader goes on with the next line.
  */
 import { excerpt, MAX_EXCERPT } from '../../model/excerpt.ts';
+import { LineSplitter } from '../../model/files/line-splitter.ts';
 
-export const MAXIMUM_LINE = 2 ** 20;
-const NEWLINE = 0x0a;
+export const MAXIMUM_LINE: number = 2 ** 20;
 
-export interface LineEars {
-  /** `number`: from 1. */
-  line(text: string, number: number): void;
-  bad(number: number, quoted: string, why: string): void;
+const SPACE = 0x20;
+const CARRIAGE_RETURN = 0x0d;
+
+/** The first line has the number 1. */
+export interface LineListener {
+  onLine(text: string, lineNumber: number): void;
+  /** `quoted` is the beginning of the line, in a form that is safe to print. */
+  onBadLine?(lineNumber: number, quoted: string, why: string): void;
 }
 
-export class Lines {
-  private readonly ears: LineEars;
-  private parts: Buffer[] = [];
-  private length = 0;
-  private number = 1;
-  private skipping = false;
+export class LineReader {
+  private readonly listener: LineListener;
+  private readonly splitter = new LineSplitter(MAXIMUM_LINE);
   private readonly decoder = new TextDecoder('utf-8', { fatal: true });
+  /** The number of the line that is being read. */
+  private lineNumber = 1;
 
-  constructor(ears: LineEars) {
-    this.ears = ears;
+  constructor(listener: LineListener) {
+    this.listener = listener;
   }
 
-  write(chunk: Buffer): void {
-    let from = 0;
-    for (let at = chunk.indexOf(NEWLINE); at >= 0; at = chunk.indexOf(NEWLINE, from)) {
-      this.add(chunk.subarray(from, at));
-      this.endLine();
-      from = at + 1;
+  write(chunk: Uint8Array): void {
+    for (const split of this.splitter.feed(chunk)) {
+      if (split.kind === 'line') this.passOn(split.bytes);
+      else this.reportBadLine(split.beginning, `a line is longer than ${MAXIMUM_LINE} bytes`);
+      this.lineNumber++;
     }
-    this.add(chunk.subarray(from));
   }
 
-  /** What is left when the stream ends is half a message. */
+  /** Call this at the end of the output. Any bytes after the last line break are half a message. */
   end(): void {
-    if (this.length > 0 && !this.skipping)
-      this.ears.bad(this.number, quote(Buffer.concat(this.parts)), 'the output ends in the middle of a line');
-    this.parts = [];
-    this.length = 0;
+    const rest = this.splitter.rest();
+    if (rest !== undefined) this.reportBadLine(rest, 'the output ends in the middle of a line');
   }
 
-  private add(part: Buffer): void {
-    if (this.skipping || part.length === 0) return;
-    this.length += part.length;
-    if (this.length <= MAXIMUM_LINE) {
-      this.parts.push(part);
-      return;
-    }
-    this.ears.bad(this.number, quote(this.parts[0] ?? part), `a line is longer than ${MAXIMUM_LINE} bytes`);
-    this.skipping = true;
-    this.parts = [];
-  }
-
-  private endLine(): void {
-    const bytes = this.parts.length === 1 ? (this.parts[0] as Buffer) : Buffer.concat(this.parts);
-    const { skipping, number } = this;
-    this.parts = [];
-    this.length = 0;
-    this.skipping = false;
-    this.number++;
-    if (skipping || bytes.every((byte) => byte === 0x20 || byte === 0x0d)) return;
+  private passOn(bytes: Uint8Array): void {
+    const isBlank = bytes.every((byte) => byte === SPACE || byte === CARRIAGE_RETURN);
+    if (isBlank) return;
     let text: string;
     try {
       text = this.decoder.decode(bytes);
     } catch {
-      this.ears.bad(number, quote(bytes), 'a line is not UTF-8');
+      this.reportBadLine(bytes, 'a line is not UTF-8');
       return;
     }
-    this.ears.line(text, number);
+    this.listener.onLine(text, this.lineNumber);
+  }
+
+  private reportBadLine(bytes: Uint8Array, why: string): void {
+    this.listener.onBadLine?.(this.lineNumber, quote(bytes), why);
   }
 }
 
-/** The beginning, with everything but printable ASCII shown as a dot. */
-export function quote(bytes: Buffer): string {
-  const shown = bytes
-    .subarray(0, MAX_EXCERPT)
-    .toString('latin1')
-    .replaceAll(/[^\x20-\x7e]/g, '.');
+/** Returns the beginning of the bytes, with everything but printable ASCII shown as a dot. */
+function quote(bytes: Uint8Array): string {
+  const shown = String.fromCharCode(...bytes.subarray(0, MAX_EXCERPT)).replaceAll(/[^\x20-\x7e]/g, '.');
   return excerpt(shown, bytes.length);
 }

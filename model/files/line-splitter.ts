@@ -7,8 +7,8 @@ const LINE_BREAK = 0x0a;
 
 export type Split =
   | { readonly kind: 'line'; readonly bytes: Uint8Array }
-  /** The line exceeds the limit and is skipped. */
-  | { readonly kind: 'too long' };
+  /** The line exceeds the limit and is skipped. `beginning` is the first piece of the line, for a message to quote. */
+  | { readonly kind: 'too long'; readonly beginning: Uint8Array };
 
 export class LineSplitter {
   private readonly limit: number;
@@ -29,15 +29,16 @@ export class LineSplitter {
       const end = chunk.indexOf(LINE_BREAK, from);
       const piece = chunk.subarray(from, end === -1 ? chunk.length : end);
       if (this.isSkipping || this.held + piece.length > this.limit) {
+        const beginning = this.pieces[0] ?? piece;
         this.clear();
-        if (!this.isSkipping) yield { kind: 'too long' };
+        if (!this.isSkipping) yield { kind: 'too long', beginning };
         this.isSkipping = end === -1;
         if (this.isSkipping) return;
         from = end + 1;
         continue;
       }
       if (end === -1) {
-        if (piece.length > 0) this.pieces.push(piece.slice());
+        if (piece.length > 0) this.pieces.push(new Uint8Array(piece));
         this.held += piece.length;
         return;
       }

@@ -1,6 +1,6 @@
 /** The lines of the supervisor (`supervisor/calls.c`). Each is a system call that the kernel has not carried out yet. */
 import type { Socket } from 'node:net';
-import { Lines } from '../lines.ts';
+import { LineReader } from '../lines.ts';
 
 /** Each line gets one byte in answer. Only a `Change` can be held, and `resume` or `failChanges` then ends its wait. */
 export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r', failChanges: 'f', allowChanges: 'a' } as const;
@@ -56,7 +56,7 @@ export interface Change {
 
 /** Hands over each line of a supervisor. Its socket does not keep the harness from ending. */
 export function readLines(socket: Socket, line: (text: string) => void): void {
-  const lines = new Lines({ line, bad: () => {} });
+  const lines = new LineReader({ onLine: line });
   socket.on('data', (chunk: Buffer) => lines.write(chunk));
   /** A supervisor that has ended cannot be answered; its end is told by `close`. */
   socket.on('error', () => {});

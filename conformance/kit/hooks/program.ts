@@ -11,7 +11,7 @@ import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import { type Launch, Process } from '../../io/launch/process.ts';
 import { asOneProcess } from '../../io/launch/shell.ts';
-import { Lines } from '../../io/lines.ts';
+import { LineReader } from '../../io/lines.ts';
 import { answerIn, type HookResponse, lineFor, type Transport } from './wire.ts';
 
 /** The command may compile first. */
@@ -148,7 +148,7 @@ export class Program {
       this.isKnownToStart = true;
       this.waiting.get(answer.id)?.(answer);
     };
-    const lines = new Lines({ line, bad: () => {} });
+    const lines = new LineReader({ onLine: line });
     child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));
   }
 }

@@ -3,7 +3,7 @@
 import { excerpt } from '../../../../model/excerpt.ts';
 import { afterWaiting, within } from '../../../io/clock.ts';
 import { Process } from '../../../io/launch/process.ts';
-import { Lines } from '../../../io/lines.ts';
+import { LineReader } from '../../../io/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
 import type { Wire, WireEars } from '../wire/wire.ts';
 import type { Life, Target } from './target.ts';
@@ -35,15 +35,15 @@ class ProcessLife implements Life {
 
   connect(ears: WireEars): Wire {
     const { child, exited } = this.process;
-    const lines = new Lines({
-      line: (text, number) => {
+    const lines = new LineReader({
+      onLine: (text, number) => {
         try {
           ears.message(JSON.parse(text));
         } catch {
           ears.trouble({ kind: 'not a message', line: number, quoted: excerpt(text), why: 'it is not JSON' });
         }
       },
-      bad: (line, quoted, why) => ears.trouble({ kind: 'not a message', line, quoted, why }),
+      onBadLine: (line, quoted, why) => ears.trouble({ kind: 'not a message', line, quoted, why }),
     });
     child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));
     child.stdout?.on('end', () => {
